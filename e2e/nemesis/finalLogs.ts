@@ -15,6 +15,9 @@ const POLL_MS = 150;
 const STATUS_TIMEOUT_MS = 3_000;
 const BUY_TIMEOUT_MS = 5_000;
 
+/** An event next week, whose sales end while the site's clocks are a year ahead. No client buys its tickets. */
+export const DATED_EVENT = { id: 'next-week', startsInMs: 7 * 24 * 3_600_000 };
+
 /**
  * Reads all logs, restarts all kiosks at once, waits until they agree and sell, and reads all logs again. Call it after all faults are undone.
  * @throws Error if the site does not recover in time
@@ -23,7 +26,15 @@ export async function collectFinalLogs(site: TestSite): Promise<readonly LogDump
   const dumpsBeforeRestart = await readLogs(site, 1, []);
   await site.kiosks.killAll();
   await site.kiosks.startAll();
-  return [...dumpsBeforeRestart, ...(await readLogs(site, 2, await waitUntilSelling(site)))];
+  const members = await waitUntilSelling(site);
+  await waitUntil(site, "next week's event is on sale", () => isDatedEventOnSale(site, members[0]!));
+  return [...dumpsBeforeRestart, ...(await readLogs(site, 2, members))];
+}
+
+/** Reports whether wrong clocks have done no lasting harm. */
+async function isDatedEventOnSale({ connections }: TestSite, kiosk: KioskId): Promise<boolean> {
+  const response = await connections.ask(kiosk, { op: 'show', last: 1, event: DATED_EVENT.id });
+  return response.ok && response.op === 'show' && response.confirmed && response.state.events[0]!.open;
 }
 
 /**

@@ -99,9 +99,10 @@ function printResult({ seed, ok, report, missing, faults, figures }: RunResult, 
 const program = createProgram('npm run nemesis --')
   .description(
     'Runs real kiosks and clients with real faults: kiosks are killed and paused, packets are cut off, lost and delayed, clocks jump, ' +
-      'a disk is full, and members change. Then it checks what the clients saw: every request took effect at most once, no ticket was ' +
+      'disks are full or slow or hang, and members change. Then it checks what the clients saw: every request took effect at most once, no ticket was ' +
       'sold twice, no cancelled sale came back, and all responses fit one order of events (linearizability).\n\n' +
-      'Cuts, losses, delays and the full disk need Linux namespaces, iproute2 and iptables. Clock jumps need libfaketime.',
+      'Cuts, losses, delays and the full disk need Linux namespaces, iproute2 and iptables. Clock jumps need libfaketime, ' +
+      'and slow disks gcc.',
   )
   .option(
     '--runs <n>',

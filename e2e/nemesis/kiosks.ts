@@ -5,6 +5,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { FakeClock } from '../harness/clock';
 import { READY_PATTERN, type TestProcess } from '../harness/process';
 import type { Site } from '../harness/site';
+import type { SlowDisk } from '../harness/slowDisk';
 
 /** The time limit for starting a kiosk. Starting needs no majority, because the kiosk only reads its journal and opens its socket. */
 const START_TIMEOUT_MS = 90_000;
@@ -16,11 +17,12 @@ export class Kiosks {
   readonly unexpectedExits: string[] = [];
   private readonly running = new Map<KioskId, TestProcess>();
 
-  /** @param clocks empty if libfaketime is not installed */
+  /** `clocks` and `disks` are empty if this machine can't fake them. */
   constructor(
     readonly site: Site,
     readonly all: readonly KioskId[],
     private readonly clocks: ReadonlyMap<KioskId, FakeClock>,
+    private readonly disks: ReadonlyMap<KioskId, SlowDisk>,
   ) {}
 
   /**
@@ -29,7 +31,10 @@ export class Kiosks {
    */
   async start(kiosk: KioskId): Promise<void> {
     if (this.running.has(kiosk)) return;
-    const child = this.site.launch(kiosk, { env: this.clocks.get(kiosk)?.environment ?? {} });
+    const child = this.site.launch(kiosk, {
+      wrapper: this.disks.get(kiosk)?.commandPrefix ?? [],
+      env: this.clocks.get(kiosk)?.environment ?? {},
+    });
     this.running.set(kiosk, child);
     void child.ended.then((status) => {
       appendFileSync(path.join(this.site.folder, `kiosk-${kiosk}.log`), child.stderr);
@@ -53,6 +58,10 @@ export class Kiosks {
   /** @param seconds the offset from the real time */
   async setClock(kiosk: KioskId, seconds: number): Promise<void> {
     await this.clocks.get(kiosk)?.setOffset(seconds);
+  }
+
+  async setSyncDelay(kiosk: KioskId, ms: number): Promise<void> {
+    await this.disks.get(kiosk)?.setDelay(ms);
   }
 
   async killAll(): Promise<void> {

@@ -2,9 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { Hosts } from '../harness/hosts';
+import { HANGS } from '../harness/slowDisk';
 import type { Kiosks } from './kiosks';
 import type { Operator } from './operator';
-import { type Direction, describeFault, type Fault, type FaultKind, isProcessFault, type PlannedFault, type Target } from './plan';
+import { type Direction, describeFault, type Fault, type FaultKind, findQueue, type PlannedFault, type Target } from './plan';
 import { now, type Requester } from './requester';
 import type { SmallDisk } from './sandbox';
 
@@ -29,7 +30,7 @@ export class Nemesis {
   /** A message for each fault that could not be injected or undone. */
   readonly problems: string[] = [];
   private readonly slowKiosks = new Set<KioskId>();
-  private queue: Promise<void> = Promise.resolve();
+  private readonly queues = new Map<string, Promise<void>>();
 
   constructor(private readonly deps: NemesisDeps) {}
 
@@ -39,19 +40,22 @@ export class Nemesis {
       plan.map(async (planned) => {
         await sleep(Math.max(0, planned.at - (now() - startedAt)));
         const isOverdue = () => now() - startedAt > planned.at + planned.lastsMs;
-        await (isProcessFault(planned.fault) ? this.enqueue(planned, isOverdue) : this.execute(planned));
+        await this.enqueue(planned, isOverdue);
       }),
     );
     await this.deps.operator.waitUntilIdle();
   }
 
   /**
-   * Queues a fault so that it starts only after the previous queued fault has been undone, which can be late on a busy machine. The new
-   * fault is skipped if it is overdue when its turn comes.
+   * Starts a fault only after the previous one in its queue has been undone, which can be late on a busy machine. The new fault is skipped
+   * if it is overdue when its turn comes.
    */
   private enqueue(planned: PlannedFault, isOverdue: () => boolean): Promise<void> {
-    this.queue = this.queue.then(() => (isOverdue() ? undefined : this.execute(planned)));
-    return this.queue;
+    const name = findQueue(planned.fault);
+    if (name === null) return this.execute(planned);
+    const done = Promise.resolve(this.queues.get(name)).then(() => (isOverdue() ? undefined : this.execute(planned)));
+    this.queues.set(name, done);
+    return done;
   }
 
   private execute({ fault, lastsMs }: PlannedFault): Promise<void> {
@@ -90,11 +94,11 @@ export class Nemesis {
         kiosks.signal(kiosk, 'SIGSTOP');
         return async () => kiosks.signal(kiosk, 'SIGCONT');
       }
-      case 'clock': {
-        const kiosk = await this.resolve(fault.target);
-        await kiosks.setClock(kiosk, fault.seconds);
-        return async () => kiosks.setClock(kiosk, 0);
-      }
+      case 'clock':
+        return this.setAt(fault.targets, fault.seconds, (kiosk, seconds) => kiosks.setClock(kiosk, seconds));
+      case 'hung-disk':
+      case 'slow-disk':
+        return this.setAt(fault.targets, 'syncMs' in fault ? fault.syncMs : HANGS, (kiosk, ms) => kiosks.setSyncDelay(kiosk, ms));
       case 'full-disk':
         return this.fillDisk();
       case 'members':
@@ -123,6 +127,16 @@ export class Nemesis {
         return () => this.hosts.run(kiosk, `tc qdisc del dev cable${kiosk} root`).then(() => void this.slowKiosks.delete(kiosk));
       }
     }
+  }
+
+  /** Sets a value at each target. Healing sets it to 0. */
+  private async setAt(targets: readonly Target[], value: number, set: (kiosk: KioskId, value: number) => Promise<void>): Promise<Heal> {
+    const kiosks = new Set(await Promise.all(targets.map((target) => this.resolve(target))));
+    const setAll = async (to: number) => {
+      for (const kiosk of kiosks) await set(kiosk, to);
+    };
+    await setAll(value);
+    return () => setAll(0);
   }
 
   /** Makes a kiosk drop the packets from these peers, or to them. */

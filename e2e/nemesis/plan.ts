@@ -15,8 +15,11 @@ export type Fault =
   | { readonly kind: 'pause'; readonly target: Target }
   /** The disk is full, which stops the kiosk. Then space is freed, and it is restarted. */
   | { readonly kind: 'full-disk' }
-  /** The wall clock is wrong by this many seconds. */
-  | { readonly kind: 'clock'; readonly target: Target; readonly seconds: number }
+  /** The wall clocks are wrong by this many seconds. */
+  | { readonly kind: 'clock'; readonly targets: readonly Target[]; readonly seconds: number }
+  /** No fsync returns until the fault ends. */
+  | { readonly kind: 'hung-disk'; readonly targets: readonly Target[] }
+  | { readonly kind: 'slow-disk'; readonly targets: readonly Target[]; readonly syncMs: number }
   | { readonly kind: 'isolate'; readonly target: Target }
   | { readonly kind: 'split'; readonly side: readonly [KioskId, KioskId] }
   /** This minority is cut off from the others, in one or both directions. */
@@ -41,6 +44,7 @@ export interface Capabilities {
   readonly network: boolean;
   readonly clock: boolean;
   readonly smallDisk: boolean;
+  readonly slowDisk: boolean;
 }
 
 interface FaultGenerator {
@@ -52,26 +56,46 @@ interface FaultGenerator {
 /** The minimum and maximum pause before the first fault, and between consecutive faults in the same sequence (see `generatePlan`). */
 const GAP_MS = [250, 1_000] as const;
 const GAP_BETWEEN_CHANGES_MS = [700, 2_500] as const;
+/** No fault lasts longer than this beyond the end of its plan. */
+const OVERRUN_MAX_MS = 3_500;
 const LEADER_CHANCE = 0.4;
 const HOUR_S = 3_600;
-/** How far a clock may jump back. */
-const CLOCK_BACK_MAX_S = 20 * HOUR_S;
-const CLOCK_AHEAD_MAX_S = 2 * 365 * 24 * HOUR_S;
+const YEAR_S = 365 * 24 * HOUR_S;
+/** The ranges of a clock's error: a wrong time zone or day, a flat battery, and a wrong year. */
+const CLOCK_ERRORS_S = [
+  [-24 * HOUR_S, 24 * HOUR_S],
+  [-50 * YEAR_S, -2 * YEAR_S],
+  [YEAR_S, 2 * YEAR_S],
+] as const;
 
 /** These faults must not overlap: a kiosk with a full disk can't start, and one that is not running can't be paused. */
-const PROCESS_FAULTS: Readonly<Record<'kill' | 'blackout' | 'pause' | 'full-disk' | 'clock', FaultGenerator>> = {
+const PROCESS_FAULTS: Readonly<Record<'kill' | 'blackout' | 'pause' | 'full-disk', FaultGenerator>> = {
   kill: { weight: 5, lastsMs: [50, 2_500], draw: (random, kiosks) => ({ kind: 'kill', target: pickTarget(random, kiosks) }) },
   blackout: { weight: 1, lastsMs: [50, 600], draw: () => ({ kind: 'blackout' }) },
   pause: { weight: 4, lastsMs: [200, 3_000], draw: (random, kiosks) => ({ kind: 'pause', target: pickTarget(random, kiosks) }) },
   'full-disk': { weight: 3, lastsMs: [600, 2_000], draw: () => ({ kind: 'full-disk' }) },
-  clock: {
-    weight: 3,
-    lastsMs: [300, 1_500],
-    draw: (random, kiosks) => ({
-      kind: 'clock',
-      target: pickTarget(random, kiosks),
-      seconds: random.int(-CLOCK_BACK_MAX_S, CLOCK_AHEAD_MAX_S),
-    }),
+};
+
+/** A clock takes up to a second to jump. The site follows a majority of wrong clocks after ten seconds, or at once after a restart. */
+const CLOCK_FAULT: FaultGenerator = {
+  weight: 1,
+  lastsMs: [1_500, 15_000],
+  draw: (random, kiosks) => {
+    const [min, max] = random.pick(CLOCK_ERRORS_S);
+    return { kind: 'clock', targets: pickTargets(random, kiosks), seconds: random.int(min, max) };
+  },
+};
+
+const DISK_FAULTS: Readonly<Record<'hung-disk' | 'slow-disk', FaultGenerator>> = {
+  'hung-disk': {
+    weight: 2,
+    lastsMs: [500, 3_500],
+    draw: (random, kiosks) => ({ kind: 'hung-disk', targets: pickTargets(random, kiosks) }),
+  },
+  'slow-disk': {
+    weight: 2,
+    lastsMs: [1_000, 3_500],
+    draw: (random, kiosks) => ({ kind: 'slow-disk', targets: pickTargets(random, kiosks), syncMs: random.int(50, 1_500) }),
   },
 };
 
@@ -103,17 +127,27 @@ const NETWORK_FAULTS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' |
   slow: { weight: 2, lastsMs: [800, 3_500], draw: (random, kiosks) => ({ kind: 'slow', target: pickTarget(random, kiosks) }) },
 };
 
-export function isProcessFault({ kind }: Fault): boolean {
-  return kind in PROCESS_FAULTS;
+/** Faults in the same queue must not overlap. Returns null for a fault that may overlap with any other. */
+export function findQueue({ kind }: Fault): 'process' | 'disk' | 'clock' | null {
+  if (kind in PROCESS_FAULTS) return 'process';
+  if (kind in DISK_FAULTS) return 'disk';
+  return kind === 'clock' ? kind : null;
 }
 
 function pickTarget(random: Random, kiosks: readonly KioskId[]): Target {
   return random.chance(LEADER_CHANCE) ? 'leader' : random.pick(kiosks);
 }
 
+/** Picks one kiosk, two, or all. */
+function pickTargets(random: Random, kiosks: readonly KioskId[]): readonly Target[] {
+  const first = pickTarget(random, kiosks);
+  return random.pick<readonly Target[]>([[first], [first, random.pick(kiosks.filter((kiosk) => kiosk !== first))], kiosks]);
+}
+
 /**
- * Picks the faults of a run at random. Process faults, network faults and membership changes form three sequences, which run in parallel.
- * The same seed on the same machine gives the same plan.
+ * Picks the faults of a run at random. Faults of processes, of the network and of clocks, and membership changes, form four sequences that
+ * run in parallel. Faults of disks are drawn in the first two, so they meet all others, and still leave the site time to sell. The same
+ * seed on the same machine gives the same plan.
  */
 export function generatePlan(
   random: Random,
@@ -121,13 +155,16 @@ export function generatePlan(
   capabilities: Capabilities,
   lengthMs: number,
 ): readonly PlannedFault[] {
-  const processGenerators = Object.entries(PROCESS_FAULTS)
-    .filter(([kind]) => (kind !== 'clock' || capabilities.clock) && (kind !== 'full-disk' || capabilities.smallDisk))
-    .map(([, generator]) => generator);
+  const { network, clock, smallDisk, slowDisk } = capabilities;
+  const processGenerators = Object.entries(PROCESS_FAULTS).flatMap(([kind, generator]) =>
+    kind !== 'full-disk' || smallDisk ? [generator] : [],
+  );
+  const diskGenerators = slowDisk ? Object.values(DISK_FAULTS) : [];
   const changeGenerator: FaultGenerator = { weight: 1, lastsMs: [0, 0], draw: () => ({ kind: 'members' }) };
   const plan = [
-    ...drawSequence(random, kiosks, processGenerators, GAP_MS, lengthMs),
-    ...(capabilities.network ? drawSequence(random, kiosks, Object.values(NETWORK_FAULTS), GAP_MS, lengthMs) : []),
+    ...drawSequence(random, kiosks, [...processGenerators, ...diskGenerators], GAP_MS, lengthMs),
+    ...drawSequence(random, kiosks, network ? [...Object.values(NETWORK_FAULTS), ...diskGenerators] : [], GAP_MS, lengthMs),
+    ...drawSequence(random, kiosks, clock ? [CLOCK_FAULT] : [], GAP_MS, lengthMs),
     ...drawSequence(random, kiosks, [changeGenerator], GAP_BETWEEN_CHANGES_MS, lengthMs),
   ];
   return plan.sort((a, b) => a.at - b.at);
@@ -172,9 +209,9 @@ function drawSequence(
 ): readonly PlannedFault[] {
   const faults: PlannedFault[] = [];
   let at = random.int(...gapMs);
-  while (at < lengthMs) {
+  while (at < lengthMs && generators.length > 0) {
     const { draw, lastsMs } = pickWeighted(random, generators);
-    const planned = { fault: draw(random, kiosks), at, lastsMs: random.int(...lastsMs) };
+    const planned = { fault: draw(random, kiosks), at, lastsMs: Math.min(random.int(...lastsMs), lengthMs + OVERRUN_MAX_MS - at) };
     faults.push(planned);
     at += planned.lastsMs + random.int(...gapMs);
   }

@@ -8,10 +8,11 @@ import { FakeClock, findClockLibrary } from '../harness/clock';
 import { Connections } from '../harness/connections';
 import { Hosts } from '../harness/hosts';
 import { Site } from '../harness/site';
+import { SlowDisk } from '../harness/slowDisk';
 import { checkHistory } from './checker';
 import { LARGE_EVENT, runClients, SCARCE_EVENT, type TestEvent } from './clients';
 import { computeStats, hasMajoritySold } from './figures';
-import { collectFinalLogs, waitUntilSelling } from './finalLogs';
+import { collectFinalLogs, DATED_EVENT, waitUntilSelling } from './finalLogs';
 import { formatViolations } from './findings';
 import { Kiosks } from './kiosks';
 import { Nemesis } from './nemesis';
@@ -74,17 +75,26 @@ export async function run(options: RunOptions): Promise<RunResult> {
   const random = new Random(seed);
   const { size, members, events } = planSite(mode);
   const ids = Array.from({ length: size }, (_, index) => index + 1);
-  const { hosts, disk, clockLibrary, missing } = await prepareEnvironment(options, random, ids);
-  const capabilities: Capabilities = { network: hosts !== null, clock: clockLibrary !== null, smallDisk: disk !== null };
+  const { hosts, disk, slowDisks, clockLibrary, missing } = await prepareEnvironment(options, random, ids);
+  const capabilities: Capabilities = {
+    network: hosts !== null,
+    clock: clockLibrary !== null,
+    smallDisk: disk !== null,
+    slowDisk: slowDisks.size > 0,
+  };
   const scenario = mode.kind === 'reserves' ? reservesScenario(random, ids, capabilities) : timedScenario(mode, random, ids, capabilities);
   await writeFile(path.join(folder, 'plan.txt'), `${scenario.plan.join('\n')}\n`);
   const specs = events.map(({ event, capacity, priceCents }) => `${event}=${capacity}:${priceCents}`);
   const baseSite = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
-  await baseSite.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
+  await baseSite.editSite((file) => {
+    const undated = file.events.map((event, index) => ({ ...event, keep: events[index]!.keep }));
+    const starts = new Date(Date.now() + DATED_EVENT.startsInMs).toISOString();
+    return { ...file, events: [...undated, { ...file.events[0]!, id: DATED_EVENT.id, starts }] };
+  });
   if (hosts !== null) await baseSite.placeOn(hosts);
   const clocks = new Map<KioskId, FakeClock>();
   if (clockLibrary !== null) for (const id of ids) clocks.set(id, await FakeClock.create(clockLibrary, path.join(folder, `clock-${id}`)));
-  const kiosks = new Kiosks(baseSite, ids, clocks);
+  const kiosks = new Kiosks(baseSite, ids, clocks, slowDisks);
   const connections = new Connections(baseSite);
   const requester = new Requester(connections, path.join(folder, 'history.jsonl'));
   const operator = new Operator(ids, connections, requester, new Random(random.int(0, 2 ** 31)));
@@ -146,12 +156,21 @@ function timedScenario(
   };
 }
 
-/** Sets up the network namespaces, the small disk and the fake clocks, as far as this machine allows. `missing` lists the rest. */
+/** Sets up the network namespaces, the disks and the fake clocks, as far as this machine allows. `missing` lists the rest. */
 async function prepareEnvironment({ mode, folder, whyNoSandbox }: RunOptions, random: Random, kiosks: readonly KioskId[]) {
   const clockLibrary = mode.kind !== 'cuts' ? findClockLibrary() : null;
   const missing = mode.kind !== 'cuts' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
+  const created = mode.kind === 'cuts' ? new Map<KioskId, SlowDisk>() : await SlowDisk.createAll(folder, kiosks);
+  if (typeof created === 'string') missing.push(`hung and slow disks: ${created}`);
+  const slowDisks = typeof created === 'string' ? new Map<KioskId, SlowDisk>() : created;
   if (whyNoSandbox !== null) {
-    return { hosts: null, disk: null, clockLibrary, missing: [...missing, `faults of the network, and a full disk: ${whyNoSandbox}`] };
+    return {
+      hosts: null,
+      disk: null,
+      slowDisks,
+      clockLibrary,
+      missing: [...missing, `faults of the network, and a full disk: ${whyNoSandbox}`],
+    };
   }
   // Mount the disk before creating the hosts, because a host sees only the mounts that existed when it was created.
   let disk: SmallDisk | null = null;
@@ -167,7 +186,7 @@ async function prepareEnvironment({ mode, folder, whyNoSandbox }: RunOptions, ra
     missing.push(`faults of the network: ${summarizeError(error)}`);
     return null;
   });
-  return { hosts, disk, clockLibrary, missing };
+  return { hosts, disk, slowDisks, clockLibrary, missing };
 }
 
 /** @throws Error if there are no network namespaces or no iptables */
