@@ -96,7 +96,7 @@ describe('a reserve', () => {
       /7 of match .* back, 1 of match .* out of sale/,
     );
     expect((await site.waitForConvergence([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
-    expect((await site.status(1)).warnings).toEqual([]);
+    await site.expectStatus(1, { warnings: [] });
   });
 
   it('is imported from a damaged ledger as far as that is intact, and the gap is named', async () => {
@@ -129,7 +129,7 @@ describe('a reserve', () => {
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
     expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserveId}`);
     expect(await site.runTextCommand(3, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
-    await site.expectStatus(3, { warnings: [], reserve: { left: [{ n: 10 }] } });
+    await site.expectStatus(3, { warnings: [expect.stringContaining('kiosk 2 does not answer')], reserve: { left: [{ n: 10 }] } });
   });
 
   it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {

@@ -17,11 +17,12 @@ import {
   IDLE_HEARTBEAT_MS,
   IDLE_TICK_MS,
   type Millis,
+  PAUSE_THRESHOLD_TICKS,
   PINGS_IN_FLIGHT_MAX,
   REACHABILITY_TIMEOUT_INTERVALS,
   ROUND_TRIP_MAX_MS,
   SLOW_DISK_MS,
-  STALL_THRESHOLD_TICKS,
+  SLOW_LINK_MS,
   TICK_MS,
   TIMEOUT_EXTENSIONS_MAX,
 } from './timing';
@@ -40,7 +41,7 @@ export interface Neighbour {
   status: PeerStatus | null;
   /** The start time of the newest heartbeat round that the peer answered. The link has worked in both directions since then. */
   reachedAt: Millis;
-  /** How many times `extendTimeoutsAfterStall` has extended the peer's timeout since the peer last responded. */
+  /** How many times `extendTimeoutsAfterPause` has extended the peer's timeout since the peer last responded. */
   timeoutExtensionCount: number;
   pingedAt: Millis;
   /** The newest heartbeat round that the peer responded to. */
@@ -72,13 +73,11 @@ export interface LeadershipClaim {
 export class Election {
   private readonly neighbours = new Map<KioskId, Neighbour>();
   private readonly roundTrips = new Map<KioskId, RoundTrip>();
-  /** The recent rounds, each with its start time and the value of `stalledMs` at that time. */
-  private readonly rounds = new Map<number, { readonly at: Millis; readonly stalledMs: Millis }>();
+  /** The recent rounds, each with its start time and the value of `Health.pausedMs` at that time. */
+  private readonly rounds = new Map<number, { readonly at: Millis; readonly pausedMs: Millis }>();
   private round: number;
   private roundStartedAt: Millis = Number.NEGATIVE_INFINITY;
   private lastTickAt: Millis = Number.POSITIVE_INFINITY;
-  /** The total time for which this node's process has stalled, for example on a busy machine. Stalls are left out of round-trip times. */
-  private stalledMs: Millis = 0;
   /** The time of the most recent activity, such as a command, anywhere in the cluster. `isIdle` is based on it. */
   private lastActivityAt: Millis | null = null;
   /** The number of consecutive failed campaigns, and the earliest time for the next one. */
@@ -354,7 +353,7 @@ export class Election {
   startRound(isRoutine = false): number {
     this.round += 1;
     this.roundStartedAt = this.core.now;
-    this.rounds.set(this.round, { at: this.core.now, stalledMs: this.stalledMs });
+    this.rounds.set(this.round, { at: this.core.now, pausedMs: this.core.health.pausedMs });
     for (const [round, { at }] of this.rounds) if (this.core.now - at > ROUND_TRIP_MAX_MS) this.rounds.delete(round);
     const ping = { t: 'ping', round: this.round, ...(isRoutine ? {} : { status: this.status() }) } as const;
     for (const [kiosk, neighbour] of this.neighbours) {
@@ -382,10 +381,12 @@ export class Election {
       neighbour.reachedAt = roundStart.at;
       this.cachedMajority = null;
       neighbour.timeoutExtensionCount = 0;
+      // An unusually late response wakes an idle cluster, so that a link that has gone bad is measured before the next command comes.
+      if (this.isIdle && this.core.now - roundStart.at > SLOW_LINK_MS + 2 * neighbour.roundTrip.baseMs) this.onActivity();
       neighbour.roundTrip.onResponse(
         this.core.now,
         roundStart.at,
-        this.stalledMs - roundStart.stalledMs,
+        this.core.health.pausedMs - roundStart.pausedMs,
         this.reachabilityTimeoutMs(neighbour),
       );
       this.clusterTime.onStatus(neighbour.peer, status);
@@ -427,21 +428,20 @@ export class Election {
 
   tick(): void {
     this.clusterTime.update();
-    this.extendTimeoutsAfterStall();
+    this.extendTimeoutsAfterPause();
     if (this.core.now - this.roundStartedAt >= this.heartbeatMs) this.startRound(true);
   }
 
   /**
-   * Extends the peers' timeouts by one round after this node has stalled, for example on a busy machine. The peers' responses may have
+   * Extends the peers' timeouts by one round after this node was paused, for example on a busy machine. The peers' responses may have
    * arrived in time and still be unread. The extension affects only leader election, never a vote or a read.
    */
-  private extendTimeoutsAfterStall(): void {
+  private extendTimeoutsAfterPause(): void {
     const { now } = this.core;
     const previousTickAt = this.lastTickAt;
     this.lastTickAt = now;
     const { tickMs } = this;
-    if (now - previousTickAt <= STALL_THRESHOLD_TICKS * tickMs) return;
-    this.stalledMs += now - previousTickAt - tickMs;
+    if (now - previousTickAt <= PAUSE_THRESHOLD_TICKS * tickMs) return;
     for (const neighbour of this.neighbours.values()) {
       if (
         previousTickAt - neighbour.reachedAt > this.electionTimeoutMs(neighbour) ||
@@ -501,7 +501,7 @@ export class Election {
   /** Returns how well this node can lead. */
   fitness(): Fitness {
     const { health, log, isSuspended } = this.core;
-    const { claims, overdueMs } = this.claim();
+    const { overdueMs } = this.claim();
     const [delay] = (
       [
         { cause: 'suspended', ms: isSuspended ? SUSPENDED_DELAY_MS : 0 },
@@ -509,7 +509,7 @@ export class Election {
         { cause: 'processor', ms: health.pauseMs },
         { cause: 'link', ms: this.measureMajority((neighbour) => this.measureLinkMs(neighbour)) },
         // If no member admits to being slow and the votes are missing all the same, the fault may be this leader's.
-        { cause: 'votes', ms: claims && overdueMs > 0 && this.leaderVoteMs === 0 ? overdueMs : 0 },
+        { cause: 'votes', ms: overdueMs > 0 && this.leaderVoteMs === 0 ? overdueMs : 0 },
       ] as const
     ).toSorted((a, b) => b.ms - a.ms);
     return {

@@ -1,4 +1,4 @@
-import { type Millis, PROBE_PAUSE_MS, SLOW_DISK_MS, STALL_THRESHOLD_TICKS, USUAL_WRITE_MAX_MS } from './timing';
+import { IDLE_PROBE_PAUSE_MS, type Millis, PAUSE_THRESHOLD_TICKS, PROBE_PAUSE_MS, SLOW_DISK_MS, USUAL_WRITE_MAX_MS } from './timing';
 
 /** A longer pause of the process counts only this much in `pauseMs`, so that one long pause is soon forgotten. */
 const PAUSE_SAMPLE_MAX_MS: Millis = 1_000;
@@ -24,7 +24,7 @@ export class Health {
   /** Advances `runningMs`. Call it at the start of every step. `tickMs` is the current interval between ticks. */
   onStep(now: Millis, tickMs: Millis, isTick: boolean): void {
     this.tickAt ??= now;
-    const pauseMs = Math.max(0, now - this.tickAt - STALL_THRESHOLD_TICKS * tickMs);
+    const pauseMs = Math.max(0, now - this.tickAt - PAUSE_THRESHOLD_TICKS * tickMs);
     this.runningMs = Math.max(this.runningMs, now - this.pausedMs - pauseMs);
     if (!isTick) return;
     this.tickAt = now;
@@ -55,9 +55,10 @@ export class Health {
     return Math.max(0, this.currentWriteMs - Math.min(this.lastWriteMs, USUAL_WRITE_MAX_MS));
   }
 
-  /** Whether a write is due just to measure the disk. Otherwise one slow write would count against an idle node for good. */
-  get isProbeDue(): boolean {
-    return !this.isWriting && this.slowWriteCount > 0 && this.runningMs - this.writeAt >= (this.slowWriteCount > 1 ? PROBE_PAUSE_MS : 0);
+  /** Reports whether a write is due just to measure the disk. Otherwise one slow write would count against an idle node for good. */
+  isProbeDue(isIdle: boolean): boolean {
+    if (this.isWriting || this.slowWriteCount === 0) return false;
+    return this.slowWriteCount === 1 || this.runningMs - this.writeAt >= (isIdle ? IDLE_PROBE_PAUSE_MS : PROBE_PAUSE_MS);
   }
 
   private get currentWriteMs(): Millis {

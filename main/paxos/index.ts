@@ -13,7 +13,7 @@ export { createRecordSchema, type JournalRecord, type PersistedState } from './j
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
 export { Replica } from './replica';
 export { RULES, type Rules } from './rules';
-export { ALPHA, HASH_INTERVAL_SLOTS, type Millis, TICK_MS } from './timing';
+export { ALPHA, HASH_INTERVAL_SLOTS, IDLE_AFTER_MS, type Millis, TICK_MS } from './timing';
 export {
   type App,
   type AppSchemas,

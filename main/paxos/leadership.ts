@@ -125,6 +125,12 @@ export class Leadership {
     return false;
   }
 
+  /** How long the oldest slot in flight has been waiting for its votes, or 0 if there is none. */
+  get waitMs(): Millis {
+    const [oldest] = this.inFlight.values();
+    return oldest === undefined ? 0 : this.core.now - oldest.proposedAt;
+  }
+
   /** Whether every proposed slot is chosen. */
   get isIdle(): boolean {
     return this.inFlight.size === 0;

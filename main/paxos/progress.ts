@@ -55,9 +55,18 @@ export class ProgressMonitor {
     this.isStalled = isStuck || isTrickling;
   }
 
-  /** How long the next slot has been waiting for its votes if that is too long, and otherwise 0. */
-  get overdueMs(): Millis {
-    return this.exceeds(this.waitMs, STALL_MS) && this.awaitsSlot ? this.waitMs : 0;
+  /** Whether the next slot has been waiting too long for its votes. */
+  get isSlotOverdue(): boolean {
+    return this.exceeds(this.waitMs, STALL_MS) && this.awaitsSlot;
+  }
+
+  /**
+   * Returns how long the log has been stalled under this node's leadership, or 0 if it is not. `slotWaitMs` is the age of the leader's
+   * oldest slot in flight, so that a new leader is not blamed for the outage before it.
+   */
+  measureLeaderStall(slotWaitMs: Millis): Millis {
+    const ms = Math.min(this.waitMs, slotWaitMs);
+    return this.exceeds(ms, STALL_MS) ? ms : 0;
   }
 
   private get waitMs(): Millis {

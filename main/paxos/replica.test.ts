@@ -23,6 +23,18 @@ function listPending({ view }: TestReplica): string[] {
 }
 
 describe('a replica', () => {
+  it('gives up the leadership if its slots get no votes, although every heartbeat says that all is well', () => {
+    const { cluster, leader, follower } = elect();
+    const deliver = cluster.deliver.bind(cluster);
+    cluster.deliver = (packet) => (packet.from === leader.kiosk && packet.message.t === 'accept' ? undefined : deliver(packet));
+    sell(follower, 'r1');
+    cluster.run(1_000);
+    expect(follower.view).toMatchObject({ isStalled: true, canPropose: true });
+    cluster.run(1_000);
+    expect(cluster.leader()).not.toBe(leader);
+    expect([follower.sold, follower.view.isStalled]).toEqual([['r1'], false]);
+  });
+
   it('serves applied entries in a page of the log', () => {
     const { cluster, leader, follower, other } = elect();
     sell(leader, 'r1');

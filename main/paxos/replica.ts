@@ -79,7 +79,7 @@ export class Replica<A extends App = App> {
     this.election = new Election(this.core, () => ({
       claims: this.leadership !== null,
       serves: this.leadership?.isServing === true && !this.core.leaving,
-      overdueMs: this.leadership === null ? 0 : this.progress.overdueMs,
+      overdueMs: this.progress.measureLeaderStall(this.leadership?.waitMs ?? 0),
     }));
     this.progress = new ProgressMonitor(this.core, this.election);
     this.acceptor = new Acceptor(this.core);
@@ -369,7 +369,7 @@ export class Replica<A extends App = App> {
 
   private tick(): void {
     this.core.out.writeDeferred();
-    if (this.core.health.isProbeDue) this.core.write({ t: 'chosen', slot: this.core.savedCommitIndex });
+    if (this.core.health.isProbeDue(this.election.isIdle)) this.core.write({ t: 'chosen', slot: this.core.savedCommitIndex });
     this.election.tick();
     this.unfitSince = this.hasFitterSuccessor() ? (this.unfitSince ?? this.core.now) : null;
     this.leadership?.tick();

@@ -50,17 +50,17 @@ export class RoundTrip {
   /**
    * Records a response to a heartbeat.
    * @param startedAt the start time of the heartbeat round
-   * @param stalledMs how long this node itself has stalled since then
+   * @param pausedMs how long this node itself was paused since then
    * @param gapMs the threshold above which a silence counts as a gap
    */
-  onResponse(now: Millis, startedAt: Millis, stalledMs: Millis, gapMs: Millis): void {
+  onResponse(now: Millis, startedAt: Millis, pausedMs: Millis, gapMs: Millis): void {
     if (now - this.respondedAt > gapMs) {
       this.gapCount += 1;
       this.gapEndedAt = now;
       this.estimateBeforeGap = this.estimate;
     }
     this.respondedAt = now;
-    const ms = Math.max(0, now - startedAt - stalledMs);
+    const ms = Math.max(0, now - startedAt - pausedMs);
     this.updateBase(now, ms);
     this.averageMs += (ms - this.averageMs) / 8;
     if (this.averageMs > SLOW_LINK_MS) this.slowAt = now;

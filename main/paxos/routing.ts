@@ -223,7 +223,7 @@ export class Routing {
     const { now } = this.core;
     // A node sends no new commands while it is far behind or a slot is overdue, because it would not see their results for a long time. An
     // unsent command can still be withdrawn, and the client can then be told that it had no effect.
-    const isBlocked = this.catchUp.lag > 0 || this.progress.overdueMs > 0;
+    const isBlocked = this.catchUp.lag > 0 || this.progress.isSlotOverdue;
     const maySend = (queued: QueuedCommand) =>
       (!isBlocked || queued.inFlight || this.resumesAfterRestart(queued.command)) && this.ensureJournaled(queued);
     const unsentCommands = this.unsent.filter((queued) => this.commands.get(queued.command.requestId) === queued);

@@ -43,9 +43,9 @@ export const ROUND_TRIP_MAX_MS: Millis = 5_000;
  */
 export const SLOW_LINK_GAP_COUNT = 3;
 /** If two ticks are more than this many intervals apart, this node assumes that it was paused, and excuses its peers' silence. */
-export const STALL_THRESHOLD_TICKS = 2;
+export const PAUSE_THRESHOLD_TICKS = 2;
 /**
- * How many times in a row this node may extend a peer's timeout to make up for its own stalls. Without a limit, a node that keeps stalling
+ * How many times in a row this node may extend a peer's timeout to make up for its own pauses. Without a limit, a node that keeps pausing
  * would never replace a dead leader.
  */
 export const TIMEOUT_EXTENSIONS_MAX = 3;
@@ -82,8 +82,9 @@ export const TRICKLE_COMMANDS = 64;
 export const STALL_ROUND_TRIPS = 2.5;
 /** A disk counts as slow if a journal write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 500;
-/** A disk that is slow time after time is measured again after it has been idle for this long. */
+/** A disk that is slow time after time is measured again after this long without a write; less often while the cluster is idle. */
 export const PROBE_PAUSE_MS: Millis = 1_000;
+export const IDLE_PROBE_PAUSE_MS: Millis = 60_000;
 /** No disk is expected to take longer than this for a write, however long the previous one took. */
 export const USUAL_WRITE_MAX_MS: Millis = 5_000;
 /** One node is clearly slower than another if its delay exceeds SLOW_MS plus SLOWER_FACTOR times the other's; see `compareFitness`. */

@@ -113,6 +113,17 @@ describe.each(SEEDS.slice(0, 3))('the leadership, seed %i', (seed) => {
     expect(faults.filter(({ kiosk }) => kiosk !== sick)).toEqual([]);
   });
 
+  it('settles after a long outage on slow links, although commands have been waiting all that time', () => {
+    const site = openSite(seed);
+    site.faults = { ...NO_FAULTS, delayMin: 600, delayMax: 600 };
+    site.run(20_000);
+    for (const kiosk of [1, 2, 3]) site.isolate(kiosk);
+    const cancellations = [1, 2, 3].map((kiosk) => site.cancel(kiosk, `sale${kiosk}`));
+    site.run(30_000);
+    site.heal();
+    waitUntil(site, () => cancellations.every(({ result }) => result !== null), 20_000);
+  });
+
   it('stays after one slow write, and the disk is not blamed for long', () => {
     const site = openSite(seed);
     const [leader] = leaderFirst(site);

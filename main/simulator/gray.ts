@@ -7,6 +7,7 @@
  */
 import type { KioskId } from '../../shared/ballot';
 import type { CommandBody } from '../engine';
+import { IDLE_AFTER_MS } from '../paxos';
 import { endGrayFaults, fillLog, GRAY_FAULTS, type GrayFault, type GrayFaultName } from './grayFaults';
 import { checkIdle } from './idle';
 import { Random } from './random';
@@ -79,7 +80,8 @@ export function runGray(seed: number, cell = pickCell(seed), trace?: SiteOptions
   const preparing = [...sick].filter(([, fault]) => fault.prepare !== undefined);
   for (const [id, fault] of preparing) fault.prepare!(site, id);
   if (preparing.length > 0 && preparing.length < cell.members / 2) fillLog(site, healthy[0]!);
-  site.run(random.int(0, 2_000));
+  // An idle site sends fewer heartbeats, and so is slower to notice a fault.
+  site.run(random.int(0, 2_000) + (random.chance(0.1) ? IDLE_AFTER_MS : 0));
 
   const run = new GrayRun(site, cell, sick);
   for (const [id, fault] of sick) {
