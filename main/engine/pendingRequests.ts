@@ -50,6 +50,8 @@ export class PendingRequests {
    * any time, so they must not be reported as refused. A command stays here even after its client has stopped waiting.
    */
   private readonly inFlight = new Map<RequestId, Command>();
+  /** When the log was last seen to be stalled. */
+  private stalledAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly deps: Pick<EngineDeps, 'rules' | 'now' | 'submit' | 'emit'>,
@@ -170,20 +172,23 @@ export class PendingRequests {
   /** Ends the requests that have waited too long. `hasProblem` means that this kiosk must not sell; `Replica` describes the others. */
   tick({ hasProblem, isStalled, isElecting }: Readonly<Record<'hasProblem' | 'isStalled' | 'isElecting', boolean>>): void {
     const now = this.deps.now();
+    if (isStalled) this.stalledAt = now;
     const isBlocked = hasProblem || isStalled;
     for (const request of this.all()) {
       const { command, startedAt, deadlineAt } = request;
       const isLate = now >= deadlineAt;
-      if (!isLate && !isBlocked) continue;
+      // A request that has sat through a stall is late already, even if the log moves again. No customer waits for a membership change.
+      const hasStalled = this.stalledAt >= startedAt && command.op !== 'change';
+      if (!isLate && !isBlocked && !hasStalled) continue;
       const waitedMs = now - startedAt;
       // Do not refuse a request to add a kiosk: the leader may be holding it until the new kiosk has caught up.
       if (this.mayRefuse(command) && (isBlocked || !isAddMember(command))) {
-        if (isLate || waitedMs >= (isElecting && !hasProblem ? STALLED_REQUEST_MS : NO_MAJORITY_MS))
+        if (isLate || waitedMs >= (!isBlocked || (isElecting && !hasProblem) ? STALLED_REQUEST_MS : NO_MAJORITY_MS))
           this.giveUp(request, { kind: 'no_majority' });
         continue;
       }
-      // No customer waits for a membership change, and a request that the ledger has served waits only for this kiosk's own disk.
-      const endsEarly = isStalled && command.op !== 'change' && !this.results.wasServedOffline(command.requestId);
+      // A request that the ledger has served waits only for this kiosk's own disk.
+      const endsEarly = hasStalled && !this.results.wasServedOffline(command.requestId);
       if (isLate || (endsEarly && waitedMs >= STALLED_REQUEST_MS)) this.giveUp(request, { kind: 'timeout' });
     }
   }

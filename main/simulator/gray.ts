@@ -10,6 +10,7 @@ import type { CommandBody } from '../engine';
 import { IDLE_AFTER_MS } from '../paxos';
 import { endGrayFaults, fillLog, GRAY_FAULTS, type GrayFault, type GrayFaultName } from './grayFaults';
 import { checkIdle } from './idle';
+import { EPOCH_MS } from './kiosk';
 import { Random } from './random';
 import { type ClientRequest, Site, type SiteOptions } from './site';
 import { assertRule } from './violation';
@@ -20,10 +21,14 @@ const RESPONSE_MS = 1_500;
 const ELECTION_ROUND_TRIPS = 6;
 const FAULT_MS = 14_000;
 const LAST_CHECK_MS = 100;
+/** How long a site may take to recover once most of its clocks have been corrected. */
+const CLOCK_REPAIR_MS = 60_000;
 /** The default timeout of the command-line client. */
 const CLIENT_TIMEOUT_MS = 5_000;
 const CUSTOMER_INTERVAL_MS = { min: 200, max: 2_500 };
 const RESERVE_SIZE = 60;
+/** Sales end on the day after the run, so that a wrong clock can end them. */
+const SALES_END = new Date(EPOCH_MS + 24 * 60 * 60 * 1_000).toISOString();
 
 /** One combination of faults. The first fault hits the leader or a follower, and the second one hits another follower. */
 export interface Cell {
@@ -74,6 +79,7 @@ export function runGray(seed: number, cell = pickCell(seed), trace?: SiteOptions
   });
   const ids = [...site.kiosks.keys()];
   site.changeMembership(site.awaitLeader(), 'leader', random.pick(ids));
+  site.submit(ids[0]!, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: SALES_END } });
   checkIdle(site, 1_500);
   const sick = placeFaults(site, random, cell);
   const healthy = ids.filter((id) => !sick.has(id));
@@ -111,7 +117,7 @@ function placeFaults(site: Site, random: Random, { atLeader, faults }: Cell): Re
 function checkRecovery(site: Site, healthy: readonly KioskId[], sick: ReadonlyMap<KioskId, GrayFault>): void {
   // Without a majority of its members' data, a site waits for the operator's `recover`.
   if ([...sick.values()].filter(({ shownAs }) => shownAs.includes('lost')).length > site.kiosks.size / 2) return;
-  site.run(GRACE_MS);
+  site.run(sick.size > 1 && [...sick.values()].every(({ shownAs }) => shownAs.includes('clock')) ? CLOCK_REPAIR_MS : GRACE_MS);
   checkIdle(site);
   for (const id of healthy) {
     const sale = site.buy(id);
@@ -137,6 +143,8 @@ class GrayRun {
   /** Whether a healthy majority exists, and whether no majority can vote in time. If neither is true, the kiosk may work either way. */
   private readonly mustBeOnline: boolean;
   private readonly mustBeOffline: boolean;
+  /** The one cell in which the rule is impossible: nobody can tell a majority of clocks that jump ahead from clocks that are corrected. */
+  private readonly isMajorityAhead: boolean;
 
   constructor(
     private readonly site: Site,
@@ -146,6 +154,7 @@ class GrayRun {
     const faults = [...sick.values()];
     this.mustBeOnline = faults.filter(({ votes }) => votes !== 'yes').length < cell.members / 2;
     this.mustBeOffline = faults.filter(({ votes }) => votes === 'no').length > cell.members / 2;
+    this.isMajorityAhead = cell.faults.filter((name) => name === 'clock a year ahead').length > cell.members / 2;
     // If the majority depends on a link that is steadily slow, the kiosk stays online and its round trips are added.
     const roundTripMs = this.mustBeOnline ? 0 : Math.max(...faults.map((fault) => fault.roundTripMs ?? 0));
     this.checkedFrom = site.now + GRACE_MS + ELECTION_ROUND_TRIPS * roundTripMs;
@@ -173,7 +182,7 @@ class GrayRun {
       if (isChecked) assertRule(tookMs <= this.responseMs, 'served in time', `${what} takes more than ${this.responseMs} ms`);
       if (request.respondedAt === undefined) continue;
       this.waiting.delete(waiter);
-      if (isChecked && (this.mustBeOnline || this.cell.reserves))
+      if (isChecked && (this.mustBeOnline || this.cell.reserves) && !this.isMajorityAhead)
         assertRule(request.result?.ok === true, 'served', `${what} gets ${JSON.stringify(request.result ?? request.failure)}`);
       if (isChecked && this.mustBeOnline) assertRule(!isFromLedger(request), 'stays online', `${what} is served offline`);
       this.continueCustomer(request);

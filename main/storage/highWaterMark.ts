@@ -50,9 +50,15 @@ export class HighWaterMark {
 
   /** Opens the mark for writing. `lastId` is the number of the newest journal record. */
   static async open(options: MarkOptions, incarnation: Incarnation, lastId: number): Promise<HighWaterMark> {
-    const openAt = async (file: string) => new HighWaterMark(file, await openMarkFile(file, lastId), lastId);
+    // A mark that this user may no longer read can't be withdrawn. If it is final, it would later vouch for an old copy of the journal.
+    const [file, fallback] = markPaths(options, incarnation);
+    if (lastId > 1 && (await readMark(fallback)) === null)
+      await readFile(file).catch((error: NodeJS.ErrnoException) => {
+        if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw ioError('load', file, error);
+      });
+    const openAt = async (at: string) => new HighWaterMark(at, await openMarkFile(at, lastId), lastId);
     const mark = await createMark(options, incarnation, openAt);
-    const otherFile = markPaths(options, incarnation).find((file) => file !== mark.file) ?? mark.file;
+    const otherFile = mark.file === file ? fallback : file;
     try {
       if ((await readMarkFile(otherFile)).isFinal) await (await openMarkFile(otherFile, lastId)).close();
     } catch (error) {

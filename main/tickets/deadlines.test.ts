@@ -124,6 +124,12 @@ describe('after a clock was a year ahead', () => {
     expect([tickets.deadline, canSell(DURING_MATCH), canSell(MATCH_END)]).toEqual([MATCH_END, true, false]);
   });
 
+  it('such an event also ends if the time is corrected only after its end', () => {
+    change(WRONG, { kind: 'open', event: 'match' });
+    setTime(tickets, MATCH_END + 1);
+    expect(canSell(MATCH_END + 1)).toBe(false);
+  });
+
   it('a hold returns if its tickets are free, and is otherwise listed until it is released or would have expired', () => {
     for (const [n, name] of [
       [50, 'Smith'],

@@ -7,6 +7,9 @@ import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
 
+/** Setting the time back by no more than this does not undo a reopening, because the event had ended by either time. */
+const SMALL_CLOCK_ERROR_MS = 3_600_000;
+
 /**
  * The number of shares that stay in the pool when the remaining tickets are divided among the kiosks' reserves. Each kiosk gets at most
  * remaining / (kiosks + RETAINED_SHARES) tickets, so reserves shrink as the event sells out.
@@ -200,8 +203,9 @@ export class Pool {
     this.holds.expire(now);
     if (now < before) this.holds.restore(now, this.available);
     // If the time was set back after the event was reopened, and now passes the end of sales for real, the reopening was only the answer
-    // to a wrong clock. The end then applies again.
-    if (reopening === undefined || before >= reopening.end || now < reopening.end || now >= reopening.at) return;
+    // to a wrong clock. The end then applies again. It also does if it had already passed when a large error was corrected.
+    if (reopening === undefined || now < reopening.end || now >= reopening.at) return;
+    if (before >= reopening.end && reopening.at - now <= SMALL_CLOCK_ERROR_MS) return;
     if (reopening.salesEnd !== undefined) this.spec = { ...this.spec, salesEnd: reopening.salesEnd };
     this.isReopened = false;
     this.reopening = undefined;

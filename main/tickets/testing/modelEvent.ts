@@ -112,7 +112,7 @@ export class ModelEvent {
     const oldestFirst = now < before ? [...this.lapsed].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })) : [];
     for (const [id, { n, until }] of oldestFirst) if (now < until && n <= this.available()) move(id, this.lapsed, this.holds);
     const { lifted } = this;
-    if (lifted === null || !(before < lifted.salesEnd && lifted.salesEnd <= now && now < lifted.at)) return;
+    if (lifted === null || !(lifted.salesEnd <= now && now < lifted.at - (before < lifted.salesEnd ? 0 : 60 * 60_000))) return;
     this.salesEnd = lifted.salesEnd;
     this.lifted = null;
   }
