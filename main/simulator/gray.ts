@@ -152,7 +152,7 @@ class GrayRun {
     private readonly sick: ReadonlyMap<KioskId, GrayFault>,
   ) {
     const faults = [...sick.values()];
-    this.mustBeOnline = faults.filter(({ votes }) => votes !== 'yes').length < cell.members / 2;
+    this.mustBeOnline = faults.length < cell.members / 2 || faults.every(({ votes }) => votes === 'yes');
     this.mustBeOffline = faults.filter(({ votes }) => votes === 'no').length > cell.members / 2;
     this.isMajorityAhead = cell.faults.filter((name) => name === 'clock a year ahead').length > cell.members / 2;
     // If the majority depends on a link that is steadily slow, the kiosk stays online and its round trips are added.
