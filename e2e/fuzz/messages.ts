@@ -19,6 +19,7 @@ const STATUS = {
   clock: 0,
   wrongClock: false,
   behind: false,
+  majorityMs: 0,
   quietMs: 0,
 };
 const MEMBER = { kiosk: 2, incarnation: '0123456789abcdef', name: 'Two', host: '127.0.0.1', port: 7402, priority: 0 };

@@ -170,6 +170,7 @@ export const IDLE_STATUS: PeerStatus = {
   version: 1,
   firstSlot: 1,
   behind: false,
+  majorityMs: 0,
   quietMs: 0,
 };
 

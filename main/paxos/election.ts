@@ -239,7 +239,7 @@ export class Election {
 
   /** How long the leader's majority takes to vote, not counting the network. It is 0 unless a member that the leader needs is slow. */
   get leaderVoteMs(): Millis {
-    if (!this.claim().claims) return this.servingNeighbour()?.status?.voteMs ?? 0;
+    if (!this.claim().claims) return this.nextHop()?.status?.voteMs ?? 0;
     // This runs in every step, so skip the sorting in the usual case that no peer is slow. This node's own disk then makes no difference.
     return this.allNeighbours().some((neighbour) => getVoteMs(neighbour) > 0) ? this.measureMajority(getVoteMs, this.ownVoteMs) : 0;
   }
@@ -323,9 +323,15 @@ export class Election {
     return best;
   }
 
+  /** Returns the serving leader if it is directly reachable, or else a peer that reaches it. Returns null if there is neither. */
+  nextHop(): Neighbour | null {
+    const isRelay = (neighbour: Neighbour) => neighbour.status?.serves === true && !neighbour.status.claims && this.isReachable(neighbour);
+    return this.servingNeighbour() ?? this.allNeighbours().find(isRelay) ?? null;
+  }
+
   status(): PeerStatus {
     const { claims, serves } = this.claim();
-    const voteMs = claims ? Math.round(this.leaderVoteMs) : 0;
+    const voteMs = Math.round(this.leaderVoteMs);
     return {
       promised: this.core.promised,
       claims,
@@ -507,13 +513,13 @@ export class Election {
         { cause: 'suspended', ms: isSuspended ? SUSPENDED_DELAY_MS : 0 },
         { cause: 'disk', ms: this.ownVoteMs },
         { cause: 'processor', ms: health.pauseMs },
-        { cause: 'link', ms: this.measureMajority((neighbour) => this.measureLinkMs(neighbour)) },
         // If no member admits to being slow and the votes are missing all the same, the fault may be this leader's.
         { cause: 'votes', ms: overdueMs > 0 && this.leaderVoteMs === 0 ? overdueMs : 0 },
       ] as const
     ).toSorted((a, b) => b.ms - a.ms);
     return {
       behind: this.allNeighbours().some(({ status }) => status !== null && status.chosen > log.commitIndex + ALPHA),
+      majorityMs: Math.round(this.measureMajority((neighbour) => this.measureLinkMs(neighbour) + getVoteMs(neighbour), this.ownVoteMs)),
       wrongClock: this.clusterTime.isLocalClockWrong,
       ...(delay!.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay!.cause, ms: Math.round(delay!.ms) } }),
     };

@@ -1,24 +1,27 @@
 import type { PeerStatus } from './messages';
-import { SLOW_MS, SLOWER_FACTOR } from './timing';
+import { type Millis, SLOW_MS, SLOWER_FACTOR } from './timing';
 
 /** What decides how well a node can lead. Every node reports it in its heartbeats. */
-export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'wrongClock'>;
+export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wrongClock'>;
 
 /**
  * Returns a negative number if `a` should lead rather than `b`, a positive one if `b` should, and 0 if it makes no difference. This one
  * order decides who campaigns first, when a leader hands over, and to whom.
  *
- * A node that is behind comes last, because it has to catch up before it can serve. Then speed counts, and then a correct clock. Only a
- * large difference in speed counts, so that the leadership does not bounce between nodes that are all slow.
+ * A node that is behind comes last, because it has to catch up before it can serve. Then comes the speed of the node together with its
+ * majority, then its own speed, and then a correct clock. Only a large difference in speed counts, so that the leadership does not bounce
+ * between nodes that are all slow.
  */
 export function compareFitness(a: Fitness, b: Fitness): number {
+  const [aMs, bMs] = [a.delay?.ms ?? 0, b.delay?.ms ?? 0];
   return (
     Number(a.behind) - Number(b.behind) ||
-    Number(isFarSlower(a, b)) - Number(isFarSlower(b, a)) ||
+    compareTimes(a.majorityMs + aMs, b.majorityMs + bMs) ||
+    compareTimes(aMs, bMs) ||
     Number(a.wrongClock) - Number(b.wrongClock)
   );
 }
 
-function isFarSlower(a: Fitness, b: Fitness): boolean {
-  return (a.delay?.ms ?? 0) > SLOW_MS + SLOWER_FACTOR * (b.delay?.ms ?? 0);
+function compareTimes(a: Millis, b: Millis): number {
+  return Number(a > SLOW_MS + SLOWER_FACTOR * b) - Number(b > SLOW_MS + SLOWER_FACTOR * a);
 }

@@ -38,12 +38,11 @@ const statusSchema = z.object({
   firstSlot: slotSchema,
   /** Whether the node's commit index is more than a window behind a peer's. */
   behind: z.boolean(),
-  /**
-   * What delays the node most, and by how long: its disk, its links to a majority, its processor, or its slots that get no votes. A
-   * suspended node does not vote at all.
-   */
-  delay: z.strictObject({ cause: z.enum(['disk', 'link', 'processor', 'votes', 'suspended']), ms: z.int().min(0) }).optional(),
-  /** If the node leads and needs a slow or suspended member for its majority, how long that member takes to vote. */
+  /** What delays the node itself most, and by how long: its disk, its processor, or slots that get no votes. A suspended node never votes. */
+  delay: z.strictObject({ cause: z.enum(['disk', 'processor', 'votes', 'suspended']), ms: z.int().min(0) }).optional(),
+  /** How long the node would wait for the votes of a majority if it led, counting links and disks. */
+  majorityMs: z.int().min(0),
+  /** If the node's leader needs a slow or suspended member for its majority, how long that member takes to vote. */
   voteMs: z.int().min(0).optional(),
   /** The node's wall clock, in milliseconds since 1970. It may show any time. */
   clock: z.int(),

@@ -1,7 +1,7 @@
 import { isSameBallot, type Slot } from '../../shared/ballot';
 import type { Core } from './core';
 import type { Election } from './election';
-import { BATCH_WAIT_MS, type Millis, STALL_MS, STALL_ROUND_TRIPS, TRICKLE_COMMANDS, TRICKLE_MS } from './timing';
+import { BATCH_WAIT_MS, type Millis, STALL_MS, STALL_ROUND_TRIPS, TOO_SLOW_MEMORY_MS, TRICKLE_COMMANDS, TRICKLE_MS } from './timing';
 
 /** A moment, as a reading of `Health.runningMs` and of `ProgressMonitor.committedCount`. */
 export interface Mark {
@@ -23,6 +23,8 @@ export class ProgressMonitor {
   committedCount = 0;
   /** Since when this node has waited without seeing a commit, as a reading of `Health.runningMs`. Null while it does not wait. */
   private waitingSince: Millis | null = null;
+  /** When the leader last reported that its majority is too slow. */
+  private tooSlowAt: Millis = Number.NEGATIVE_INFINITY;
   private commitIndex: Slot;
 
   constructor(
@@ -46,13 +48,14 @@ export class ProgressMonitor {
 
     // If the leader knows that its majority is too slow, there is no need to wait and find out again with every command.
     const { leaderVoteMs } = this.election;
-    const isStuck = this.exceeds(Math.max(this.waitMs, leaderVoteMs), STALL_MS);
+    if (leaderVoteMs > STALL_MS + 2 * health.diskMs) this.tooSlowAt = health.runningMs;
+    const isTooSlow = leaderVoteMs > 0 && health.runningMs - this.tooSlowAt < TOO_SLOW_MEMORY_MS;
     // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time.
     const isTrickling =
       oldestCommand !== null &&
       this.committedCount - oldestCommand.committedCount < TRICKLE_COMMANDS &&
       this.exceeds(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, 2 * (leaderVoteMs + BATCH_WAIT_MS)));
-    this.isStalled = isStuck || isTrickling;
+    this.isStalled = this.exceeds(this.waitMs, STALL_MS) || isTrickling || isTooSlow;
   }
 
   /** Whether the next slot has been waiting too long for its votes. */

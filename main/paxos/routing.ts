@@ -262,19 +262,9 @@ export class Routing {
     }
   }
 
-  /**
-   * Returns the node to forward commands to: the serving leader if it is directly reachable, or else a peer that reaches it and can
-   * relay them. Returns null if there is no such node, or if this node has been removed.
-   */
+  /** Returns the node to forward commands to, or null if there is none or this node has been removed. */
   private nextHop(): KioskId | null {
-    if (this.core.isRemoved) return null;
-    const leader = this.servingLeader();
-    if (leader !== null) return leader;
-    for (const neighbour of this.election.allNeighbours()) {
-      const { status } = neighbour;
-      if (status?.serves === true && !status.claims && this.election.isReachable(neighbour)) return neighbour.peer.kiosk;
-    }
-    return null;
+    return this.core.isRemoved ? null : (this.election.nextHop()?.peer.kiosk ?? null);
   }
 
   /**

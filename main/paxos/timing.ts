@@ -80,6 +80,8 @@ export const TRICKLE_MS: Millis = 1_300;
 export const TRICKLE_COMMANDS = 64;
 /** How many round trips are added to STALL_MS and TRICKLE_MS. A command from a follower needs two, and the rest allows for jitter. */
 export const STALL_ROUND_TRIPS = 2.5;
+/** A majority that was too slow counts as such for this long, unless it becomes fast. Near the limit, the verdict would otherwise flicker. */
+export const TOO_SLOW_MEMORY_MS: Millis = 5_000;
 /** A disk counts as slow if a journal write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 500;
 /** A disk that is slow time after time is measured again after this long without a write; less often while the cluster is idle. */

@@ -144,9 +144,9 @@ function listFaults({ core, election }: ReplicaComponents): readonly Fault[] {
   });
 }
 
-/** A node's delay on its links or votes is left out, because the cause may lie with the other end. */
+/** Missing votes are left out, because the cause may lie with the other nodes. */
 function findReportedFault({ delay, behind }: Fitness, isLinkSlow: boolean): Fault['kind'] | null {
-  if (delay !== undefined && delay.ms > SLOW_MS && delay.cause !== 'link' && delay.cause !== 'votes') return delay.cause;
+  if (delay !== undefined && delay.ms > SLOW_MS && delay.cause !== 'votes') return delay.cause;
   return isLinkSlow ? 'link' : behind ? 'behind' : null;
 }
 

@@ -18,10 +18,12 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
     { members: 3, reserves: true, atLeader: true, faults: [fault, fault] },
   ];
   const commonFaults = ['fsync hangs', 'fsync takes 3 s', 'fsync takes 0.7 s', '30 % loss', '56 kbit/s', 'clock ten years behind'] as const;
-  it.each(commonFaults.flatMap(withSecond).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) => void runGray(1, cell));
+  const partlyLinked: Cell = { members: 5, reserves: false, atLeader: true, faults: ['linked to half of the others', 'fsync hangs'] };
+  it.each([1, 2, 3, 4])(`${describeCell(partlyLinked)}, seed %i`, (seed) => runGray(seed, partlyLinked));
+  it.each(commonFaults.flatMap(withSecond).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) => runGray(1, cell));
 
   const seeds = Array.from({ length: Math.ceil(CELLS.length / CELL_STRIDE) }, (_, index) => index * CELL_STRIDE);
-  it.each(seeds.map((seed) => [seed, describeCell(pickCell(seed))] as const))('seed %i: %s', (seed) => void runGray(seed));
+  it.each(seeds.map((seed) => [seed, describeCell(pickCell(seed))] as const))('seed %i: %s', (seed) => runGray(seed));
 });
 
 function openSiteWithReserves(seed: number, options: Parameters<typeof openSite>[1] = {}): Site {
@@ -146,6 +148,17 @@ describe.each(SEEDS.slice(0, 3))('the leadership, seed %i', (seed) => {
     expect(awaitResult(site, site.buy(3), 700)).toMatchObject({ ok: true });
     expect(site.leader()).toBe(3);
   });
+});
+
+it('a kiosk that reaches its leader only through a kiosk whose disk hangs knows that the log is stalled', () => {
+  const site = openSite(1);
+  const [leader, sick, relayed] = leaderFirst(site);
+  site.cut(leader, relayed, true);
+  site.hangDisk(sick, 60_000);
+  site.drawTimeout = () => 5_000;
+  site.buy(leader);
+  site.run(3_000);
+  expect(site.runUntil(() => !site.view(relayed).isStalled, 10_000)).toBe(false);
 });
 
 it('a thousand reads at once cost a few heartbeat rounds', () => {

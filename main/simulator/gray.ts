@@ -182,9 +182,10 @@ class GrayRun {
       if (isChecked) assertRule(tookMs <= this.responseMs, 'served in time', `${what} takes more than ${this.responseMs} ms`);
       if (request.respondedAt === undefined) continue;
       this.waiting.delete(waiter);
-      if (isChecked && (this.mustBeOnline || this.cell.reserves) && !this.isMajorityAhead)
+      const mustBeOnline = this.mustBeOnlineAt(at);
+      if (isChecked && (mustBeOnline || this.cell.reserves) && !this.isMajorityAhead)
         assertRule(request.result?.ok === true, 'served', `${what} gets ${JSON.stringify(request.result ?? request.failure)}`);
-      if (isChecked && this.mustBeOnline) assertRule(!isFromLedger(request), 'stays online', `${what} is served offline`);
+      if (isChecked && mustBeOnline) assertRule(!isFromLedger(request), 'stays online', `${what} is served offline`);
       this.continueCustomer(request);
     }
     if (site.now >= this.checkedFrom && site.now < this.end)
@@ -192,12 +193,22 @@ class GrayRun {
     return false;
   }
 
+  /**
+   * A leader that lacks links may need a particular disk, whose fault shows only at the first write. The first sales are then in time, but
+   * may be served offline while the leadership moves.
+   */
+  private mustBeOnlineAt(at: number): boolean {
+    const hidesFault =
+      this.cell.faults.includes('linked to half of the others') && this.cell.faults.some((name) => name.startsWith('fsync'));
+    return this.mustBeOnline && !(hidesFault && at < this.firstSaleAt + GRACE_MS);
+  }
+
   private checkStatus(id: KioskId): void {
     const { site } = this;
     const { faults, isStalled, clockDispute, peers, members } = site.view(id);
     const { problem } = site.kiosk(id).engine!;
     assertRule(problem === null, 'served', `kiosk ${id} refuses to sell: ${problem?.code}`);
-    if (this.mustBeOnline) assertRule(!isStalled, 'true status', `kiosk ${id} says that it is offline`);
+    if (this.mustBeOnlineAt(site.now)) assertRule(!isStalled, 'true status', `kiosk ${id} says that it is offline`);
     for (const kiosk of [...faults.map((fault) => fault.kiosk), ...(clockDispute?.wrong ?? [])])
       assertRule(this.sick.has(kiosk), 'true status', `kiosk ${id} blames kiosk ${kiosk}`);
     // Nobody can know of a disk's fault before something is written to that disk.

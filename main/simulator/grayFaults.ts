@@ -39,6 +39,15 @@ export const GRAY_FAULTS = {
   'MTU black hole': badLine({ bytesMax: 1_200 }, []),
   'hears nothing': cutLinks((site, kiosk, other) => site.cutOneWay(other, kiosk)),
   'is not heard': cutLinks((site, kiosk, other) => site.cutOneWay(kiosk, other)),
+  'linked to half of the others': {
+    votes: 'late',
+    shownAs: [],
+    start: (site, kiosk) => {
+      const others = [...site.kiosks.keys()].filter((other) => other !== kiosk);
+      const first = site.random.int(0, others.length / 2);
+      for (const other of others.slice(first, first + others.length / 2)) site.cut(kiosk, other);
+    },
+  },
 
   'clock ten years behind': wrongClock(-10 * YEAR_MS),
   'clock a year ahead': wrongClock(YEAR_MS),

@@ -23,6 +23,9 @@ export function findClockWarning(facts: ClockFacts): LocalizedMessage | null {
     return !canPropose && isClearlyAfter(logTime, siteTime) ? localized('clock_before_log', format(siteTime), format(logTime)) : null;
   const { clocks, wrong } = clockDispute;
   const listTimes = (listed: typeof clocks) => listed.map(({ kiosk, time }) => `${kiosk}: ${format(time)}`).join('; ');
+  const times = clocks.map(({ time }) => time);
+  if (wrong.length === 0 && clocks.length > 1 && !isClearlyAfter(Math.max(...times), Math.min(...times)))
+    return localized('clocks_changed', format(times[0]!), format(siteTime));
   if (wrong.length === 0) return localized('clocks_differ', listTimes(clocks), format(siteTime));
   if (!wrong.includes(self))
     return localized('clock_of_other', listTimes(clocks.filter(({ kiosk }) => wrong.includes(kiosk))), format(siteTime));

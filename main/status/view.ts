@@ -99,7 +99,9 @@ function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }:
   if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };
   const { faults, canPropose, reachesMajority, isStalled } = replica;
   // An election that a half-broken member holds up counts as a stall, because the member is what the operator has to know about.
-  if (canPropose || (isStalled && reachesMajority && faults.some(({ kind }) => kind !== 'silent'))) return { kind: 'stalled', faults };
+  const halfBroken = faults.filter(({ kind }) => kind !== 'silent');
+  if (canPropose || (isStalled && reachesMajority && halfBroken.length > 0))
+    return { kind: 'stalled', faults: [...halfBroken, ...faults.filter(({ kind }) => kind === 'silent')] };
   return { kind: reachesMajority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 

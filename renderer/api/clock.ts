@@ -7,12 +7,22 @@ export function getSiteTime(): number {
   return Date.now() - (getCached('view')?.clockOffMs ?? 0);
 }
 
-/** Returns `getSiteTime()`, and re-renders the component with a new value every `intervalMs` milliseconds. */
+/** How often `useNow` looks at the clock. */
+const CHECK_INTERVAL_MS = 1_000;
+
+/**
+ * Returns `getSiteTime()`, and re-renders the component with a new value every `intervalMs` milliseconds, or within a second if a clock is
+ * corrected by more than that.
+ */
 export function useNow(intervalMs: number): number {
   const [now, setNow] = useState(getSiteTime);
   useEffect(() => {
-    const timer = setInterval(() => setNow(getSiteTime()), intervalMs);
+    const checkMs = Math.min(intervalMs, CHECK_INTERVAL_MS);
+    const timer = setInterval(() => {
+      const time = getSiteTime();
+      if (Math.abs(time - now) > intervalMs - checkMs / 2) setNow(time);
+    }, checkMs);
     return () => clearInterval(timer);
-  }, [intervalMs]);
+  }, [intervalMs, now]);
   return now;
 }

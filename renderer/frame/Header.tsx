@@ -140,7 +140,8 @@ function describeConnection(view: KioskView): string {
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);
   const leaderText = view.leader === null ? messages.majority.noLeader : messages.majority.leader(view.leader);
-  return `${messages.majority.reached(view.reachableMemberCount, view.memberCount)} · ${leaderText}`;
+  const detail = view.notSellingCause?.kind === 'stalled' ? messages.majority.stalled : leaderText;
+  return `${messages.majority.reached(view.reachableMemberCount, view.memberCount)} · ${detail}`;
 }
 
 const LOCK_MINUTE_OPTIONS = [1, 5, 15, 0] as const;

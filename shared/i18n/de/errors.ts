@@ -76,7 +76,7 @@ const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string
   processor: { what: 'hat einen überlasteten Prozessor', remedy: 'andere Programme auf diesem Gerät schließen' },
   link: {
     what: 'hat eine Verbindung zu diesem Kiosk, die langsam ist oder Pakete verliert',
-    remedy: 'Netzwerkkabel oder WLAN beider prüfen',
+    remedy: 'Kabel oder WLAN prüfen, und ob eines der Geräte überlastet ist',
   },
   behind: { what: 'holt den Stand der anderen auf', remedy: 'ihn eingeschaltet lassen' },
 };
@@ -101,11 +101,12 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
       return `dieser Kiosk erreicht ${cause.reached} von ${cause.members} Mitgliedern, zum Verkaufen ist eine Mehrheit nötig; die anderen starten oder das Netzwerk prüfen`;
     case 'electing':
       return `dieser Kiosk erreicht ${cause.reached} von ${cause.members} Mitgliedern; sie wählen gerade einen Hauptkiosk`;
-    case 'stalled':
-      return [
-        'zu wenige Kioske antworten rechtzeitig',
-        ...cause.faults.map(({ kiosk, kind }) => `Kiosk ${kiosk} ${FAULTS[kind].what}`),
-      ].join('; ');
+    case 'stalled': {
+      const causes = cause.faults.map(({ kiosk, kind }) => `Kiosk ${kiosk} ${FAULTS[kind].what}`).join(', und ');
+      return causes === ''
+        ? 'zu wenige Kioske antworten rechtzeitig'
+        : `${causes}; daher antworten zu wenige rechtzeitig: einen davon wieder in Gang bringen`;
+    }
   }
 }
 
@@ -466,6 +467,8 @@ export const errors: Catalogue['errors'] = {
     `die Uhr eines anderen Kiosks wird nicht beachtet (Kiosk ${times}), denn die Zeit des Standorts ist ${siteTime}; bitte dort Uhr und Zeitzone prüfen`,
   clocks_differ: (times, siteTime) =>
     `die Uhren weichen voneinander ab (Kiosk ${times}), und für den Standort gilt ${siteTime}; bitte mit Ihrer Uhr vergleichen und jede falsche stellen`,
+  clocks_changed: (time, siteTime) =>
+    `die Uhren wurden verstellt und zeigen ${time}, für den Standort gilt aber noch ${siteTime}; bitte mit Ihrer Uhr vergleichen und sie stellen, falls sie falsch gehen`,
   clock_before_log: (time, logTime) =>
     `die Uhr dieses Rechners zeigt ${time}, aber die Zeit des Standorts war schon ${logTime}; bitte mit Ihrer Uhr vergleichen`,
   holds_lost: (events) =>

@@ -67,6 +67,7 @@ export const majority: Catalogue['majority'] = {
   reached: (n, total) => `${n} von ${total} ${total === 1 ? 'Kiosk' : 'Kiosken'}`,
   leader: (id) => `Hauptkiosk ${id}`,
   noLeader: 'kein Hauptkiosk',
+  stalled: 'zu langsam',
 };
 
 export const state: Catalogue['state'] = {

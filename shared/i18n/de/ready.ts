@@ -52,8 +52,11 @@ export const ready: Catalogue['ready'] = {
     notSellingRemedy: 'Gehen Sie zu diesem Kiosk. Sein Bildschirm nennt den Grund und was zu tun ist.',
   },
   slow: {
-    disk: { what: 'Langsame Festplatte', remedy: 'Starten Sie dieses Gerät neu. Bleibt die Festplatte langsam, ersetzen Sie den Kiosk.' },
-    link: { what: 'Langsame Verbindung', remedy: 'Prüfen Sie Netzwerkkabel oder WLAN, an jenem Kiosk und an diesem.' },
+    disk: {
+      what: 'Festplatte ist langsam oder hängt',
+      remedy: 'Starten Sie dieses Gerät neu. Bleibt die Festplatte langsam, ersetzen Sie den Kiosk.',
+    },
+    link: { what: 'Langsame Verbindung', remedy: 'Prüfen Sie Kabel oder WLAN, und ob eines der Geräte überlastet ist.' },
     processor: { what: 'Überlastet', remedy: 'Schließen Sie auf diesem Gerät andere Programme.' },
   },
   version: {

@@ -160,7 +160,7 @@ export const reserve: Catalogue['reserve'] = {
   savedHere: 'noch nicht gemeldet',
   checking: 'Das Netzwerk fiel während dieses Verkaufs aus. Geben Sie keine Tickets aus. Brechen Sie ihn ab, um weiterzuverkaufen.',
   cancelled: 'Der Abbruch ist gespeichert.',
-  notNow: 'Das ist zurzeit nicht möglich: Dieser Kiosk ist getrennt. Versuchen Sie es erneut, wenn das Netzwerk wieder da ist.',
+  notNow: 'Das ist zurzeit nicht möglich: Dieser Kiosk ist getrennt. Der Grund steht oben. Versuchen Sie es später erneut.',
   unprintable: (n) => `${formatSaleCount(n)} hier zurzeit nicht druckbar`,
   unprintableText: 'Verkäufe anderer Kioske werden gedruckt, sobald das Netzwerk wieder da ist.',
   reported: (n) => `${formatSaleCount(n)} gemeldet`,

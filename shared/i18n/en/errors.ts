@@ -120,7 +120,10 @@ const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string
   suspended: { what: 'has stopped voting', remedy: 'its screen says why, and what to do' },
   disk: { what: 'has a disk that is slow or hangs', remedy: 'restart that computer, and replace it if this goes on' },
   processor: { what: 'has an overloaded processor', remedy: 'close other programs on that computer' },
-  link: { what: 'has a link to this kiosk that is slow or loses packets', remedy: 'check the network cables or the Wi-Fi of both' },
+  link: {
+    what: 'has a link to this kiosk that is slow or loses packets',
+    remedy: 'check the cables or the Wi-Fi, and that neither computer is overloaded',
+  },
   behind: { what: 'is catching up with the others', remedy: 'leave it on' },
 };
 
@@ -470,6 +473,8 @@ export const errors = {
     `another kiosk's clock is ignored (kiosk ${times}), because the site's time is ${siteTime}; check the clock and the time zone there`,
   clocks_differ: (times: string, siteTime: string) =>
     `the clocks disagree (kiosk ${times}), and the site goes by ${siteTime}; compare them with your watch, and correct any that is wrong`,
+  clocks_changed: (time: string, siteTime: string) =>
+    `the clocks were changed and show ${time}, but the site still goes by ${siteTime}; compare them with your watch, and correct them if they are wrong`,
   clock_before_log: (time: string, logTime: string) =>
     `this machine's clock says ${time}, but the site's time was already ${logTime}; compare the clock with your watch`,
   holds_lost: (events: string) =>
@@ -562,7 +567,11 @@ export function notSelling(why: NotSelling, kiosk: number): string {
       return `this kiosk reaches ${why.reached} of ${why.members} members, but needs a majority to sell; start the others or check the network`;
     case 'electing':
       return `this kiosk reaches ${why.reached} of ${why.members} members; they are electing a leader`;
-    case 'stalled':
-      return ['too few kiosks answer in time', ...why.faults.map(({ kiosk, kind }) => `kiosk ${kiosk} ${FAULTS[kind].what}`)].join('; ');
+    case 'stalled': {
+      const causes = why.faults.map(({ kiosk, kind }) => `kiosk ${kiosk} ${FAULTS[kind].what}`).join(', and ');
+      return causes === ''
+        ? 'too few kiosks answer in time'
+        : `${causes}, so too few kiosks answer in time; get one of these working again`;
+    }
   }
 }

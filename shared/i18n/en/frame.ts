@@ -66,6 +66,7 @@ export const majority = {
   reached: (n: number, total: number) => `${n} of ${total} ${total === 1 ? 'kiosk' : 'kiosks'}`,
   leader: (id: number) => `kiosk ${id} leads`,
   noLeader: 'no leader',
+  stalled: 'too slow',
 };
 
 export const state = {

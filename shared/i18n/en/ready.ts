@@ -51,8 +51,8 @@ export const ready = {
     notSellingRemedy: 'Go to that kiosk. Its screen says why, and what to do.',
   },
   slow: {
-    disk: { what: 'Slow disk', remedy: 'Restart that computer. If the disk stays slow, replace the kiosk.' },
-    link: { what: 'Slow link', remedy: 'Check the network cables or the Wi-Fi, at that kiosk and at this one.' },
+    disk: { what: 'Disk is slow or hangs', remedy: 'Restart that computer. If the disk stays slow, replace the kiosk.' },
+    link: { what: 'Slow link', remedy: 'Check the cables or the Wi-Fi, and that neither computer is overloaded.' },
     processor: { what: 'Overloaded', remedy: 'Close other programs on that computer.' },
   },
   version: {

@@ -162,7 +162,7 @@ export const reserve = {
   savedHere: 'saved here, not yet reported',
   checking: 'The network failed during this sale. Don’t hand out any tickets. Cancel it to serve the next customer.',
   cancelled: 'The cancellation is saved.',
-  notNow: 'This is not possible now: this kiosk is cut off. Try again when the network is back.',
+  notNow: 'This is not possible now: this kiosk is cut off. The top of the screen says why. Try again later.',
   unprintable: (n: number) => `${formatSaleCount(n)} can’t be printed here now`,
   unprintableText: 'Sales from other kiosks will print when the network is back.',
   reported: (n: number) => `${formatSaleCount(n)} reported`,
