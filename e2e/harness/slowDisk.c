@@ -72,10 +72,12 @@ static void delay_calls(int listener, const char *delay_file) {
 
 int main(int argc, char **argv) {
   int listener = argc < 3 ? -1 : intercept_syncs();
+  pid_t program = getpid();
   pid_t helper = listener < 0 ? -1 : fork();
   if (helper == 0) {
     // The helper ends with the program, and holds none of its pipes open.
     prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (getppid() != program) return 0;
     for (int fd = 0; fd < listener; fd++) close(fd);
     delay_calls(listener, argv[1]);
     return 0;
