@@ -62,6 +62,7 @@ const READ_ONLY_IMPORTS =
 /** The modules that are allowed further `fs` functions, each with the functions that it may import and the reason. */
 const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
+  'operator/backupJobs.ts': ['utimes'], // corrects the dates of backups
   'operator/doctor/checks.ts': ['open'], // measures the disk
   'printing/escpos/link.ts': ['open'], // talks to a USB printer
   'site/installation.ts': ['rename'], // moves
