@@ -160,7 +160,17 @@ class Kiosk implements DriverListener {
       onChange: () => feed.scheduleUpdate(),
       log,
     });
-    this.links = new Links({ self, files, history, engine, driver, feed, log, onLostKiosk: () => this.checkBlockers() });
+    this.links = new Links({
+      self,
+      files,
+      history,
+      engine,
+      driver,
+      feed,
+      log,
+      onLostKiosk: () => this.checkBlockers(),
+      onIncident: () => {},
+    });
     const { links } = this;
     this.service = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
     this.outbox = this.service.outbox;

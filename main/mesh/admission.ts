@@ -1,5 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import { PROTOCOL_VERSION } from '../../shared/constants';
+import type { LinkReason } from '../../shared/domain/incidents';
 import { type Hello, helloSchema } from '../log/messages';
 import type { PeerKey } from '../site/peerKey';
 import type { LinkRefusal, MeshOptions } from './options';
@@ -19,10 +20,11 @@ type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKioskH
 
 /** Checks a peer's key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
 export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyOptions, peer: PeerKey | null): KeyCheck {
-  if (peer === null) return refuse('it is not a kiosk: it shows no key');
+  if (peer === null) return refuse('no-key', 'it is not a kiosk: it shows no key');
   const identity = keyring.identify(peer.link, peer.chain);
   if (identity === null) {
     return refuse(
+      peer.chain.length === 0 ? 'no-key' : 'unknown-key',
       peer.chain.length === 0
         ? 'it is not a kiosk: its key has no enrolment'
         : 'its key is not known here: it belongs to another site, or a stolen kiosk has enrolled it',
@@ -33,13 +35,20 @@ export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyO
   const trust = keyring.trustLevel(kiosk);
   if (trust === 'lost') {
     onLostKioskHandshake(kiosk);
-    return refuse(`it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`);
+    return refuse(
+      'before-restore',
+      `it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`,
+    );
   }
   if (trust === 'stolen')
-    return { ok: true, kiosk, refusal: { message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, isStolen: true } };
+    return {
+      ok: true,
+      kiosk,
+      refusal: { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, isStolen: true },
+    };
   if (trust === 'pinned' || acceptsVouched(kiosk)) return { ok: true, kiosk, refusal: null };
   const message = `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`;
-  return { ok: true, kiosk, refusal: { message } };
+  return { ok: true, kiosk, refusal: { reason: 'unlisted', message } };
 }
 
 /** Returns why a peer with this key may not link now, or null if it may. */
@@ -63,15 +72,17 @@ export function admit(
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
   if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION)
     return refuse(
+      'other-version',
       `kiosk ${kiosk} speaks protocol version ${protocol}, kiosk ${self.kiosk} version ${PROTOCOL_VERSION}: update the older one`,
     );
   const parsed = helloSchema.safeParse(value);
-  if (!parsed.success) return refuse(`the greeting of kiosk ${kiosk} could not be read`);
+  if (!parsed.success) return refuse('bad-hello', `the greeting of kiosk ${kiosk} could not be read`);
   const hello = parsed.data;
-  if (hello.kiosk !== kiosk) return refuse(`kiosk ${kiosk} claims to be kiosk ${hello.kiosk}, but its key says otherwise`);
-  if (hello.kiosk === self.kiosk) return refuse(`kiosk ${self.kiosk} runs twice: end one of the two`);
+  if (hello.kiosk !== kiosk) return refuse('bad-hello', `kiosk ${kiosk} claims to be kiosk ${hello.kiosk}, but its key says otherwise`);
+  if (hello.kiosk === self.kiosk) return refuse('runs-twice', `kiosk ${self.kiosk} runs twice: end one of the two`);
   if (hello.uid !== self.uid || hello.site !== self.site) {
     return refuse(
+      'bad-hello',
       `kiosk ${kiosk} belongs to site ${sanitizeForLog(hello.site)} (uid ${sanitizeForLog(hello.uid)}), kiosk ${self.kiosk} to site ${self.site} (uid ${self.uid}): give both the same site file`,
     );
   }
@@ -80,6 +91,6 @@ export function admit(
   return { ok: false, ...refusal };
 }
 
-function refuse(message: string): RefusalResult {
-  return { ok: false, message };
+function refuse(reason: LinkReason, message: string): RefusalResult {
+  return { ok: false, reason, message };
 }

@@ -200,6 +200,7 @@ export class Dialer {
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);
       callbacks.onRefused(`refused a link: ${refusal?.message}`);
+      if (refusal !== null) callbacks.onIncident({ kind: 'refused-link', reason: refusal.reason, kiosk: this.peer.kiosk, address });
       this.fail(REFUSED_RETRY_MS);
       return;
     }

@@ -4,6 +4,7 @@ import { Transform } from 'node:stream';
 import { afterAll, afterEach, expect } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import type { MeshIncident } from '../../shared/domain/incidents';
 import type { Hello, Message } from '../log/messages';
 import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
@@ -81,6 +82,7 @@ export class TestMesh {
   readonly links: string[] = [];
   readonly messages: Message[] = [];
   readonly refusals: string[] = [];
+  readonly incidents: MeshIncident[] = [];
   /** The slots at which other kiosks have reported that this one was removed. */
   readonly removed: number[] = [];
   /** The peers that have reported a different log. "2 of 3" means that kiosk 2 has a log of generation 3. */
@@ -169,6 +171,7 @@ export class TestNetwork {
         node.record(node.messages, message);
       },
       onRefused: (message) => node.record(node.refusals, message),
+      onIncident: (incident) => node.record(node.incidents, incident),
     });
     this.onCleanup(() => node.mesh.close());
     return node;

@@ -1,6 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
+import type { MeshIncident } from '../../shared/domain/incidents';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type Engine, haveLogsDiverged } from '../engine';
@@ -38,6 +39,7 @@ export interface LinksDeps {
   readonly feed: ViewFeed;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   readonly onLostKiosk: () => void;
+  readonly onIncident: (incident: MeshIncident) => void;
   readonly log: (line: string) => void;
 }
 
@@ -145,6 +147,7 @@ export class Links {
       },
       // The message might say that this kiosk has stopped selling, so log it only after that state is saved in the fence file.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
+      onIncident: this.deps.onIncident,
     });
     // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
     if (this.closePromise !== null) await this.mesh.close();
@@ -263,7 +266,7 @@ export class Links {
     if (members.some((member) => member.kiosk === kiosk && member.incarnation === incarnation)) return null;
     const linkedPeer = engine.view(performance.now()).peers.find((peer) => peer.kiosk === kiosk);
     if (linkedPeer === undefined || linkedPeer.incarnation === incarnation || linkedPeer.heardMs > PEER_SILENCE_TIMEOUT_MS) return null;
-    return { message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
+    return { reason: 'runs-twice', message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
 
   private onConnected(hello: Hello, address: string): void {
@@ -327,12 +330,14 @@ export class Links {
 function findLinkRefusal(hello: Hello, self: KioskId, ownStatus: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
   if (haveLogsDiverged(hello, ownStatus)) {
     return {
+      reason: 'other-log',
       message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${ownStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
       standing: ownStatus,
     };
   }
   if (removedFrom === null) return null;
   return {
+    reason: 'retired',
     message: `kiosk ${hello.kiosk} was removed from the site at slot ${removedFrom}; add it again with add_kiosk ${hello.kiosk}`,
     removedFrom,
   };

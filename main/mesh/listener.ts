@@ -8,7 +8,7 @@ import type { Hello } from '../log/messages';
 import { readPeerKey } from '../site/peerKey';
 import { admit, checkKey, findKeyRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
-import type { LinkCallbacks, MeshOptions } from './options';
+import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
 import { describeOversizedMessage, isOversizedMessageError } from './refusals';
 import {
   CLOSE_GRACE_MS,
@@ -45,9 +45,10 @@ export class Listener {
     private readonly options: MeshOptions,
     private readonly callbacks: LinkCallbacks,
   ) {
-    this.limiter = new ConnectionLimiter((address) =>
-      callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`),
-    );
+    this.limiter = new ConnectionLimiter((address) => {
+      callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`);
+      callbacks.onIncident({ kind: 'refused-link', reason: 'too-many-connections', address });
+    });
     this.tlsServer = tls.createServer(
       {
         ...tlsOptions(options.keys),
@@ -153,7 +154,7 @@ export class Listener {
 
   private onHandshakeError({ code }: NodeJS.ErrnoException, socket: TLSSocket): void {
     // Log only TLS protocol errors. Any other error just means that the connection was lost.
-    if (code?.startsWith('ERR_SSL')) this.refuse(socket, `it is not a kiosk: it shows no key (${code})`);
+    if (code?.startsWith('ERR_SSL')) this.refuse(socket, { reason: 'no-key', message: `it is not a kiosk: it shows no key (${code})` });
     else socket.destroy();
   }
 
@@ -166,23 +167,28 @@ export class Listener {
     }
     const check = checkKey(this.options, peer);
     if (check.ok) this.http.emit('connection', socket);
-    else this.refuse(socket, check.message);
+    else this.refuse(socket, check);
   }
 
-  private refuse(socket: TLSSocket, reason: string): void {
-    this.callbacks.onRefused(`refused a link from ${peerAddress(socket)}: ${reason}`);
+  private refuse(socket: TLSSocket, { reason, message }: LinkRefusal): void {
+    const address = peerAddress(socket);
+    this.callbacks.onRefused(`refused a link from ${address}: ${message}`);
+    this.callbacks.onIncident({ kind: 'refused-link', reason, address });
     socket.destroy();
   }
 
   private authorize(socket: Socket, next: (error?: Error) => void): void {
     // Check the key again, because the keyring may have changed since the handshake.
-    const check = checkKey(this.options, readPeerKey(socket.request.socket as TLSSocket));
+    const tlsSocket = socket.request.socket as TLSSocket;
+    const check = checkKey(this.options, readPeerKey(tlsSocket));
     const admission = admit(this.options, socket.handshake.auth, check);
     const refusal = admission.ok ? this.options.findLinkRefusal(admission.hello) : admission;
     if (admission.ok) socket.data = admission.hello;
     if (refusal === null) next();
     else {
       this.callbacks.onRefused(`refused a link: ${refusal.message}`);
+      const kiosk = check.ok ? check.kiosk : undefined;
+      this.callbacks.onIncident({ kind: 'refused-link', reason: refusal.reason, kiosk, address: peerAddress(tlsSocket) });
       next(Object.assign(new Error(refusal.message), { data: refusal }));
     }
   }

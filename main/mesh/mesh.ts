@@ -40,6 +40,9 @@ export class Mesh {
     onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message) => this.refusals.add(message),
+    onIncident: (incident) => {
+      if (!this.closed) this.options.onIncident(incident);
+    },
     onRefusedBy: (kiosk, value) => this.onRefusedBy(kiosk, value),
   };
   /** When `closeDisallowedLinks` first saw that a link is no longer allowed. The link is closed `REMOVED_GRACE_MS` later. */
@@ -202,6 +205,8 @@ export class Mesh {
     this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
+    if (this.options.keyring.trustLevel(hello.kiosk) === 'vouched')
+      this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
     this.options.onConnected(hello, address);
   }
 
@@ -225,6 +230,7 @@ export class Mesh {
       this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, parsed.data);
       return;
     }
+    this.options.onIncident({ kind: 'refused-message', reason: 'unreadable', kiosk });
     const type = messageType(value);
     if (KNOWN_TYPES.has(type)) {
       const [issue] = parsed.error.issues;

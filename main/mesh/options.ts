@@ -1,5 +1,6 @@
 import type { TLSSocket } from 'node:tls';
 import type { KioskId, Slot } from '../../shared/ballot';
+import type { LinkReason, MeshIncident } from '../../shared/domain/incidents';
 import type { Hello, LogStatus, Message } from '../log/messages';
 import type { Keyring } from '../site/keyring';
 import type { PeerKey } from '../site/peerKey';
@@ -25,6 +26,7 @@ export type PairingHandler = (socket: TLSSocket, peer: PeerKey, onAuthenticated:
 
 /** The reason for refusing a link, as it is sent to the refused kiosk. The field names are part of the wire format. */
 export interface LinkRefusal {
+  readonly reason: LinkReason;
   readonly message: string;
   /** If the refused kiosk has been removed from the site, the slot at which its membership ended. */
   readonly removedFrom?: Slot;
@@ -72,6 +74,8 @@ export interface MeshOptions {
   onMessage(from: { readonly kiosk: KioskId; readonly incarnation: string }, message: Message): void;
   /** Called with a log line when either side refuses a link or a message. Identical lines are reported at most once a minute. */
   onRefused(message: string): void;
+  /** Called for every incident, however often it repeats, so it must be cheap. */
+  onIncident(incident: MeshIncident): void;
 }
 
 /** One end of a link: a client or server socket of socket.io. */
@@ -91,6 +95,7 @@ export interface LinkCallbacks {
   onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
   onUnlink(kiosk: KioskId, socket: LinkSocket): void;
   onRefused(message: string): void;
+  onIncident(incident: MeshIncident): void;
   /** Called when the peer refuses the link. `value` is the `LinkRefusal` that it sent, not yet validated. */
   onRefusedBy(kiosk: KioskId, value: unknown): void;
 }

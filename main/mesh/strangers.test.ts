@@ -107,13 +107,18 @@ describe('strangers (S15)', () => {
     expect(admit(self, makeHello(1), keyOf(1))).toEqual({ ok: true, hello: makeHello(1) });
     for (const check of [
       keyOf(3),
-      { ...keyOf(1), refusal: { message: 'stolen', isStolen: true } },
-      { ok: false, message: 'unknown' } as const,
+      { ...keyOf(1), refusal: { reason: 'stolen', message: 'stolen', isStolen: true } } as const,
+      { ok: false, reason: 'unknown-key', message: 'unknown' } as const,
     ])
       expect(admit(self, makeHello(1), check)).toMatchObject({ ok: false });
     for (const value of [null, undefined, 7, 'hello', [], { ...makeHello(1), kiosk: '1' }])
-      expect(admit(self, value, keyOf(1))).toEqual({ ok: false, message: 'the greeting of kiosk 1 could not be read' });
+      expect(admit(self, value, keyOf(1))).toEqual({
+        ok: false,
+        reason: 'bad-hello',
+        message: 'the greeting of kiosk 1 could not be read',
+      });
     expect(admit(self, { protocol: 9, shape: 'new' }, keyOf(1))).toEqual({
+      reason: 'other-version',
       ok: false,
       message: `kiosk 1 speaks protocol version 9, kiosk 2 version ${PROTOCOL_VERSION}: update the older one`,
     });

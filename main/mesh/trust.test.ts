@@ -83,10 +83,16 @@ describe('a vouched kiosk', () => {
     await five.waitForRefusal(/it refused: kiosk 5 is neither in the site file nor in the log/);
     expect(two.refusals).toContain('unlisted at port 7405');
     expect(two.links).toEqual(['+5', '-5']);
+    expect(two.incidents.slice(0, 2)).toEqual([
+      { kind: 'vouched-link', kiosk: 5, address: '127.0.0.1' },
+      { kind: 'refused-link', reason: 'unlisted', kiosk: 5, address: '127.0.0.1' },
+    ]);
   });
 
   it('is not believed unless it is accepted', async () => {
-    const four = await network.startMesh(4, await enrol(4, keys1), { findLinkRefusal: () => ({ message: 'go away', removedFrom: 9 }) });
+    const four = await network.startMesh(4, await enrol(4, keys1), {
+      findLinkRefusal: () => ({ reason: 'retired', message: 'go away', removedFrom: 9 }),
+    });
     const two = await network.startMesh(2, keys2, { acceptsVouched: () => false, peers: [at(4, four)] });
     await two.waitForRefusal(/it refused: go away/);
     expect(two.removed).toEqual([]);
@@ -182,6 +188,7 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
 
 describe('another log of the site', () => {
   const newerLogRefusal: LinkRefusal = {
+    reason: 'other-log',
     message: 'kiosk 2 is of generation 2 of the site',
     standing: { generation: 2, recovery: '9.2:b', openMs: null, soldMs: null, recoveries: [{ incarnation: 'incarnation2', ms: 5 }] },
   };
@@ -266,7 +273,7 @@ describe.concurrent('after a time limit', () => {
     const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)], ...(side === 'the dialling' ? { findLinkRefusal } : {}) });
     await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
     const [remover, removedNode] = side === 'the listening' ? [listener, dialer] : [dialer, listener];
-    refusal.now = { message: 'it was removed from the site at slot 9', removedFrom: 9 };
+    refusal.now = { reason: 'retired', message: 'it was removed from the site at slot 9', removedFrom: 9 };
     const startedAt = performance.now();
     const timer = setInterval(() => remover.mesh.closeDisallowedLinks(), 50);
     await removedNode.until(() => removedNode.removed.includes(9));
