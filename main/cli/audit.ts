@@ -35,9 +35,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
 
 async function auditHistories(histories: readonly string[], { site: siteFile, fingerprint, codeFile, json }: Options): Promise<void> {
   const site =
-    siteFile === undefined
-      ? NO_TRUST_ANCHOR
-      : await loadTrustAnchor(path.dirname(siteFile), unwrap(await loadSite(siteFile), USAGE_STATUS));
+    siteFile === undefined ? NO_TRUST_ANCHOR : loadTrustAnchor(path.dirname(siteFile), unwrap(await loadSite(siteFile), USAGE_STATUS));
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false), USAGE_STATUS);
   const sources: HistorySource[] = [];
   for (const history of histories)

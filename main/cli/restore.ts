@@ -68,7 +68,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): P
   if (siteFile !== undefined && !(await exists(siteFile)))
     return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...NO_TRUST_ANCHOR, fingerprint } });
   const location = unwrap(await locateKiosk(kiosk, options));
-  const anchor = { ...(await loadTrustAnchor(path.dirname(location.siteFile), location.site)), fingerprint };
+  const anchor = { ...loadTrustAnchor(path.dirname(location.siteFile), location.site), fingerprint };
   if (listPinnedEnrolments(location.site).length === 0)
     throw new CommandError(`${location.siteFile} pins no keys: to restore with new keys, give --site a site.json that does not exist yet`);
   printRestoreResult(location.data, unwrap(await restore(location, { ...request, anchor })));

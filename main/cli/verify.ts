@@ -1,10 +1,12 @@
 import path from 'node:path';
 import type { Command } from 'commander';
+import type { KioskId } from '../../shared/ballot';
 import { messageFields } from '../../shared/i18n/messages';
+import { readRetiredKiosks } from '../operator/retiredKiosks';
 import { verifyCode } from '../signing/code';
 import { demoSiteFile } from '../site/folders';
 import { readKeyring } from '../site/keyFiles';
-import { buildKeyring } from '../site/keyring';
+import { buildKeyring, type Keyring } from '../site/keyring';
 import { loadSite } from '../site/load';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
 import { createSiteOption } from './options';
@@ -27,12 +29,9 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
   const keyring = buildKeyring(site, ...site.kiosks.map(({ id }) => unwrap(readKeyring(path.dirname(siteFile), id), USAGE_STATUS)));
   const verification = verifyCode(code, keyring);
-  const result =
-    verification.ok && keyring.trustLevel(verification.signer) === 'stolen'
-      ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', verification.signer) } as const)
-      : verification;
+  const result = (verification.ok && findSignerRefusal(verification.signer, keyring, path.dirname(siteFile))) || verification;
   if (!result.ok) {
-    const verdict = result.reason === 'stolen_signer' || result.reason === 'unknown_signer' ? 'NOT CHECKED' : 'NOT VALID';
+    const verdict = result.reason.endsWith('_signer') ? 'NOT CHECKED' : 'NOT VALID';
     print(options.json ? JSON.stringify(result) : `${verdict}: ${result.message}`);
     process.exitCode = FAILURE_STATUS;
     return;
@@ -42,4 +41,12 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   const ticketText = `ticket ${number} of ${event}${name === undefined ? '' : ` (${name})`}, sale ${sale}`;
   if (options.json) print(JSON.stringify({ ok: true, ...result.ticket, signer: result.signer }));
   else print(`signed by this site: ${ticketText}; only a kiosk knows whether it was refunded or used`);
+}
+
+/** Only the log can tell whether a stolen or retired kiosk has issued a ticket, so its signature alone proves nothing. */
+function findSignerRefusal(signer: KioskId, keyring: Keyring, siteFolder: string) {
+  const trust = keyring.trustLevel(signer);
+  if (trust === 'stolen') return { ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', signer) } as const;
+  const isRetired = trust === 'lost' || readRetiredKiosks(siteFolder).kiosks.includes(signer);
+  return isRetired ? ({ ok: false, reason: 'retired_signer', ...messageFields('signer_retired', signer) } as const) : null;
 }

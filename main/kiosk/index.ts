@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { PrinterSummary } from '../../shared/api/printing';
@@ -10,9 +11,10 @@ import { appError, describeError, type LocalizedMessage, localized, toEnglish } 
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type StopReason } from '../engine';
 import { History } from '../history/history';
-import { commandsIn } from '../log/values';
+import { commandsIn, type Value } from '../log/values';
 import { Links } from '../mesh/links';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
+import { RetiredKiosksNote } from '../operator/retiredKiosks';
 import { listAddresses } from '../pairing/invitations';
 import { Reports } from '../reports/reports';
 import { readCode, signCode } from '../requests/codes';
@@ -105,6 +107,7 @@ class Kiosk implements DriverListener {
   readonly backups: AutomaticBackups;
   private readonly self: KioskSpec;
   private readonly files: SiteFiles;
+  private readonly retiredKiosks: RetiredKiosksNote;
   private readonly history: History;
   private readonly engine: Engine;
   private readonly driver: Driver;
@@ -145,6 +148,12 @@ class Kiosk implements DriverListener {
       onSiteChange: (site) => this.links.learnSiteAddresses(site),
       log,
     });
+    this.retiredKiosks = new RetiredKiosksNote(
+      path.dirname(options.sitePath),
+      { kiosk: self.id, incarnation: store.incarnation },
+      dataFolder,
+      log,
+    );
     this.history = new History(store.archive, { slot, hash }, (error) => this.driver.fail(error));
     this.engine = new Engine(createEngineConfig(this.files, self, store, dataFolder), { ...persisted, fences });
     this.driver = new Driver(this.engine, store, this.history, this);
@@ -297,7 +306,7 @@ class Kiosk implements DriverListener {
       case 'applied':
         this.history.add(effect.entry);
         this.links.onApplied(effect.entry.value);
-        if (commandsIn(effect.entry.value).some(({ op }) => op === 'enrol' || op === 'stolen')) this.syncRoster();
+        if (mayChangeStandings(effect.entry.value)) this.syncRoster();
         return;
       case 'installed': {
         const { slot, hash } = effect.snapshot;
@@ -355,6 +364,7 @@ class Kiosk implements DriverListener {
   /** Updates the keyring with the log's enrolments and thefts, and adds the enrolled kiosks' addresses to the address book. */
   private syncRoster(): void {
     void syncKeyringWithLog({ files: this.files, engine: this.engine });
+    this.retiredKiosks.update(this.engine.tickets);
     this.links.learnEnrolledAddresses();
   }
 
@@ -420,8 +430,14 @@ class Kiosk implements DriverListener {
     await this.links.close();
     await this.history.flush();
     await driver.flushFences();
+    await this.retiredKiosks.flush();
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
+}
+
+/** Reports whether an entry may enrol, add, retire or lock out a kiosk. */
+function mayChangeStandings(value: Value): boolean {
+  return value.kind === 'recovery' || commandsIn(value).some(({ op }) => op === 'enrol' || op === 'stolen' || op === 'change');
 }
 
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {
@@ -430,7 +446,7 @@ function createReports(files: SiteFiles, history: History, engine: Engine, links
     listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.findSale(sale) ?? []),
     history,
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
-    readCode: (text) => readCode(text, files.keyring),
+    readCode: (text) => readCode(text, files.keyring, engine.tickets),
     site: files.site.site,
     venueSettings: () => getVenueSettings({ engine, files }),
   });

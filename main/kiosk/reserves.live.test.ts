@@ -3,7 +3,11 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { unwrap } from '../cli/command';
+import { forgeBackup } from '../operator/testing/forge';
 import { highWaterMarkFolder } from '../site/folders';
+import { readKeys } from '../site/keyFiles';
+import { buy } from '../tickets/fixtures';
 import { encodeTicket, readSaleSecret } from './testing/codes';
 
 /** Tests how an operator manages offline reserves. Each test starts with only kiosk 3 running, after one sale from its reserve. */
@@ -149,6 +153,33 @@ describe('a reserve', () => {
     await start(1);
     await site.runTextCommand(3, 'add_kiosk 1');
     expect((await site.waitForConvergence([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
+  });
+
+  it('is all that the key of a retired kiosk is still good for, at a gate that is cut off and in `audit`', async () => {
+    const earlierBackup = path.join(site.folder, 'earlier');
+    await site.runProgram('backup', ['3', earlierBackup, '--site', site.siteFile, '--data', site.dataFolder(3)]);
+    await continueWithoutThird();
+    await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
+    const sale = await site.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }], id: 'later' });
+    const later = { event: 'match', number: sale.tickets[0]!, sale: sale.sale, secret: await readSaleSecret(site, 1, 'later') };
+    await site.kill(2);
+
+    const refusal = { ok: false, said: { code: 'ticket_of_retired' } };
+    for (const ticket of [later, { ...later, secret: 1 }, { ...later, sale: '9000.1' }])
+      expect(await admit(await encodeTicket(site, ticket, 3))).toMatchObject(refusal);
+    expect(await admit(await encodeTicket(site, later, 1))).toMatchObject({ ok: true, offline: true });
+    expect(await admit(codes[0]!)).toMatchObject({ ok: true, offline: true });
+    const again = { event: 'match', number: offlineSale.tickets[0]!, sale: `${reserveId}002`, secret: 1 };
+    expect(await admit(await encodeTicket(site, again, 3))).toMatchObject({ reason: 'already_used' });
+    expect((await site.runProgram('verify', [codes[1]!, '--site', site.siteFile])).stdout).toMatch(/^NOT CHECKED: kiosk 3.* is retired/);
+
+    const forgedBackup = path.join(site.folder, 'forged');
+    await forgeBackup(earlierBackup, forgedBackup, unwrap(readKeys(site.siteFolder, 3)).signing, (backup) => {
+      backup.values.push({ kind: 'batch', at: 0, commands: [buy('invented', '5 match')] });
+    });
+    const audit = (file: string) => site.runProgram('audit', [file, '--site', site.siteFile]);
+    expect(await audit(earlierBackup)).toMatchObject({ status: 0, stdout: expect.stringContaining('1 of these sales were made offline') });
+    expect(await audit(forgedBackup)).toMatchObject({ status: 1, stdout: expect.stringContaining('kiosk 3 is RETIRED') });
   });
 
   it('admits nobody after `stolen`, stays out of sale, and is not sold by the stolen kiosk after a restart', async () => {

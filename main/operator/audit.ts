@@ -3,6 +3,7 @@ import { toEnglish } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { HistoryEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, type Totals } from './historyVerifier';
+import { checkRetiredBackup } from './retiredBackup';
 import type { HistorySource } from './source';
 import { checkSignature, type SignatureCheck, type Signer, type TrustAnchor } from './trustAnchor';
 
@@ -102,7 +103,7 @@ class HistoryReader {
     const next = await this.source.entries.next();
     if (next.done) {
       this.isReading = false;
-      this.checkEnd(next.value);
+      await this.checkEnd(next.value);
       return;
     }
     const finding = this.verifier.verify(next.value);
@@ -129,7 +130,7 @@ class HistoryReader {
     this.finding = { slot, what, entry: entry! };
   }
 
-  private checkEnd(end: HistoryEnd): void {
+  private async checkEnd(end: HistoryEnd): Promise<void> {
     if (end.kind === 'broken') {
       this.problems.push(end.what);
       return;
@@ -154,10 +155,17 @@ class HistoryReader {
       this.problems.push(
         `it says that it ends at slot ${trailer.slots} with hash ${trailer.hash}, but it ends at slot ${totals.slots} with ${totals.hash}`,
       );
-    const { signature, signer, problem } = checkSignature(this.source.header!, trailer, this.anchor);
-    this.signature = signature;
-    this.signer = signer;
+    const header = this.source.header!;
+    const check = checkSignature(header, trailer, this.anchor);
+    const isRetired = check.problem === null && this.anchor.retired.kiosks.includes(header.kiosk);
+    const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.anchor) : check.problem;
+    this.signature = problem === null ? check.signature : 'not_checked';
+    this.signer = check.signer;
     if (problem !== null) this.problems.push(problem);
+    else if (isRetired)
+      this.notes.push(
+        `kiosk ${header.kiosk} is retired, so this backup was compared with the log; only its name and date, and sales from its unsettled reserve, rest on its word`,
+      );
   }
 }
 

@@ -148,7 +148,7 @@ async function writeAndVerify(location: KioskLocation, file: string): Promise<Lo
   const written = await writeBackup(location, file, keys.value.backupCode);
   if (!written.ok) return written.said;
   const source = await openSource(file, keys.value.backupCode);
-  const audit = source.ok ? (await auditOne(source.value, await loadTrustAnchor(siteFolder, location.site))).result : null;
+  const audit = source.ok ? (await auditOne(source.value, loadTrustAnchor(siteFolder, location.site))).result : null;
   if (audit !== null && isVerified(audit) && audit.totals.hash === written.value.hash) return null;
   await rm(file, { force: true });
   return localized('backup_read_back_wrong');

@@ -56,7 +56,7 @@ export async function inspectBackup(
   const oldSiteFolder = findSiteFolder(backup);
   const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
-  const known = header?.keyring ?? (oldSite === null ? anchor : await loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
+  const known = header?.keyring ?? (oldSite === null ? anchor : loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
   const keyring = new Keyring(uid, metadata.enrolments, known);
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);

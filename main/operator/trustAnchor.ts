@@ -1,11 +1,10 @@
-import { readdir } from 'node:fs/promises';
-import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { SiteFile } from '../../shared/domain/site';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
+import { listLocalKiosks, type RetiredKiosks, readRetiredKiosks } from './retiredKiosks';
 
 /**
  * Trusted facts about a site, against which a backup's signature is checked. They must come from outside the backup, because anybody can
@@ -14,22 +13,31 @@ import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backu
 export interface TrustAnchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
+  readonly retired: RetiredKiosks;
   /** The site's fingerprint as printed on its recovery sheet, or null if the operator has not entered it. */
   readonly fingerprint: string | null;
   /** The code that decrypts the site's automatic backups, or null if no kiosk's key file could be read. */
   readonly backupCode: string | null;
 }
 
-export const NO_TRUST_ANCHOR: TrustAnchor = { uid: null, keyring: EMPTY_KEYRING, fingerprint: null, backupCode: null };
+export const NO_TRUST_ANCHOR: TrustAnchor = {
+  uid: null,
+  keyring: EMPTY_KEYRING,
+  retired: { kiosks: [], dataFolders: [] },
+  fingerprint: null,
+  backupCode: null,
+};
 
 /** Builds an anchor from a site file and from the kiosks' key folders beside it. Files that can't be read are skipped. */
-export async function loadTrustAnchor(siteFolder: string, site: SiteFile): Promise<TrustAnchor> {
-  const kiosks = (await readdir(path.join(siteFolder, 'keys')).catch(() => [])).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.[1] ?? []);
-  const keyrings = kiosks.map((kiosk) => readKeyring(siteFolder, Number(kiosk))).flatMap((saved) => (saved.ok ? [saved.value] : []));
+export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor {
+  const keyrings = listLocalKiosks(siteFolder)
+    .map((kiosk) => readKeyring(siteFolder, kiosk))
+    .flatMap((saved) => (saved.ok ? [saved.value] : []));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
   return {
     uid: site.uid,
     keyring: buildKeyring(site, ...keyrings).export(),
+    retired: readRetiredKiosks(siteFolder),
     fingerprint: null,
     backupCode: keys?.ok ? keys.value.backupCode : null,
   };
@@ -92,6 +100,9 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
   const stolenKiosk = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
   if (stolenKiosk !== undefined)
     return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
+  const enroller = pinIndex > 0 ? signer.chain[pinIndex]! : null;
+  if (enroller !== null && anchor.retired.kiosks.includes(enroller))
+    return fail(`only kiosk ${enroller} vouches for its signer, and is RETIRED: whoever has that disk may have made this backup`, signer);
   if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))
     return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the recovery sheet is another one`, signer);
   if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGE : FORGED_MESSAGE, signer);

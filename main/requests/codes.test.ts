@@ -1,86 +1,232 @@
 import { describe, expect, it } from 'vitest';
+import type { AdmitCommand } from '../../shared/commands/admit';
 import type { TicketCode } from '../../shared/domain/codes';
+import { member } from '../paxos/fixtures';
+import { searchSales } from '../reports/search';
 import { signTicketCode } from '../signing/code';
-import { Keyring } from '../site/keyring';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
-import { buy } from '../tickets/fixtures';
-import { TestBoxOffice } from '../tickets/testing/office';
-import { readCodeAtGate } from './codes';
+import { Ledger, Tickets } from '../tickets';
+import { batch, buy, fakeEnrolment, recovery } from '../tickets/fixtures';
+import { RESERVE_ID, TestBoxOffice } from '../tickets/testing/office';
+import { readCode } from './codes';
+import { handleAdmit, handleVerify } from './handlers/admit';
+import type { HandlerDeps } from './handlers/handler';
+import type { Submitter } from './outbox';
 
 const uid = 'uid00000';
-const KEYS = new Map([1, 2, 3, 4].map((kiosk) => [kiosk, generateKeys()]));
-const PINS = [
-  enrolRoot(uid, 1, KEYS.get(1)!),
-  ...[2, 3].map((kiosk) => signEnrolment(uid, { kiosk, ...derivePublicKeys(KEYS.get(kiosk)!), by: 1 }, KEYS.get(1)!.signing)),
-];
-
-/** Sale 4.1 is in the log. Kiosk 1 holds the reserve 3.1, with tickets 1 to 10. The gate's log ends before slot 900. */
-const LOGGED = { event: 'match', number: 11, sale: '4.1', secret: 7 };
-const UNREPORTED = { event: 'match', number: 1, sale: '3.1001', secret: 7 };
-const LATER = { event: 'match', number: 50, sale: '900.1', secret: 7 };
+const KEYS = new Map([1, 2, 3, 4, 99].map((kiosk) => [kiosk, generateKeys()]));
+const enrol = (kiosk: number) => signEnrolment(uid, { kiosk, ...derivePublicKeys(KEYS.get(kiosk)!), by: 1 }, KEYS.get(1)!.signing);
+const PINS = [enrolRoot(uid, 1, KEYS.get(1)!), ...[2, 3, 4].map(enrol)];
 
 function sign(ticket: TicketCode, kiosk: number): string {
   return signTicketCode(ticket, { uid, kiosk, key: KEYS.get(kiosk)!.signing });
 }
 
-describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
-  /** Returns a site, and a function that scans a code and returns "admitted" or the code of the refusal. */
-  function openGate(stolen: number[] = [], lost: number[] = []) {
-    const office = new TestBoxOffice();
-    office.execute({ ...buy('sale', '1 match'), secret: LOGGED.secret });
-    const keyring = new Keyring(uid, PINS, { enrolments: [], stolen, lost });
-    const scan = (text: string) => {
-      const code = readCodeAtGate(text, keyring, office.tickets);
-      if (!code.ok) return code.why.code;
-      const result =
-        mode === 'online'
-          ? office.admit(code.sale, code.number, code.secret)!
-          : office.ledger.checkScan({ ...code, action: 'in', gate: 'match', clerk: 'ann', at: 0 });
-      return result.ok ? 'admitted' : result.said.code;
-    };
-    return { office, scan };
-  }
+/**
+ * Runs a site of kiosks 1 and 2, each with a reserve, in which `change` happens halfway. Kiosk 1 has sold number 1 offline.
+ * @returns the log's state before the change and at the end, and a ticket of each kind
+ */
+function runSite(change: (office: TestBoxOffice) => unknown) {
+  const office = new TestBoxOffice();
+  office.setMembers(1, 2);
+  office.execute({ op: 'lend', kiosk: 2, incarnation: 'incarnation2', after: null, wanted: [{ event: 'match', n: 10 }] });
+  const otherReserve = office.tickets.applied;
+  const sell = (kiosk: number): TicketCode => {
+    const slot = office.tickets.applied + 1;
+    office.execute({ ...buy(`sale${slot}`, '1 match', { kiosk }), own: true, secret: 7 });
+    const sale = `${slot}.1`;
+    const ticket = { event: 'match', number: office.tickets.sale(sale)!.items[0]!.tickets[0]!, sale, secret: 7 };
+    return print(ticket, kiosk);
+  };
+  const print = (ticket: TicketCode, kiosk: number) => {
+    const { sale, event, number } = ticket;
+    const claim = { op: 'print', kiosk, incarnation: `incarnation${kiosk}`, sale, tickets: [{ event, number }] };
+    expect(office.execute(claim)).toMatchObject({ ok: true });
+    return ticket;
+  };
+  const replace = (ticket: TicketCode, kiosk: number) => {
+    office.execute({ op: 'replace', kiosk, sale: ticket.sale, seed: '0'.repeat(32) });
+    return print({ ...ticket, secret: office.tickets.ticketSecrets(ticket).at(-1)! }, kiosk);
+  };
+  const [own, other, copied, replacement, toReplace] = [sell(1), sell(2), print(sell(2), 1), replace(sell(2), 1), sell(1)];
+  const offline = { event: 'match', number: 1, sale: office.sellOffline('offline', '1 match').sale, secret: 7 };
+  const before = office.tickets.snapshot();
+  change(office);
+  const tickets = {
+    'its own sale': own,
+    'a copy that it printed': copied,
+    'a replacement that it printed': replacement,
+    'its offline sale': offline,
+    'an unsold number of its reserve': { ...offline, sale: '3.1002', number: 9 },
+    "another kiosk's earlier sale": other,
+    'a later sale': sell(2),
+    'a later replacement': replace(toReplace, 2),
+    'a replaced code': toReplace,
+    'an unknown secret': { ...own, secret: 8 },
+    'a number that is not of the sale': { ...own, number: 99 },
+    'a number that is not of its reserve': { ...offline, sale: '3.1002', number: 99 },
+    "a number of another kiosk's reserve": { ...offline, sale: `${otherReserve}.1001`, number: 11 },
+    'a sale that was never made': { ...own, sale: '2.1' },
+    'a sale beyond the log': { ...own, sale: '9000.1' },
+    'a reserve beyond the log': { ...own, sale: '9000.1001' },
+  };
+  return { before, after: office.tickets.snapshot(), tickets };
+}
 
-  it("admits a stolen kiosk's ticket only for a sale in the log, and with that sale's secret", () => {
-    const { scan } = openGate([3]);
-    expect(scan(sign({ ...LOGGED, secret: 8 }, 3))).toBe('ticket_forged');
-    expect(scan(sign(LOGGED, 3))).toBe('admitted');
+type Site = ReturnType<typeof runSite>;
+type Kind = keyof Site['tickets'];
+/** A gate that is `behind` has not applied the change, but reaches the log. */
+const MODES = ['online', 'offline', 'behind'] as const;
+
+function openGate({ before, after }: Site, mode: (typeof MODES)[number], saved: Partial<SavedKeyring> = {}) {
+  const log = new Tickets(after);
+  const tickets = mode === 'behind' ? new Tickets(before) : log;
+  const ledger = new Ledger(() => tickets, []);
+  const keyring = new Keyring(uid, PINS, { ...EMPTY_KEYRING, ...saved });
+  keyring.markVouched({ kiosk: 99, unpinnedChain: [enrol(99)] });
+  const feed = { view: { connection: mode === 'offline' ? 'no_majority' : 'selling' } };
+  const deps = { files: { keyring }, feed, engine: { tickets, escrow: { ledger }, siteTime: 0 } } as unknown as HandlerDeps;
+  const submitter = {
+    submit(command: AdmitCommand) {
+      if (mode !== 'offline') return log.apply(log.applied + 1, batch(command))[0];
+      const record = ledger.planCommand(command, 0, []);
+      if ('ok' in record) return record;
+      ledger.add(record);
+      return record.result;
+    },
+  } as unknown as Submitter;
+  let count = 0;
+  return {
+    /** Returns "admitted", or the code or the reason of the refusal. */
+    async scan(code: string) {
+      const base = { requestId: `scan${count++}`, kiosk: 2, clerk: 'ann', issued: tickets.applied, at: 0 };
+      const response = await handleAdmit({ op: 'admit', code, gate: 'match' }, base, submitter, deps);
+      return response.ok ? 'admitted' : response.said!.code;
+    },
+    verify: (code: string) => handleVerify({ op: 'verify', code, gate: 'match' }, deps),
+    search: (text: string) => searchSales({ text, limit: 1 }, { tickets: () => log, readCode: (code) => readCode(code, keyring, log) }),
+  };
+}
+
+const PRINTED: readonly Kind[] = ['its own sale', 'a copy that it printed', 'a replacement that it printed'];
+const RESERVE: readonly Kind[] = ['its offline sale', 'an unsold number of its reserve'];
+const LOGGED: readonly Kind[] = [...PRINTED, "another kiosk's earlier sale", 'a later sale', 'a later replacement'];
+/** What an offline gate can't tell from a ticket that was issued during the outage. */
+const NEWS: readonly Kind[] = ['an unknown secret', 'a sale beyond the log', 'a reserve beyond the log'];
+
+const retire = (office: TestBoxOffice) => office.setMembers(2);
+const steal = (office: TestBoxOffice) => office.steal();
+const join = (office: TestBoxOffice) => office.execute({ op: 'enrol', ...fakeEnrolment(4, 'four', 1) });
+const importSale = (office: TestBoxOffice) => office.execute({ op: 'import', kiosk: 2, sale: office.ledger.unreportedSales()[0] });
+
+interface Standing {
+  readonly signer?: number;
+  readonly steps: readonly ((office: TestBoxOffice) => unknown)[];
+  /** The tickets with this signer that admit somebody. If `isTrusted`, an offline gate also admits NEWS. */
+  readonly valid: readonly Kind[];
+  readonly isTrusted?: true;
+}
+
+const STANDINGS: Readonly<Record<string, Standing>> = {
+  'a member': { steps: [], valid: [...LOGGED, ...RESERVE], isTrusted: true },
+  'retired and added again': { steps: [retire, (office) => office.setMembers(2, 1)], valid: [...LOGGED, ...RESERVE], isTrusted: true },
+  'in the site file': { signer: 3, steps: [], valid: LOGGED, isTrusted: true },
+  joining: { signer: 4, steps: [join], valid: LOGGED, isTrusted: true },
+  'withdrawn while joining': {
+    signer: 4,
+    steps: [join, (office) => office.execute({ op: 'change', change: { kind: 'remove', kiosk: 4 } })],
+    valid: [],
+  },
+  'only vouched for': { signer: 99, steps: [], valid: [] },
+  'retired with a reserve': { steps: [retire], valid: [...PRINTED, ...RESERVE] },
+  'retired twice': { steps: [retire, (office) => office.setMembers(2, 1), retire], valid: [...PRINTED, ...RESERVE] },
+  'retired after settling': { steps: [(office) => office.settle(), retire], valid: [...PRINTED, 'its offline sale'] },
+  'retired and written off': { steps: [retire, (office) => office.writeOff(1)], valid: [...PRINTED, 'its offline sale'] },
+  'retired, imported and written off': {
+    steps: [retire, importSale, (office) => office.writeOff(0)],
+    valid: [...PRINTED, 'its offline sale'],
+  },
+  'retired, with its reserve written off as stolen': {
+    steps: [retire, (office) => office.execute({ op: 'write-off', reserve: RESERVE_ID, soldUpTo: 'stolen' })],
+    valid: PRINTED,
+  },
+  // The recovery may have lost its claim for a copy of the other kiosk's ticket.
+  'dropped by a recovery': {
+    steps: [(office) => office.apply({ ...recovery(), members: [member(2)] })],
+    valid: [...PRINTED, ...RESERVE, "another kiosk's earlier sale"],
+  },
+  stolen: { steps: [steal, retire], valid: PRINTED },
+  'stolen and imported': { steps: [steal, retire, importSale], valid: [...PRINTED, 'its offline sale'] },
+};
+
+describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (_, { signer = 1, steps, valid, isTrusted }) => {
+  const site = runSite((office) => steps.map((step) => step(office)));
+  const codes = Object.entries(site.tickets).map(([kind, ticket]) => [kind as Kind, sign(ticket, signer)] as const);
+
+  it.each(MODES)('makes only the tickets that its standing allows, at a gate that is %s', async (mode) => {
+    const [admitted, verified]: [Kind[], Kind[]] = [[], []];
+    for (const [kind, code] of codes) {
+      const gate = openGate(site, mode);
+      if ((await gate.verify(code)).ok) verified.push(kind);
+      if ((await gate.scan(code)) === 'admitted') admitted.push(kind);
+    }
+    expect(admitted.sort()).toEqual([...valid, ...(isTrusted && mode === 'offline' ? NEWS : [])].sort());
+    if (mode === 'offline' || (mode === 'online' && !isTrusted)) expect(verified.sort()).toEqual(admitted);
   });
 
-  it('refuses an unknown secret, unless it can be a replacement that the gate has not heard of', () => {
-    const code = { ...LOGGED, secret: 8 };
-    expect(openGate().scan(sign(code, 3))).toBe(mode === 'offline' ? 'admitted' : 'ticket_forged');
-  });
-
-  it('refuses the old code of a ticket that it knows to be replaced, whoever has signed it', () => {
-    const { office, scan } = openGate([3]);
-    office.execute({ op: 'replace', sale: LOGGED.sale, seed: '0'.repeat(32) });
-    expect([sign(LOGGED, 1), sign(LOGGED, 3)].map(scan)).toEqual(Array(2).fill('ticket_replaced'));
-  });
-
-  it('refuses a sale that a thief has invented, although it lies beyond the log', () => {
-    expect(openGate().scan(sign(LATER, 3))).toBe(mode === 'offline' ? 'admitted' : 'unknown_sale');
-    expect(openGate([3]).scan(sign(LATER, 3))).toBe('ticket_of_thief');
-  });
-
-  it("refuses a ticket from another kiosk's reserve, even before the theft is known", () => {
-    expect(openGate().scan(sign(UNREPORTED, 3))).toBe('not_reported_by');
-    expect(openGate([3]).scan(sign(UNREPORTED, 3))).toBe('ticket_of_thief');
-  });
-
-  it("refuses an unreported ticket from a stolen kiosk's own reserve, even before the log has the theft", () => {
-    expect(openGate([1]).scan(sign(UNREPORTED, 1))).toBe('ticket_of_thief');
-  });
-
-  it('admits the unreported sale of a kiosk that is retired, or was lost before a restore', () => {
-    for (const lost of [[], [1]]) {
-      const { office, scan } = openGate([], lost);
-      office.setMembers(2, 3);
-      expect(scan(sign(UNREPORTED, 1))).toBe('admitted');
+  it('selects no other ticket for a refund or a reprint', async () => {
+    const allowed: readonly Kind[] = [
+      ...valid,
+      'a replaced code',
+      ...(isTrusted ? (['its offline sale', 'a number that is not of the sale'] as const) : []),
+    ];
+    const gate = openGate(site, 'online');
+    for (const [kind, code] of codes) {
+      const { scanned } = await gate.search(code);
+      if (!allowed.includes(kind)) expect(scanned, kind).toBeUndefined();
+      else if (valid.includes(kind) && LOGGED.includes(kind)) expect(scanned, kind).toBeDefined();
     }
   });
+});
 
-  it("says that it can't check the ticket of a kiosk whose key it lacks", () => {
-    expect(openGate().scan(sign(LOGGED, 4))).toBe('signer_unknown');
+describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
+  it("admits one person for each number of a retired kiosk's reserve, whatever the sale and the secret", async () => {
+    const site = runSite(retire);
+    const gate = openGate(site, mode);
+    const ticket = site.tickets['its offline sale'];
+    const results = [];
+    for (const change of [{}, { secret: 8 }, { sale: '3.1002' }, { sale: '3.1003', secret: 9 }, { number: 2 }])
+      results.push(await gate.scan(sign({ ...ticket, ...change }, 1)));
+    expect(results).toEqual(['admitted', 'used_before', 'used_before', 'used_before', 'admitted']);
   });
+
+  it('acts on a theft or a restore that only its keyring knows of', async () => {
+    const site = runSite(() => {});
+    const scan = (kind: Kind, saved: Partial<SavedKeyring>) => openGate(site, mode, saved).scan(sign(site.tickets[kind], 1));
+    for (const kind of NEWS) for (const saved of [{ stolen: [1] }, { lost: [1] }]) expect(await scan(kind, saved)).not.toBe('admitted');
+    expect(await scan('its own sale', { stolen: [1] })).toBe('admitted');
+    expect(await scan('its offline sale', { stolen: [1] })).toBe('ticket_of_thief');
+    expect(await scan('its offline sale', { lost: [1] })).toBe('admitted');
+  });
+
+  it('says why it refuses a signer', async () => {
+    const scan = (site: Site, kind: Kind, signer = 1) => openGate(site, mode).scan(sign(site.tickets[kind], signer));
+    const [retired, stolen] = [runSite(retire), runSite(steal)];
+    expect(await scan(retired, 'a sale beyond the log')).toBe('ticket_of_retired');
+    expect(await scan(retired, 'a replaced code')).toBe('ticket_replaced');
+    expect(await scan(retired, 'its offline sale', 2)).toBe('not_reported_by');
+    expect(await scan(retired, 'its own sale', 99)).toBe('signer_unknown');
+    expect(await scan(stolen, 'a sale beyond the log')).toBe('ticket_of_thief');
+    expect(await scan(stolen, 'an unknown secret')).toBe('ticket_forged');
+  });
+});
+
+it('raises an alarm for what a gate has admitted offline before it heard of the retirement', () => {
+  const { after, tickets } = runSite(retire);
+  const log = new Tickets(after);
+  const report = { requestId: 'report', offline: 'scan', kiosk: 2, clerk: 'ann', issued: 0, at: 0, gate: 'match' };
+  log.apply(log.applied + 1, batch({ op: 'admit', action: 'in', ...report, ...tickets['a later sale'], signer: 1 }));
+  expect(log.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid' } }]);
+  expect(log.sale(tickets['a later sale'].sale)).toMatchObject({ items: [{ states: ['good'] }] });
 });

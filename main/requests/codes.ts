@@ -1,35 +1,25 @@
 import type { KioskId } from '../../shared/ballot';
 import type { CodeCheckResult, TicketCode } from '../../shared/domain/codes';
-import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { Engine } from '../engine';
 import { signTicketCode, verifyCode } from '../signing/code';
 import type { Keyring } from '../site/keyring';
 import type { SiteFiles } from '../site/siteFiles';
-import { deriveReserveId, hasUnknownSecret, type Tickets } from '../tickets';
-
-/** Checks only the signature of a code. That is enough to look up a sale, but not to let anybody in. */
-export function readCode(text: string, keyring: Keyring): CodeCheckResult {
-  const result = verifyCode(text, keyring);
-  return result.ok ? { ok: true, ...result.ticket } : { ok: false, why: result.said };
-}
+import { checkSigner, findSignerStanding, type Tickets } from '../tickets';
 
 /**
- * Checks a code that was scanned at a gate. If the code's secret is in the log, it does not matter which kiosk signed it. Otherwise only
- * the signature authenticates the code, so the signer must be a kiosk that could have made the sale or replaced the ticket.
+ * Checks a scanned code's signature, and that its signer may have issued it. Whether the ticket is valid is left to the log, or to the
+ * ledger of an offline gate.
  */
-export function readCodeAtGate(text: string, keyring: Keyring, tickets: Tickets): CodeCheckResult {
+export function readCode(text: string, keyring: Keyring, tickets: Tickets): CodeCheckResult {
   const result = verifyCode(text, keyring);
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
-  const refuse = (why: LocalizedMessage) => ({ ok: false, why }) as const;
-  if (tickets.sales.find(ticket.sale) === null) {
-    if (keyring.trustLevel(signer) === 'stolen') return refuse(localized('ticket_of_thief', signer));
-    const holder = tickets.reserves.get(deriveReserveId(ticket.sale))?.kiosk ?? signer;
-    if (holder !== signer) return refuse(localized('not_reported_by', holder, signer));
-  } else if (keyring.trustLevel(signer) === 'stolen' && hasUnknownSecret(tickets, ticket))
-    return refuse(localized('ticket_forged', ticket.sale));
-  return { ok: true, ...ticket };
+  // The keyring may know of a theft or a restore that is not in the log.
+  const trust = keyring.trustLevel(signer);
+  const standing = trust === 'stolen' ? 'stolen' : trust === 'lost' ? 'retired' : findSignerStanding(tickets, signer);
+  const refusal = checkSigner(tickets, ticket, signer, standing);
+  return refusal === null ? { ok: true, ...ticket, signer } : { ok: false, why: refusal.said };
 }
 
 /** Returns the code of a sold ticket, signed by this kiosk. @throws if the sale is unknown, which is a bug in the caller */

@@ -66,8 +66,9 @@ export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSi
 }
 
 /**
- * Checks a code's signature, which needs neither the network nor the log. The caller must still check whether the signer is stolen.
- * Only the log knows whether the ticket was refunded or used.
+ * Checks a code's signature, which needs neither the network nor the log. Only pinned keys count, because any kiosk's key can vouch for
+ * another. The caller must still check whether the signer is retired or stolen. Only the log knows whether the ticket was
+ * refunded or used.
  */
 export function verifyCode(code: string, keyring: Keyring): CodeVerification {
   const { uid } = keyring;
@@ -82,9 +83,8 @@ export function verifyCode(code: string, keyring: Keyring): CodeVerification {
   if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
   const { signer } = contents;
-  const enrolment = keyring.get(signer);
-  if (enrolment === undefined || keyring.trustLevel(signer) === 'unknown')
-    return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
+  const enrolment = keyring.listPinned().find(({ kiosk }) => kiosk === signer);
+  if (enrolment === undefined) return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
   if (!isSignedBy(enrolment.signing, buildSignedMessage(uid, payload), bytes.subarray(-SIGNATURE_BYTES)))
     return { ok: false, reason: 'forged', ...messageFields('code_forged') };
   return { ok: true, ...contents };

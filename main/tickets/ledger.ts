@@ -401,17 +401,14 @@ export class Ledger {
 const UNSTORED_SALE_FIELDS = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
 
 /**
- * Returns a command's subject: a key that identifies the cash drawer, ticket or printout that it affects, such as "drawer anna". A
+ * Returns a command's subject: a key that identifies the cash drawer, ticket number or printout that it affects, such as "drawer anna". A
  * command's result depends only on earlier commands with the same subject.
  */
 export function deriveSubject(
-  command:
-    | { op: 'print' | 'confirm'; sale: string }
-    | Pick<AdmitCommand, 'op' | 'sale' | 'event' | 'number'>
-    | Pick<ShiftCommand, 'op' | 'clerk'>,
+  command: { op: 'print' | 'confirm'; sale: string } | Pick<AdmitCommand, 'op' | 'event' | 'number'> | Pick<ShiftCommand, 'op' | 'clerk'>,
 ): string {
   if (command.op === 'shift') return `drawer ${command.clerk}`;
-  return command.op === 'admit' ? `ticket ${command.sale} ${command.event} ${command.number}` : `paper ${command.sale}`;
+  return command.op === 'admit' ? `ticket ${command.event} ${command.number}` : `paper ${command.sale}`;
 }
 
 function formatItems({ items }: BuyCommand | BuyResult): string {

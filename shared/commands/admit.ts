@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { kioskIdSchema } from '../ballot';
 import { CODE_LENGTH_MAX } from '../constants';
 import type { GateScope } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
@@ -64,6 +65,8 @@ const commandSchema = z.strictObject({
   number: z.int().min(1),
   /** The secret in the ticket's code. */
   secret: saleSecretSchema.optional(),
+  /** The kiosk that signed the code. The gate has verified the signature, and the log decides whether to believe it. */
+  signer: kioskIdSchema.optional(),
   gate: gateSchema,
   /**
    * Set if the ticket's number was typed in rather than scanned. The kiosk then fills in `secret` from its own record of the sale. The flag

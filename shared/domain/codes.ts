@@ -1,3 +1,4 @@
+import type { KioskId } from '../ballot';
 import type { LocalizedMessage } from '../i18n/messages';
 
 /** The prefix of every ticket code. Like the rest of the code, it consists only of capital letters and digits. */
@@ -11,8 +12,9 @@ export interface TicketCode {
   readonly secret: number;
 }
 
-/** The result of checking a ticket code's format and signature. */
-export type CodeCheckResult = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };
+/** The result of checking a ticket code's format and signature. A ticket that was looked up by its numbers has no `signer`. */
+export type CodeCheckResult =
+  ({ readonly ok: true; readonly signer?: KioskId } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };
 
 /**
  * Formats a code for people to read or type, such as a pairing code. It keeps only letters and digits, converts them to upper case, and

@@ -28,7 +28,7 @@ export class GateCheck {
     });
     const secret = await readSaleSecret(site.kiosks.site, gate, requestId);
     const codes = await Promise.all(
-      tickets.map((number) => encodeTicket(site.kiosks.site, { event: RESERVE_EVENT.event, number, sale, secret })),
+      tickets.map((number) => encodeTicket(site.kiosks.site, { event: RESERVE_EVENT.event, number, sale, secret }, gate)),
     );
     return new GateCheck(site, gate, site.kiosks.all.find((kiosk) => kiosk !== gate)!, sale, codes);
   }

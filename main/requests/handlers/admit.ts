@@ -10,7 +10,7 @@ import type { GateScope } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { getVenueSettings } from '../../status/status';
 import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
-import { readCodeAtGate } from '../codes';
+import { readCode } from '../codes';
 import type { Submitter } from '../outbox';
 import { findByNumber, resolveTicketNumber, type TicketLookupDeps } from '../ticketNumbers';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
@@ -75,7 +75,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
   const { code = '', ticket } = request;
   return ticket === undefined
-    ? readCodeAtGate(code, deps.files.keyring, deps.engine.tickets)
+    ? readCode(code, deps.files.keyring, deps.engine.tickets)
     : resolveTicketNumber(ticket, readTicketLookupDeps(request, deps));
 }
 

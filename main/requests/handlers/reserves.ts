@@ -10,7 +10,7 @@ import { listFolder, listMountPoints, mediaFolders } from '../../operator/drives
 import { readLedger } from '../../storage';
 import { StorageError } from '../../storage/errors';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
-import { deriveReserveId, Ledger } from '../../tickets';
+import { deriveReserveId, findSignerStanding, Ledger, listReserveNumbers, parseSaleSlot } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
@@ -45,6 +45,8 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
   if (contents === null || !(header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid))
     return refuse('bad_request', messageFields('no_ledger', file));
+  for (const sale of ledger.unreportedSales())
+    if (await isInvented(sale, deps)) return refuse('not_allowed', messageFields('ledger_invented', file, sale.sale, sale.kiosk));
 
   const unreportedCommands = (ops: readonly string[]) => ledger.unreportedCommands().filter((command) => ops.includes(command.op));
   const steps = [
@@ -71,6 +73,25 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
       messageFields('ledger_in_part', file, sales.length, contents.missing.join(', '), ledger.missingSales().join(', ')),
     );
   return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: engine.tickets.applied };
+}
+
+/**
+ * Reports whether a retired or stolen kiosk can't have made an offline sale, because the numbers were not lent to it, or its reserve is
+ * settled. Importing such a sale would let whoever has that kiosk's disk sign valid tickets.
+ */
+async function isInvented({ sale, kiosk, items }: ReserveSale, { engine, history }: HandlerDeps): Promise<boolean> {
+  const { tickets } = engine;
+  const [id, slot] = [deriveReserveId(sale), parseSaleSlot(sale)];
+  const mayBeLostInRecovery = tickets.memberships.some((entry) => entry.kind === 'recovery' && entry.slot <= slot);
+  if (findSignerStanding(tickets, kiosk) === 'trusted' || mayBeLostInRecovery) return false;
+  const reserve = tickets.reserves.get(id);
+  if (reserve?.kiosk !== kiosk) return true;
+  // A write-off may have freed numbers that were sold. Only the history still has those.
+  const [entry] = await history.range(slot, slot);
+  const loans = entry?.commands.flatMap(({ op, result }) => (op === 'lend' && result.ok ? [result] : [])) ?? [];
+  const lent = loans.find((loan) => loan.reserve === id)?.lent ?? listReserveNumbers(reserve);
+  const wasLent = (event: string, number: number) => lent.some((item) => item.event === event && item.tickets.includes(number));
+  return !items.every(({ event, tickets: numbers }) => numbers.every((number) => wasLent(event, number)));
 }
 
 /** Returns the paths of the ledger files in the root folders of the connected drives. */

@@ -9,9 +9,13 @@ import type { Pool } from '../pool';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
+import { checkSigner, findSignerStanding } from '../signers';
 import type { CommandHandler, State } from './handler';
 
-export type Scan = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'>;
+export type Scan = Pick<
+  AdmitCommand,
+  'action' | 'sale' | 'event' | 'number' | 'secret' | 'signer' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'
+>;
 
 interface FoundTicket<L = LastAdmission> {
   readonly ok: true;
@@ -42,7 +46,7 @@ export const admit: CommandHandler<AdmitCommand> = {
   apply(state, command, slot) {
     const { action, event, number, kiosk, clerk, at } = command;
     const isReport = command.offline !== undefined;
-    const lookup = findTicket(state, command);
+    const lookup = checkScanSigner(state, command) ?? findTicket(state, command);
     const admission = lookup.ok ? lookup.lastAdmission?.admission : undefined;
     if (isReport && action !== 'in' && admission?.kiosk !== kiosk) {
       // This command may undo an offline scan that the log refused. In that case there is no admission to undo, so only withdraw the alarm
@@ -72,10 +76,12 @@ export const admit: CommandHandler<AdmitCommand> = {
  *
  * The gate's log may be out of date, so two kinds of unknown ticket are admitted: a ticket that was sold after the last applied slot, and a
  * code with an unknown secret, which may be a replacement that was issued during the outage.
- * @param earlierScans this ticket's scans that are not in the applied log yet, oldest first
+ * @param earlierScans the scans of this event and ticket number that are not in the applied log yet, oldest first
  */
 export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
-  const { sale, event, number } = scan;
+  const { sale, event, number, signer } = scan;
+  const refusal = checkScanSigner(state, scan);
+  if (refusal !== null) return refusal;
   const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);
   const isUnknownCode = hasUnknownSecret(state, scan);
@@ -87,13 +93,21 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
   // admits one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
-  const scans = earlierScans.filter((other) => !isOlderScan(other));
+  // Whoever has a retired kiosk's disk can sign a number of its reserve with any sale id and any secret. The number still admits only one.
+  const isFromRetiredReserve = secrets.length === 0 && signer !== undefined && findSignerStanding(state, signer) === 'retired';
+  const scans = earlierScans.filter((other) =>
+    isFromRetiredReserve ? deriveReserveId(other.sale) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other),
+  );
   const ticket = checkScan<AdmissionState>(
     state,
     lookup.ok ? { ...lookup, lastAdmission: scans.reduce(applyScan, lookup.lastAdmission) } : lookup,
     scan,
   );
   return ticket.ok ? toAdmitResult(ticket, scan, state.applied) : ticket;
+}
+
+function checkScanSigner(state: State, { signer, sale, event, number, secret = 0 }: Scan): Refused | null {
+  return signer === undefined ? null : checkSigner(state, { sale, event, number, secret }, signer);
 }
 
 function toAdmitResult({ pool, resultFields }: FoundTicket<AdmissionState>, scan: Scan, slot: Slot): AdmitResult {

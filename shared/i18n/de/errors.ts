@@ -133,6 +133,8 @@ export const errors: Catalogue['errors'] = {
   sold_alone: (sale) => `das wurde als Verkauf ${sale} aus dem Vorrat verkauft; erstatten Sie diesen Verkauf, wenn der Kiosk verbunden ist`,
   ticket_of_thief: (kiosk) =>
     `dieses Ticket stammt vom gestohlenen Kiosk ${kiosk}, und sein Verkauf wurde nie gemeldet; lassen Sie niemanden ein und rufen Sie die Leitung`,
+  ticket_of_retired: (kiosk) =>
+    `Kiosk ${kiosk} hat dieses Ticket signiert, ist aber stillgelegt, und hier ist nicht bekannt, dass er es ausgegeben hat; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
   unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; die Vorräte stehen unter „Kioske“`,
   write_off_asks: (event, first, last) =>
     `die letzte Ticketnummer für ${event}, die dieser Kiosk verkauft hat, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0, wenn er keine verkauft hat`,
@@ -152,6 +154,8 @@ export const errors: Catalogue['errors'] = {
   ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',
   no_ledger: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts; geben Sie den vollen Pfad einer ledger.db auf dem Rechner dieses Kiosks an`,
+  ledger_invented: (file, sale, kiosk) =>
+    `es wurde nichts importiert: Verkauf ${sale} in ${file} stammt aus keinem offenen Vorrat von Kiosk ${kiosk}, die Datei wurde also vielleicht verändert; verwenden Sie eine Kopie, die immer in Ihren Händen war`,
   ledger_in_part: (file, sales, records, lost) =>
     `${file} ist beschädigt; aus den intakten Einträgen wurden ${sales} neue Verkäufe importiert, aber Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   note_sold_twice: (number, event, sale, other) =>
@@ -320,6 +324,8 @@ export const errors: Catalogue['errors'] = {
     `dieses Ticket lässt sich hier nicht prüfen, weil der Schlüssel von Kiosk ${kiosk} noch nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk`,
   signer_stolen: (kiosk) =>
     `Kiosk ${kiosk}, der dieses Ticket signiert hat, wurde gestohlen, daher beweist die Signatur nichts; scannen Sie es an einem Kiosk`,
+  signer_retired: (kiosk) =>
+    `Kiosk ${kiosk}, der dieses Ticket signiert hat, ist stillgelegt, daher beweist die Signatur allein nichts; scannen Sie es an einem Kiosk`,
   ticket_forged: (sale) => `dieses Ticket ist gefälscht: es gehört nicht zu Verkauf ${sale}; kein Einlass, bitte die Leitung informieren`,
   number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Einlass; die Nummern prüfen, und ob der Kiosk getrennt ist',
   number_ambiguous: (count, choices) => `${count} Tickets passen; mit dem Papier vergleichen und eines wählen: ${choices}`,

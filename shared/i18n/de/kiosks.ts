@@ -57,7 +57,7 @@ export const assistant: Catalogue['assistant'] = {
   signedBy: (kiosk) => `Signiert von ${kiosk}.`,
   enrolledThrough: (kiosks) => `Beigetreten über ${kiosks}.`,
   stolenHint:
-    'Verwenden Sie diese Sicherung nicht, wenn ein hier genannter Kiosk gestohlen wurde und der Dieb sie geschrieben haben könnte.',
+    'Verwenden Sie diese Sicherung nicht, wenn ein hier genannter Kiosk gestohlen oder stillgelegt wurde und ein Fremder sie geschrieben haben könnte.',
   signerStolen:
     'Ein hier genannter Kiosk wurde gestohlen; ein Dieb könnte diese Sicherung geschrieben haben. Wählen Sie eine andere, außer sie war immer in Ihren Händen.',
   noFingerprint: 'Diese Daten haben keinen Fingerabdruck, weil sie der Datenordner eines Kiosks sind. Nur Sie wissen, woher sie kommen.',

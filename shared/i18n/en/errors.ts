@@ -148,6 +148,8 @@ export const errors = {
   sold_alone: (sale: string) => `this was sold from the reserve as sale ${sale}; refund that sale while this kiosk is connected`,
   ticket_of_thief: (kiosk: number) =>
     `this ticket is from kiosk ${kiosk}, which was stolen, and its sale was never reported; don't admit anybody, and call a manager`,
+  ticket_of_retired: (kiosk: number) =>
+    `kiosk ${kiosk} signed this ticket, but is retired, and is not known here to have issued it; scan it at a connected kiosk, and call a manager if that refuses it too`,
   unknown_reserve: (reserve: string) => `there is no open reserve ${reserve}; status lists the reserves`,
   write_off_asks: (event: string, first: number, last: number) =>
     `the last ticket number of ${event} that this kiosk sold is needed; give ${event}=N with N from ${first} to ${last}, or 0 if it sold none`,
@@ -167,6 +169,8 @@ export const errors = {
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
   no_ledger: (file: string) =>
     `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,
+  ledger_invented: (file: string, sale: string, kiosk: number) =>
+    `nothing was imported: sale ${sale} in ${file} is not from an unsettled reserve of kiosk ${kiosk}, so somebody may have changed the file; use a copy that has always been in your hands`,
   ledger_in_part: (file: string, sales: number, records: string, lost: string) =>
     `${file} is damaged; ${sales} new sales were imported from its intact records, but record ${records} can't be read${lost && `, and sale ${lost} is missing`}; check the tickets before you write off`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
@@ -324,6 +328,8 @@ export const errors = {
     `this ticket can't be checked here, because the key of kiosk ${kiosk} is not known yet; scan it at a connected kiosk`,
   signer_stolen: (kiosk: number) =>
     `kiosk ${kiosk}, which signed this ticket, was stolen, so the signature proves nothing; scan it at a kiosk`,
+  signer_retired: (kiosk: number) =>
+    `kiosk ${kiosk}, which signed this ticket, is retired, so the signature alone proves nothing; scan it at a kiosk`,
   ticket_forged: (sale: string) => `this ticket is forged: it does not belong to sale ${sale}; don't admit anybody, and tell the manager`,
   number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is offline',
   number_ambiguous: (count: number, choices: string) => `${count} tickets match; compare the paper, and choose one: ${choices}`,

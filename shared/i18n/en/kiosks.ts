@@ -49,7 +49,7 @@ export const assistant = {
   kiosk: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `${name} (no. ${id})`),
   signedBy: (kiosk: string) => `Signed by ${kiosk}.`,
   enrolledThrough: (kiosks: string) => `It joined through ${kiosks}.`,
-  stolenHint: 'Don’t use this backup if a kiosk named here was stolen and the thief could have written it.',
+  stolenHint: 'Don’t use this backup if a kiosk named here was stolen or retired and a stranger could have written it.',
   signerStolen:
     'A kiosk named here was stolen, so a thief could have written this backup. Choose another, unless it was always in your hands.',
   noFingerprint: 'These data have no fingerprint, because they are a kiosk’s data folder. Only you can tell where they come from.',

@@ -1,0 +1,94 @@
+import type { KioskId } from '../../shared/ballot';
+import type { ReserveSale } from '../../shared/domain/reserves';
+import { canonicalJson } from '../hash';
+import { commandsIn } from '../log/values';
+import { readArchive } from '../storage';
+import { checkSigner, Tickets } from '../tickets';
+import type { BackupHeader, BackupTrailer } from './backupFile';
+import type { TrustAnchor } from './trustAnchor';
+
+/**
+ * Checks a backup that a retired kiosk has signed. Whoever has that kiosk's disk can sign anything, with any date, so everything in the
+ * backup must be borne out by what this machine knows. The one exception is an offline sale from the kiosk's unsettled reserve.
+ * @returns why the backup must not be trusted, or null
+ */
+export async function checkRetiredBackup(
+  { kiosk, keyring }: BackupHeader,
+  trailer: BackupTrailer,
+  offline: readonly ReserveSale[],
+  anchor: TrustAnchor,
+): Promise<string | null> {
+  const fail = (why: string) => `kiosk ${kiosk} is RETIRED, so whoever has its disk may have made this backup, and ${why}`;
+  const knownKeys = new Set(anchor.keyring.enrolments.map((enrolment) => canonicalJson(enrolment)));
+  const [disputed] = [
+    ...keyring.enrolments.filter((enrolment) => !knownKeys.has(canonicalJson(enrolment))).map((enrolment) => enrolment.kiosk),
+    ...(['stolen', 'lost'] as const).flatMap((list) => keyring[list].filter((other) => !anchor.keyring[list].includes(other))),
+  ];
+  if (disputed !== undefined) return fail(`what it says about the keys of kiosk ${disputed} is not known here`);
+  let problem: string | null = null;
+  for (const folder of anchor.retired.dataFolders) {
+    const log = await readLog(folder, trailer.slots, offline.length > 0).catch(() => null);
+    if (log === null) continue;
+    const difference = log.hash === trailer.hash ? findInventedSale(log, kiosk, offline) : `its slots 1 to ${trailer.slots} are not those`;
+    if (difference === null) return null;
+    problem ??= fail(`${difference} in the log in ${folder}`);
+  }
+  return (
+    problem ??
+    fail(
+      'this machine has no whole log to compare it with: audit it at a member. If it has always been in your hands, restore it with new keys (--site with a file that does not exist yet)',
+    )
+  );
+}
+
+interface OwnLog {
+  /** The hash at the backup's last slot, or null if the log ends before that. */
+  readonly hash: string | null;
+  readonly tickets: Tickets;
+  /** The offline sales that were reported or imported, as `describeSale` returns them. */
+  readonly reported: ReadonlySet<string>;
+}
+
+/**
+ * Reads the log in a data folder. Returns null if it is empty or has a gap.
+ * @param needsSales if false, only the hash is looked up, which is much faster
+ */
+async function readLog(folder: string, slot: number, needsSales: boolean): Promise<OwnLog | null> {
+  const log = { hash: null as string | null, tickets: new Tickets(), reported: new Set<string>() };
+  const archive = readArchive(folder);
+  let next = await archive.next();
+  if (next.done) return null;
+  for (; !next.done; next = await archive.next()) {
+    const entry = next.value;
+    if (entry.slot === slot) log.hash = entry.hash;
+    if (!needsSales && log.hash !== null) return log;
+    if (!needsSales) continue;
+    log.tickets.apply(entry.slot, entry.value);
+    for (const command of commandsIn(entry.value))
+      for (const sale of command.op === 'settle' ? command.sales : command.op === 'import' ? [command.sale] : [])
+        log.reported.add(describeSale(sale));
+  }
+  return next.value.kind === 'end' ? log : null;
+}
+
+/** Names the first offline sale that the log neither has nor leaves open, or returns null. */
+function findInventedSale({ tickets, reported }: OwnLog, kiosk: KioskId, offline: readonly ReserveSale[]): string | null {
+  const soldNumbers = new Set<string>();
+  const isFromReserve = ({ sale, secret, kiosk: seller, items }: ReserveSale) =>
+    seller === kiosk &&
+    tickets.sales.find(sale) === null &&
+    items.every(({ event, tickets: numbers }) =>
+      numbers.every((number) => {
+        const isNew = !soldNumbers.has(`${event} ${number}`);
+        soldNumbers.add(`${event} ${number}`);
+        return isNew && checkSigner(tickets, { sale, event, number, secret }, kiosk, 'retired') === null;
+      }),
+    );
+  const invented = offline.find((sale) => !reported.has(describeSale(sale)) && !isFromReserve(sale));
+  return invented === undefined ? null : `its offline sale ${invented.sale} is neither recorded nor from its unsettled reserve`;
+}
+
+/** Returns the contents of an offline sale as text, without the fields that are filled in later. */
+function describeSale({ confirmed: _, shift: __, ...sale }: ReserveSale): string {
+  return canonicalJson(sale);
+}

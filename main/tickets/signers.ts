@@ -1,0 +1,78 @@
+import type { KioskId } from '../../shared/ballot';
+import type { TicketCode } from '../../shared/domain/codes';
+import { getFirstGovernedSlot, type MembershipEntry } from '../log/snapshot';
+import type { State } from './commands/handler';
+import { type Refused, refuse } from './refusals';
+import { deriveReserveId, listEventNumbers } from './reserves';
+import { findTicketIndex, listReplacements, listSecrets, type Sale } from './sales';
+
+/**
+ * How far a kiosk's signature is believed.
+ * - `trusted`: it is a member, or may have become one since: it is joining, or is only in the site file.
+ * - `retired`: it is a member no more, or was withdrawn while it was joining. A recovery or a restore retires the kiosks that it drops.
+ * - `stolen`: it was marked as stolen.
+ */
+export type SignerStanding = 'trusted' | 'retired' | 'stolen';
+
+/** Returns a kiosk's standing according to the applied log. */
+export function findSignerStanding(state: State, kiosk: KioskId): SignerStanding {
+  const { roster } = state;
+  if (roster.isStolen(kiosk)) return 'stolen';
+  if (state.members.some((member) => member.kiosk === kiosk) || roster.isJoining(kiosk)) return 'trusted';
+  return state.wasEverMember(kiosk) || roster.get(kiosk) !== undefined ? 'retired' : 'trusted';
+}
+
+/** Returns the retired kiosks in ascending order, without the stolen ones. */
+export function listRetiredKiosks(state: State): KioskId[] {
+  const known = [...state.memberships.flatMap(({ members }) => members), ...state.roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
+  return [...new Set(known.map(({ kiosk }) => kiosk))]
+    .filter((kiosk) => findSignerStanding(state, kiosk) === 'retired')
+    .sort((a, b) => a - b);
+}
+
+/**
+ * Decides whether a code's signer may have issued that ticket. Returns null if so, and otherwise the refusal. Whether the ticket is valid is
+ * a separate question.
+ *
+ * Whoever has the disk of a retired or stolen kiosk can sign anything, and knows the earlier secrets. So such a signature is believed only
+ * where the log bears it out. The two differ in one thing: a retired kiosk is still believed for the numbers of its unsettled reserve.
+ * @param standing the signer's standing, if the caller knows more than the log
+ */
+export function checkSigner(state: State, code: TicketCode, signer: KioskId, standing = findSignerStanding(state, signer)): Refused | null {
+  const sale = state.sales.findReported(code) ?? state.sales.find(code.sale);
+  const reserve = state.reserves.get(deriveReserveId(code.sale));
+  if (standing === 'trusted') {
+    const holder = sale === null ? (reserve?.kiosk ?? signer) : signer;
+    return holder === signer ? null : refuse('admit', 'bad_code', 'not_reported_by', holder, signer);
+  }
+  if (sale !== null && mayHavePrinted(state, sale, code, signer)) return null;
+  if (standing === 'stolen')
+    return sale === null ? refuse('admit', 'bad_code', 'ticket_of_thief', signer) : refuse('admit', 'bad_code', 'ticket_forged', code.sale);
+  const isOwnReserve = sale === null && reserve?.kiosk === signer && reserve.state !== 'stolen';
+  return isOwnReserve && listEventNumbers(reserve, code.event).includes(code.number)
+    ? null
+    : refuse('admit', 'bad_code', 'ticket_of_retired', signer);
+}
+
+/** Reports whether the log allows that `signer` printed this code before it left the site. */
+function mayHavePrinted(state: State, sale: Sale, { event, number, secret }: TicketCode, signer: KioskId): boolean {
+  const ticketIndex = findTicketIndex(sale, event, number);
+  const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
+  if (ticketIndex === -1 || generation === -1) return false;
+  // An offline sale may enter the log after its kiosk has left.
+  if (sale.kiosk === signer && generation === 0) return true;
+  const removal = findRemoval(state, signer);
+  if (removal === null) return state.wasEverMember(signer) || state.roster.get(signer) === undefined;
+  const secretSlot = (listReplacements(sale, ticketIndex)[generation - 1] ?? sale).slot;
+  if (secretSlot >= getFirstGovernedSlot(removal)) return false;
+  // A kiosk claims another kiosk's ticket in the log before it prints it, and the first claim is the owner's. A recovery may lose claims.
+  const wasClaimed = sale.claims[ticketIndex]! > (state.findOwner(sale) === null ? 0 : 1);
+  const mayHaveLostClaims = state.memberships.findLast(({ slot }) => slot <= sale.slot)!.generation !== removal.generation;
+  return sale.kiosk === signer || wasClaimed || mayHaveLostClaims;
+}
+
+/** Returns the configuration that last removed a kiosk, or null if the kiosk is a member or never was one. */
+function findRemoval({ memberships }: State, kiosk: KioskId): MembershipEntry | null {
+  const last = memberships.findLastIndex(({ members }) => members.some((member) => member.kiosk === kiosk));
+  return last === -1 ? null : (memberships[last + 1] ?? null);
+}
