@@ -362,7 +362,7 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
   await exitButton.click();
   await expect(dialog.getByText('no PIN is needed')).toBeVisible();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await createManager(page, 'Mia', '1111');
+  await createManager(page, 'Mia', '7294');
   await exitButton.click();
   await expect.poll(readFocusedClass).toBe('pin-input');
   await page.keyboard.type('9999');
@@ -380,7 +380,7 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
   await exitButton.focus();
   await page.keyboard.press('Enter');
   await expect.poll(readFocusedClass).toBe('pin-input');
-  await page.keyboard.type('1111');
+  await page.keyboard.type('7294');
   const exit = once(app.process(), 'exit');
   // Don't release the key, because the page may have closed by then.
   await page.keyboard.down('Enter');

@@ -30,7 +30,7 @@ import {
 } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 
-const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
+const ANN = { id: 'ann', name: 'Ann', pin: '7294' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
 const FLOAT_CENTS = 500;
 const cashOrder = (n: number): Order => ({ lines: [{ event: MATCH, category: 'Adult', n }], pay: 'cash' });

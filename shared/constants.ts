@@ -10,7 +10,7 @@ export function isKioskId(value: unknown): value is number {
 export const KIOSK_NAME_LENGTH_MAX = 80;
 
 /** The clerk of a demo site. `float` is the starting cash in the drawer, in cents. */
-export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '1234', float: 10_000 };
+export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '3859', float: 10_000 };
 
 /** The format of site, event and category ids. These ids are also used as file names. */
 export const NAME_ID_PATTERN = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;

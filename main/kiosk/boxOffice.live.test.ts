@@ -50,6 +50,10 @@ describe('with the command-line client', () => {
     expect(await run('event close match')).toMatchObject({ ok: true });
     expect(await run('buy 1 match')).toMatchObject({ ok: false, reason: 'closed', exit: 1 });
     expect(await run('buy 1')).toMatchObject({ ok: true, event: 'gala' });
+    expect(await run('clerk add mia --pin 1234 --may all')).toMatchObject({
+      ok: false,
+      message: expect.stringMatching(/too easy to guess/),
+    });
     expect(await run('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
     const stdout = await site.runTextCommand(1, 'show');
     expect(stdout).toContain('event change opera: 1 tickets, adult 45.00');

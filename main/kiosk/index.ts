@@ -6,6 +6,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { InvitationView } from '../../shared/commands/invite';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
+import type { SeenMark } from '../../shared/domain/incidents';
 import type { KioskSpec } from '../../shared/domain/site';
 import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
@@ -21,6 +22,7 @@ import { readCode, signCode } from '../requests/codes';
 import type { EnqueueReprint } from '../requests/handlers/reprint';
 import { syncKeyringWithLog } from '../requests/handlers/roster';
 import type { Outbox } from '../requests/outbox';
+import { type BackOffFile, openBackOffFile, PinGuard } from '../requests/pinGuard';
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
@@ -28,6 +30,7 @@ import { dataFolder, highWaterMarkFolder } from '../site/folders';
 import { type Result, toFailure } from '../site/load';
 import { buildRecoverySheet } from '../site/recoverySheet';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
+import { type IncidentFile, Incidents, openIncidentFile } from '../status/incidents';
 import { type MetricsServer, startMetrics } from '../status/metrics';
 import type { MetricsAddress } from '../status/metricsAddress';
 import { getVenueSettings, Status } from '../status/status';
@@ -83,7 +86,12 @@ export async function startKiosk(options: KioskOptions): Promise<KioskStartResul
     store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin }, log);
     await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
-    const kiosk = new Kiosk(options, files.value, folder, store, await readFences(folder));
+    const [fences, backOffFile, incidentFile] = await Promise.all([
+      readFences(folder),
+      openBackOffFile(folder, log),
+      openIncidentFile(folder, log),
+    ]);
+    const kiosk = new Kiosk(options, files.value, folder, store, { fences, backOffFile, incidentFile });
     options.onCreated?.(kiosk);
     await kiosk.open();
     log(
@@ -105,6 +113,8 @@ class Kiosk implements DriverListener {
   readonly unprintedSales: UnprintedSales;
   readonly links: Links;
   readonly backups: AutomaticBackups;
+  readonly pins: PinGuard;
+  private readonly incidents: Incidents;
   private readonly self: KioskSpec;
   private readonly files: SiteFiles;
   private readonly retiredKiosks: RetiredKiosksNote;
@@ -132,7 +142,7 @@ class Kiosk implements DriverListener {
     siteFiles: LoadedSiteFiles,
     readonly dataFolder: string,
     private readonly store: Store,
-    fences: FencesByKind,
+    { fences, backOffFile, incidentFile }: { fences: FencesByKind; backOffFile: BackOffFile; incidentFile: IncidentFile },
   ) {
     const { log } = options;
     const { self } = siteFiles;
@@ -169,6 +179,23 @@ class Kiosk implements DriverListener {
       onChange: () => feed.scheduleUpdate(),
       log,
     });
+    const now = () => driver.now();
+    const incidents = new Incidents({
+      self: self.id,
+      file: incidentFile,
+      now,
+      siteTime: () => engine.siteTime,
+      listReports: () => this.links.reports.listIncidents(engine.tickets.memberships.at(-1)?.members ?? []),
+    });
+    this.incidents = incidents;
+    this.pins = new PinGuard({
+      file: backOffFile,
+      now,
+      onWrongPin: (clerk) => {
+        log(`a wrong PIN was entered for clerk ${clerk}`);
+        return incidents.onWrongPin(clerk).then(() => this.status.announce());
+      },
+    });
     this.links = new Links({
       self,
       files,
@@ -178,13 +205,13 @@ class Kiosk implements DriverListener {
       feed,
       log,
       onLostKiosk: () => this.checkBlockers(),
-      onIncident: () => {},
+      onIncident: (incident) => incidents.onMeshIncident(incident),
     });
     const { links } = this;
     this.service = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
     this.outbox = this.service.outbox;
     this.session = this.service.session;
-    this.status = new Status({ backups: this.backups, self, files, history, engine, driver, links, feed, log }, this.service);
+    this.status = new Status({ backups: this.backups, incidents, self, files, history, engine, driver, links, feed, log }, this.service);
     this.reports = createReports(files, history, engine, links);
     this.unprintedSales = new UnprintedSales(engine);
   }
@@ -214,6 +241,14 @@ class Kiosk implements DriverListener {
   /** Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation. @throws StorageError */
   markDataUnusable(): Promise<void> {
     return this.store.retire('a manager asked for it');
+  }
+
+  /** Marks incidents as seen by a manager, here and at the other kiosks. */
+  async markIncidentsSeen(marks: readonly SeenMark[], clerk: string): Promise<void> {
+    this.options.log(`clerk ${clerk} marked the incidents as seen`);
+    await this.incidents.markSeen(marks);
+    this.status.announce();
+    this.feed.scheduleUrgentUpdate();
   }
 
   /** Returns the text of a ticket's QR code. */
@@ -384,10 +419,12 @@ class Kiosk implements DriverListener {
   }
 
   /**
-   * Sends this kiosk's status report if it has changed, starts a backup if one is due, reloads any changed site files, and closes links
-   * that are no longer allowed.
+   * Saves the PINs' back-off and the incidents, sends this kiosk's status report if it has changed, starts a backup if one is due, reloads
+   * any changed site files, and closes links that are no longer allowed.
    */
   private async runPeriodicTasks(): Promise<void> {
+    this.pins.tick();
+    this.incidents.tick();
     this.status.announce();
     if (this.hasFailed) return;
     this.backups.tick();
@@ -429,8 +466,7 @@ class Kiosk implements DriverListener {
     await this.metrics?.close();
     await this.links.close();
     await this.history.flush();
-    await driver.flushFences();
-    await this.retiredKiosks.flush();
+    await Promise.all([driver.flushFences(), this.retiredKiosks.flush(), this.pins.flush(), this.incidents.flush()]);
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
 }

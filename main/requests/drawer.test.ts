@@ -15,7 +15,7 @@ import { resultToResponse } from './outbox';
 import { createRunningRoutes, type RouteDeps } from './routes';
 import { createSession, hashTestPin } from './testing/session';
 
-const MIA: Approval = { clerk: 'mia', pin: '1111' };
+const MIA: Approval = { clerk: 'mia', pin: '4711' };
 const payOut = (cents: number, reason = 'safe') => ({ op: 'shift', action: { kind: 'out', shift: 1, cents, reason } }) as const;
 
 /** A kiosk at which Ann, who may not see reports, has opened shift 1 with 100.00 and has sold for 36.00 in cash. Mia may see reports. */

@@ -67,7 +67,15 @@ export class Requests implements KioskService {
   constructor(private readonly deps: HandlerDeps) {
     const { self, files, engine, driver, feed, log } = deps;
     this.outbox = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
-    this.session = new ClerkSession({ kiosk: self.id, isDemo: files.site.demo ?? false, engine, driver, feed, requests: this });
+    this.session = new ClerkSession({
+      kiosk: self.id,
+      isDemo: files.site.demo ?? false,
+      engine,
+      driver,
+      feed,
+      pins: deps.kiosk.pins,
+      requests: this,
+    });
     this.submitter = new Submitter(deps, this.outbox);
     this.membership = new MembershipHandler(deps, this.outbox);
     this.reprinter = new Reprinter(deps);

@@ -40,7 +40,12 @@ const ROLES: Readonly<Record<string, Session>> = {
 };
 
 function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
-  const view = () => ({ session: { ...session, shift: { shift: 4_242 } }, events: [{ holds: [{ n: 4, for: 'Smith' }] }], pending: [] });
+  const view = () => ({
+    session: { ...session, shift: { shift: 4_242 } },
+    events: [{ holds: [{ n: 4, for: 'Smith' }] }],
+    pending: [],
+    incidents: ['guessing'],
+  });
   const deps = {
     kiosk: {
       service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }) },
@@ -190,6 +195,13 @@ it('the view has customers’ names only for clerks who sell, and the shift only
     const view = JSON.stringify(await routerFor(session)('view', undefined));
     expect([view.includes('Smith'), view.includes('4242')], role).toEqual([role === 'sell', session.state === 'signed_in']);
   }
+});
+
+it('the view has incidents only for managers', async () => {
+  for (const [role, session] of Object.entries(ROLES))
+    expect(JSON.stringify(await routerFor(session)('view', undefined)).includes('guessing'), role).toBe(
+      ['kiosks', 'clerks'].includes(role),
+    );
 });
 
 it('clerks see their own actions, sellers also open sales, and managers all', async () => {

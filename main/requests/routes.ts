@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Access, hasAccess, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
+import { type Access, hasAccess, MANAGER_PERMISSIONS, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import { type CheckoutState, checkoutStateSchema } from '../../shared/api/checkout';
 import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
@@ -17,6 +17,7 @@ import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import type { Hold } from '../../shared/domain/events';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
+import { seenMarksSchema } from '../../shared/domain/incidents';
 import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../shared/domain/paper';
 import { toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
@@ -269,6 +270,11 @@ export function createRunningRoutes(deps: RouteDeps) {
     log: route(['kiosks'], z.strictObject({ from: slotSchema, limit: z.int().min(1).max(500) }), ({ from, limit }) =>
       service.log(from, limit),
     ),
+    markIncidentsSeen: route(
+      MANAGER_PERMISSIONS,
+      z.strictObject({ marks: seenMarksSchema.refine((marks) => marks.length > 0) }),
+      ({ marks }) => kiosk.markIncidentsSeen(marks, currentClerkId()),
+    ),
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
     /** Returns the state of the invitation that the `invite` command created. The page is not notified when it expires, and must poll. */
     invitation: route(['kiosks'], noArgument, () => kiosk.invitation),
@@ -435,7 +441,7 @@ export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Acces
   } satisfies RouteTable;
 }
 
-/** Leaves out what the current session may not see: customers' names, the open shift, and pending requests. */
+/** Leaves out what the current session may not see: customers' names, the open shift, pending requests, and incidents. */
 function redact(view: KioskView): KioskView {
   const { session, events, pending } = view;
   const hideName = (hold: Hold) => ({ ...hold, for: '' });
@@ -450,6 +456,7 @@ function redact(view: KioskView): KioskView {
         })),
     session: hasAccess(session, 'clerk') ? session : { ...session, shift: null },
     pending: hasAccess(session, ['kiosks']) ? pending : [],
+    incidents: hasAccess(session, MANAGER_PERMISSIONS) ? view.incidents : [],
   };
 }
 

@@ -1,21 +1,21 @@
 import { describe, expect, it, vi } from 'vitest';
-import { hasAccess } from '../../shared/api/access';
+import { hasAccess, MANAGER_PERMISSIONS } from '../../shared/api/access';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Actor } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { Command } from '../../shared/commands';
 import { COMMANDS } from '../../shared/commands';
-import { PERMISSIONS, type Permission } from '../../shared/constants';
-import { messageFields } from '../../shared/i18n/messages';
+import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
+import { type AppError, messageFields } from '../../shared/i18n/messages';
 import { Tickets } from '../tickets';
 import { applyOne, bootstrap, event } from '../tickets/fixtures';
 import { refusalFactory } from './handlers/handler';
 import { resultToResponse } from './outbox';
-import { hashPin, PinThrottle, verifyPin } from './pins';
+import { hashPin, verifyPin } from './pins';
 import { createRouter, createRunningRoutes, type RouteDeps } from './routes';
 import type { ClerkSession } from './session';
-import { createSession, hashTestPin } from './testing/session';
+import { createPinGuard, createSession, hashTestPin } from './testing/session';
 
 /** The requests whose outcome is unknown, by id. */
 const OPEN_COMMANDS: Readonly<Record<string, object>> = {
@@ -32,6 +32,7 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
   const fake = {
     now: 0,
     offline: false,
+    wrongPins: [] as string[],
     /** Runs during a confirmed read, to simulate catching up with the other kiosks. */
     catchUp: null as null | (() => void),
     executed: [] as { request: Request; approver?: string }[],
@@ -55,8 +56,11 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
         fake.catchUp?.();
         return !fake.offline;
       },
-      now: () => fake.now,
     },
+    pins: createPinGuard(
+      () => fake.now,
+      async (clerk) => void fake.wrongPins.push(clerk),
+    ),
   });
   const run = async (request: Request, approval: Approval | null = null) => {
     const authorization = await session.authorize(request, approval);
@@ -111,13 +115,13 @@ const addClerk = (target: string, pin: string, permissions: readonly Permission[
 const buyRequest: Request = { op: 'buy', items: [{ n: 1 }] };
 const openShift: Request = { op: 'shift', action: { kind: 'open', float: 0 } };
 
-const MIA: Approval = { clerk: 'mia', pin: '1111' };
+const MIA: Approval = { clerk: 'mia', pin: '7294' };
 const ANN: Approval = { clerk: 'ann', pin: '2222' };
 
 /** A site with a manager (Mia) and a seller (Ann). `signedIn` is the one who is signed in, if any. */
 async function createStaffedKiosk(signedIn?: Approval) {
   const kiosk = createKiosk();
-  await kiosk.run(addClerk('mia', '1111', PERMISSIONS));
+  await kiosk.run(addClerk('mia', '7294', PERMISSIONS));
   await kiosk.run(addClerk('ann', '2222'));
   kiosk.session.signOut();
   if (signedIn !== undefined) await kiosk.session.signIn(signedIn.clerk, signedIn.pin);
@@ -130,7 +134,7 @@ describe('a site without clerks', () => {
     const { session, run } = createKiosk();
     expect(session.view()).toMatchObject({ state: 'set_up', clerk: { id: 'operator' } });
     expect(await run(buyRequest)).toMatchObject({ ok: true });
-    expect(await run(addClerk('mia', '1111', PERMISSIONS))).toMatchObject({ ok: true });
+    expect(await run(addClerk('mia', '7294', PERMISSIONS))).toMatchObject({ ok: true });
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'mia' }, shift: null, clerks: [{ id: 'mia' }] });
     expect(JSON.stringify(session.view())).not.toContain('salt');
   });
@@ -140,7 +144,7 @@ describe('a kiosk that knows no clerks', () => {
   it('allows only looking, cancelling and closing until a majority confirms that there are none', async () => {
     const { fake, run } = createKiosk();
     fake.offline = true;
-    for (const request of [openShift, addClerk('eve', '1111', PERMISSIONS)])
+    for (const request of [openShift, addClerk('eve', '7294', PERMISSIONS)])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/does not know yet/) });
     expect(fake.executed).toEqual([]);
     for (const op of ['status', 'show', 'stop', 'exit'] as const) await run({ op });
@@ -193,8 +197,8 @@ describe('signing in', () => {
     expect(session.view()).toMatchObject({ state: 'signed_out', clerk: null });
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'signed_out' });
     expect(await run({ op: 'show' })).toMatchObject({ ok: false, reason: 'signed_out' });
-    expect(await session.signIn('ann', '1111')).toMatchObject({ ok: false, reason: 'wrong_pin' });
-    expect(await session.signIn('eve', '1111')).toMatchObject({ ok: false, reason: 'unknown_clerk' });
+    expect(await session.signIn('ann', '7294')).toMatchObject({ ok: false, reason: 'wrong_pin' });
+    expect(await session.signIn('eve', '7294')).toMatchObject({ ok: false, reason: 'unknown_clerk' });
     expect(await session.signIn('ann', '2222')).toEqual({ ok: true });
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'ann' } });
     expect(fake.executed).toEqual([]);
@@ -208,7 +212,7 @@ describe('signing in', () => {
     expect(hasAccess(session.view(), ['sell'])).toBe(false);
     expect(await session.signIn('ann', '0000')).toMatchObject({ ok: false });
     expect(session.view().state).toBe('locked');
-    expect(await session.signIn('mia', '1111')).toEqual({ ok: true });
+    expect(await session.signIn('mia', '7294')).toEqual({ ok: true });
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'mia' } });
   });
 
@@ -218,7 +222,7 @@ describe('signing in', () => {
     expect(results.map((result) => (result.ok ? '' : result.reason))).toEqual([...Array(3).fill('wrong_pin'), ...Array(5).fill('wait')]);
     // Even the correct PIN is refused during the backoff.
     expect(await session.signIn('ann', '2222')).toMatchObject({ ok: false, reason: 'wait', waitMs: 5_000 });
-    expect(await session.signIn('mia', '1111')).toEqual({ ok: true });
+    expect(await session.signIn('mia', '7294')).toEqual({ ok: true });
     fake.now = 5_001;
     expect(await session.signIn('ann', '2222')).toEqual({ ok: true });
   });
@@ -420,22 +424,22 @@ describe("a manager's unlocked screen", () => {
   it("does not let a passer-by get a manager's PIN or permissions", async () => {
     const { session, run } = await createStaffedKiosk(MIA);
     for (const request of [
-      addClerk('eve', '3333', ['kiosks']),
-      addClerk('max', '3333', ['clerks']),
+      addClerk('eve', '3859', ['kiosks']),
+      addClerk('max', '3859', ['clerks']),
       change('eve', { active: true }),
-      change('max', { pin: '4444' }),
-      change('ann', { permissions: ['sell', 'kiosks'] }),
-      change('mia', { pin: '4444' }),
+      change('max', { pin: '6037' }),
+      change('ann', { permissions: ['sell', 'kiosks'], pin: '6037' }),
+      change('mia', { pin: '6037' }),
     ]) {
       expect(await run(request), JSON.stringify(request)).toMatchObject({ ok: false, needs: 'clerks' });
       expect(await run(request, MIA)).toMatchObject({ ok: true });
     }
     // A manager who may not edit clerks approves the change of their own PIN, but of nobody else's.
-    await session.signIn('eve', '3333');
-    const approval = { clerk: 'eve', pin: '3333' };
-    expect(await run(change('mia', { pin: '5555' }), approval)).toMatchObject({ ok: false });
-    expect(await run(change('eve', { pin: '5555' }))).toMatchObject({ ok: false, needs: 'kiosks' });
-    expect(await run(change('eve', { pin: '5555' }), approval)).toMatchObject({ ok: true });
+    await session.signIn('eve', '3859');
+    const approval = { clerk: 'eve', pin: '3859' };
+    expect(await run(change('mia', { pin: '9146' }), approval)).toMatchObject({ ok: false });
+    expect(await run(change('eve', { pin: '9146' }))).toMatchObject({ ok: false, needs: 'kiosks' });
+    expect(await run(change('eve', { pin: '9146' }), approval)).toMatchObject({ ok: true });
   });
 
   it('needs no PIN for other changes to clerks', async () => {
@@ -462,12 +466,12 @@ describe('a demo', () => {
     expect(tickets.applied).toBe(applied);
     expect(session.view().state).toBe('signed_in');
     session.lock();
-    expect(await session.signIn('demo', '1234')).toEqual({ ok: true });
+    expect(await session.signIn('demo', DEMO_CLERK.pin)).toEqual({ ok: true });
   });
 
   it('asks for nothing that is in a part of the log that it has not applied yet', async () => {
     const { fake, session, apply } = createKiosk({ demo: true });
-    const pin = await hashPin('1234');
+    const pin = await hashPin(DEMO_CLERK.pin);
     fake.catchUp = () => {
       apply({ op: 'clerk', action: { kind: 'add', target: 'demo', name: 'Demo', permissions: ['sell', 'clerks'], pin } });
       apply({ op: 'shift', action: { kind: 'open', float: 0 }, clerk: 'demo' });
@@ -485,7 +489,7 @@ describe('a demo', () => {
       ids.push('id' in request && request.id);
       return refusalFactory(request.op, 'id')(reason, messageFields('stopped'));
     };
-    const driver = { confirm: async () => true, now: () => 0 };
+    const driver = { confirm: async () => true };
     const other = createSession(tickets, { kiosk: 2, isDemo: true, driver, requests: { handle, findPendingCommand: () => null } });
     vi.spyOn(other, 'findShift').mockReturnValue(null);
     expect(await other.trySignInDemoClerk()).toBe(false);
@@ -504,12 +508,33 @@ describe('PINs', () => {
     expect(JSON.stringify(first)).not.toContain('4711');
   });
 
-  it('cost twice as much time after each wrong one, up to five minutes', () => {
-    const throttle = new PinThrottle(() => 0);
-    const waitSeconds = Array.from({ length: 12 }, () => throttle.recordAttempt('ann', false) / 1_000);
-    expect(waitSeconds).toEqual([0, 0, 0, 5, 10, 20, 40, 80, 160, 300, 300, 300]);
-    expect(throttle.recordAttempt('ann', true)).toBe(0);
-    expect(throttle.remainingBackoffMs('ann')).toBe(0);
+  it('share one back-off and are reported, wherever they are entered', async () => {
+    const { fake, session, run } = await createStaffedKiosk(MIA);
+    const guess = { clerk: 'mia', pin: '0000' };
+    const attempts = (approval: Approval) => [
+      () => session.signIn(approval.clerk, approval.pin),
+      () => run({ op: 'add_kiosk', kiosk: 4 }, approval),
+      () => run({ op: 'stop' }, approval),
+      () => session.requireManager(approval).catch((error: AppError) => ({ message: error.message })),
+    ];
+    for (const attempt of attempts(guess)) await attempt();
+    expect(fake.wrongPins).toEqual(Array(4).fill('mia'));
+    for (const attempt of attempts(MIA)) expect(await attempt()).toMatchObject({ message: expect.stringContaining('wait 5 s') });
+  });
+
+  it.each(MANAGER_PERMISSIONS)('are never trivial for somebody with the permission %s', async (permission) => {
+    const { run, tickets } = await createStaffedKiosk(MIA);
+    const change = (target: string, fields: object) => run({ op: 'clerk', action: { kind: 'change', target, ...fields } }, MIA);
+    const permissions = [permission];
+    const trivial = { ok: false, said: { code: 'trivial_pin' } };
+    expect(await createKiosk().run(addClerk('eve', '1234', PERMISSIONS))).toMatchObject(trivial);
+    expect(await run(addClerk('eve', '0000', permissions), MIA)).toMatchObject(trivial);
+    expect(await change('mia', { pin: '1212' })).toMatchObject(trivial);
+    expect(await change('ann', { permissions, pin: '2580' })).toMatchObject(trivial);
+    expect(await change('ann', { permissions })).toMatchObject({ ok: false, said: { code: 'trivial_old_pin' } });
+    expect(tickets.clerks.get('ann')?.permissions).toEqual(['sell']);
+    expect(await change('ann', { pin: '583920' })).toMatchObject({ ok: true });
+    expect(await change('ann', { permissions })).toMatchObject({ ok: true });
   });
 });
 

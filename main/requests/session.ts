@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { activeClerk, hasAccess } from '../../shared/api/access';
+import { activeClerk, hasAccess, hasManagerPermission, MANAGER_PERMISSIONS } from '../../shared/api/access';
 import { isMutating, type Operation, type Request } from '../../shared/api/requests';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
@@ -16,7 +16,7 @@ import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
 import { refusalFactory } from './handlers/handler';
 import { isFinal } from './outbox';
-import { PinThrottle, verifyPin } from './pins';
+import type { PinGuard } from './pinGuard';
 
 const DEMO_RETRY_MS = 250;
 /** After this many attempts to pay out more than the drawer holds, further pay-outs in that shift need the `reports` permission. */
@@ -26,7 +26,8 @@ export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   readonly isDemo: boolean;
   readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
-  readonly driver: Pick<Driver, 'confirm' | 'now'>;
+  readonly driver: Pick<Driver, 'confirm'>;
+  readonly pins: Pick<PinGuard, 'check'>;
   readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
   readonly requests: Pick<KioskService, 'handle'> & {
     /** Returns this kiosk's pending command with the given request id, or null if there is none. */
@@ -57,17 +58,13 @@ interface SignInState {
  */
 export class ClerkSession {
   private signInState: SignInState | null = null;
-  private readonly throttle: PinThrottle;
-  private pinCheckQueue: Promise<void> = Promise.resolve();
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
   /** For each shift, how often its clerk has tried to pay out more than the drawer holds. */
   private readonly overdraftAttempts = new Map<number, number>();
 
-  constructor(private readonly deps: ClerkSessionDeps) {
-    this.throttle = new PinThrottle(() => deps.driver.now());
-  }
+  constructor(private readonly deps: ClerkSessionDeps) {}
 
   view(): SessionView {
     const { isDemo: demo } = this.deps;
@@ -285,21 +282,13 @@ export class ClerkSession {
     return this.noClerksConfirmed && this.clerks.length === 0;
   }
 
-  /** Checks one PIN at a time, because parallel attempts would bypass the backoff. */
-  private checkPin(id: string, pin: string): Promise<SignInResult> {
-    const result = this.pinCheckQueue.then(() => this.checkPinNow(id, pin));
-    this.pinCheckQueue = result.then(() => undefined);
-    return result;
-  }
-
-  private async checkPinNow(id: string, pin: string): Promise<SignInResult> {
+  /** Every PIN that is entered in the window ends up here: to sign in, unlock, approve a request, or prove again who is at the screen. */
+  private async checkPin(id: string, pin: string): Promise<SignInResult> {
     const clerk = this.deps.engine.tickets.clerks.get(id);
     if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
-    const remainingMs = this.throttle.remainingBackoffMs(id);
-    if (remainingMs > 0) return toBackoffResult(remainingMs);
-    const isCorrect = await verifyPin(pin, clerk.pin);
-    const waitMs = this.throttle.recordAttempt(id, isCorrect);
-    if (isCorrect) return { ok: true };
+    const { isRight, waitMs } = await this.deps.pins.check(clerk, pin);
+    // The PIN may have been changed during the check.
+    if (isRight && this.getPinHash(id) === clerk.pin.key) return { ok: true };
     return waitMs > 0 ? toBackoffResult(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
 
@@ -326,8 +315,6 @@ function restoresMajority(request: Request): boolean {
   return request.op === 'recover' || (request.op === 'change' && request.change === 'address');
 }
 
-const MANAGER_PERMISSIONS: readonly Permission[] = ['clerks', 'kiosks'];
-
 /**
  * Reports whether a request needs a PIN even from a manager who is signed in. A passer-by at an unlocked screen must not be able to add or
  * remove a kiosk, redirect the backups, cause tickets to be sold twice, or give themselves manager access.
@@ -339,7 +326,9 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
     case 'clerk': {
       const { action } = request;
       const grantsAccess = action.pin !== undefined || (action.kind === 'change' && action.active === true);
-      return isManager(action) || (grantsAccess && clerks.some((clerk) => clerk.id === action.target && isManager(clerk)));
+      return (
+        hasManagerPermission(action) || (grantsAccess && clerks.some((clerk) => clerk.id === action.target && hasManagerPermission(clerk)))
+      );
     }
     case 'show':
     case 'status':
@@ -356,10 +345,6 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
     default:
       return permission === 'kiosks';
   }
-}
-
-function isManager({ permissions = [] }: { readonly permissions?: readonly Permission[] | undefined }): boolean {
-  return permissions.some((permission) => MANAGER_PERMISSIONS.includes(permission));
 }
 
 /** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */

@@ -31,3 +31,11 @@ it('keeps the latest report of each other kiosk', () => {
   expect([reports.get(2)?.disk, reports.get(3)]).toEqual(['silent', null]);
   expect(onChange).toHaveBeenCalledTimes(2);
 });
+
+it('keeps incidents out of the reports that every clerk sees, and lists only those of the given kiosks', () => {
+  const { reports } = createReports();
+  const incidents = { rows: [], marks: [{ at: 1, serial: 7 }] };
+  for (const kiosk of [2, 99]) reports.onMessage(kiosk, { t: 'report', report: { ...GOOD_REPORT, incidents } });
+  expect(reports.get(2)).toEqual(GOOD_REPORT);
+  expect([...reports.listIncidents([{ kiosk: 2 }, { kiosk: 3 }])]).toEqual([[2, incidents]]);
+});

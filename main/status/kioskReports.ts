@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskReport } from '../../shared/api/kioskReport';
 import type { KioskId } from '../../shared/ballot';
+import type { IncidentReport } from '../../shared/domain/incidents';
 import type { Message } from '../log/messages';
 
 export interface KioskReportsDeps {
@@ -16,9 +17,25 @@ export class KioskReports {
 
   constructor(private readonly deps: KioskReportsDeps) {}
 
-  /** Returns the latest report from `kiosk`, even if the link to it is down. Returns null if no report has arrived since startup. */
+  /**
+   * Returns the latest report from `kiosk` without its incidents, even if the link to it is down. Returns null if no report has arrived
+   * since startup.
+   */
   get(kiosk: KioskId): KioskReport | null {
-    return this.reports.get(kiosk) ?? null;
+    const report = this.reports.get(kiosk);
+    if (report === undefined) return null;
+    const { incidents: _, ...rest } = report;
+    return rest;
+  }
+
+  /** Returns the incidents that these kiosks last reported, except this kiosk's own. */
+  listIncidents(kiosks: readonly { readonly kiosk: KioskId }[]): ReadonlyMap<KioskId, IncidentReport> {
+    return new Map(
+      kiosks.flatMap(({ kiosk }) => {
+        const incidents = this.reports.get(kiosk)?.incidents;
+        return kiosk === this.deps.self || incidents === undefined ? [] : [[kiosk, incidents] as const];
+      }),
+    );
   }
 
   /** Records this kiosk's report, and sends it to all linked kiosks if it has changed. */
@@ -28,8 +45,8 @@ export class KioskReports {
   }
 
   onConnected(kiosk: KioskId): void {
-    const report = this.get(this.deps.self);
-    if (report !== null) this.deps.send(kiosk, { t: 'report', report });
+    const report = this.reports.get(this.deps.self);
+    if (report !== undefined) this.deps.send(kiosk, { t: 'report', report });
   }
 
   /** Handles a `report` message. Returns false for any other message. */
@@ -40,7 +57,7 @@ export class KioskReports {
   }
 
   private update(kiosk: KioskId, report: KioskReport): boolean {
-    if (isDeepStrictEqual(this.get(kiosk), report)) return false;
+    if (isDeepStrictEqual(this.reports.get(kiosk), report)) return false;
     this.reports.set(kiosk, report);
     this.deps.onChange();
     return true;

@@ -13,6 +13,7 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
     driver: { view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },
     history: { firstSlot: 1 },
     backups: { state: { target: null } },
+    incidents: { report: () => ({ rows: [], marks: [] }) },
     links: { reports: { announce } },
   };
   new Status(deps as never, null as never).announce();

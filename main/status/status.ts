@@ -16,6 +16,7 @@ import { findStalledWrite } from '../storage/files';
 import { APP_VERSION } from '../version';
 import { findClockWarning } from './clockWarning';
 import { DiskSpace, readFreeSpace } from './diskSpace';
+import type { Incidents } from './incidents';
 import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 import { buildClusterView } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
@@ -36,6 +37,7 @@ export interface StatusDeps {
   readonly driver: Driver;
   readonly links: Links;
   readonly backups: Pick<AutomaticBackups, 'state'>;
+  readonly incidents: Pick<Incidents, 'report' | 'view'>;
   readonly feed: ViewFeed;
   readonly log: (line: string) => void;
 }
@@ -103,6 +105,7 @@ export class Status {
         members.length > 1 && [...reserves.computeFairShares(self.id, members.length, now).values()].some((share) => share > 0),
       unreported: ledger.unreportedSales().length + ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
       backup: target === null ? null : { lastGoodAt, hasFailed: error !== null, isOnOwnDisk },
+      incidents: this.deps.incidents.report(),
     });
   }
 
@@ -140,6 +143,7 @@ export class Status {
       events: engine.tickets.events(),
       session: this.requests.session.view(),
       warnings: this.listWarnings(),
+      incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
       reserve: engine.escrow.view(),
       backup: this.deps.backups.state,

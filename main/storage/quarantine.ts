@@ -7,8 +7,8 @@ import { GITIGNORE } from './gitignore';
 /** A marker file that records why the data in its folder must not be used again. */
 export const RETIRED_FILE = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
-/** The files and folders that are never quarantined: earlier quarantines, .gitignore, the address for local clients, and the logs. */
-const NEVER_QUARANTINED = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
+/** The files and folders that are never quarantined, because they have nothing to do with the replicated log. */
+const NEVER_QUARANTINED = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs', 'pins.json', 'incidents.json']);
 
 /** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
 export async function retire(folder: string, reason: string): Promise<void> {

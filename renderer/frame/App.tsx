@@ -12,6 +12,7 @@ import { useConsole } from '../console/useConsole';
 import { getEventsWithLocalStock } from '../features/offline';
 import { countTickets, findPrintProgress } from '../features/printStage';
 import { Toast, toast } from '../features/Toast';
+import { IncidentsDialog } from '../incidents/IncidentsDialog';
 import { useTouchInput } from '../input/touch';
 import type { Flow } from '../kiosks/flows/flow';
 import { type KioskActivity, useKioskActivity } from '../kiosks/useKioskActivity';
@@ -38,6 +39,7 @@ import {
   describeOfflineState,
   hasNoClerks,
   listBackupNotices,
+  listIncidentNotices,
   listPrinterNotices,
   listStateNotices,
   listUnfinishedItemNotices,
@@ -170,6 +172,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   );
   const membershipChange = useMembershipChange(screen === 'kiosks');
   const [flow, setFlow] = useState<Flow | null>(null);
+  const [incidentsOpen, setIncidentsOpen] = useState(false);
   const consoleState = useConsole(screen === 'console');
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
@@ -217,6 +220,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...reports,
     ...listUnprintableNotices(view, queue?.blockedSaleCount ?? 0),
     ...listUnfinishedItemNotices(unfinishedItems),
+    ...listIncidentNotices(view, () => setIncidentsOpen(true)),
     ...listBackupNotices(view, getSiteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
   ]);
@@ -232,6 +236,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
           notices={notices}
           onOpenMessages={() => (notices.every(({ id }) => id === 'backup') ? notices[0]?.action?.run() : setMessagesOpen(true))}
           onSetUp={onSetUp}
+          onIncidents={() => setIncidentsOpen(true)}
           onNavigate={setScreen}
         />
         <main className="screen flex-column">
@@ -291,6 +296,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
           <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />
         </MessagesDialog>
       )}
+      {incidentsOpen && <IncidentsDialog view={view} onClose={() => setIncidentsOpen(false)} />}
       {saleToPrint !== null && queue !== null && (
         <PrintDialog key={saleToPrint} sale={saleToPrint} queue={queue} onClose={() => setSaleToPrint(null)} />
       )}

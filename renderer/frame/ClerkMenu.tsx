@@ -1,4 +1,5 @@
-import { Banknote, ClipboardCheck, Lock, LogOut, type LucideIcon, Settings2 } from 'lucide-react';
+import { Banknote, ClipboardCheck, Lock, LogOut, type LucideIcon, Settings2, ShieldAlert } from 'lucide-react';
+import { hasAccess, MANAGER_PERMISSIONS } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 import { notify } from '../api/call';
 import { messages } from '../messages';
@@ -9,12 +10,13 @@ interface ClerkMenuProps {
   readonly name: string;
   readonly session: SessionView;
   readonly onNavigate: (screen: Page) => void;
+  readonly onIncidents: () => void;
   readonly onSettings: () => void;
   readonly onClose: () => void;
 }
 
-/** The signed-in clerk's menu, with items for the shift, the readiness check, the settings, locking the screen and signing out. */
-export function ClerkMenu({ name, session, onNavigate, onSettings, onClose }: ClerkMenuProps) {
+/** The signed-in clerk's menu, with items for the shift, the managers' checks, the settings, locking the screen and signing out. */
+export function ClerkMenu({ name, session, onNavigate, onIncidents, onSettings, onClose }: ClerkMenuProps) {
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button
       type="button"
@@ -38,6 +40,7 @@ export function ClerkMenu({ name, session, onNavigate, onSettings, onClose }: Cl
       <div className="stack">
         {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onNavigate('shift'))}
         {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onNavigate('ready'))}
+        {hasAccess(session, MANAGER_PERMISSIONS) && renderItem(ShieldAlert, messages.incidents.title, messages.incidents.hint, onIncidents)}
         {renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
         {renderItem(LogOut, texts.signOut, session.shift && texts.signOutHint, () => notify('signOut'))}
         {renderItem(Settings2, messages.settings.title, null, onSettings)}

@@ -30,11 +30,12 @@ interface HeaderProps {
   readonly notices: readonly Notice[];
   readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
+  readonly onIncidents?: () => void;
   readonly onNavigate?: (screen: Page) => void;
 }
 
 /** The bar at the top of every screen. It shows the kiosk, its notices, the clerk, and whether the kiosk can sell. */
-export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, onNavigate }: HeaderProps) {
+export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, onIncidents, onNavigate }: HeaderProps) {
   const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpenDialog(null);
@@ -79,11 +80,12 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
       ) : (
         <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpenDialog('settings')} />
       )}
-      {openDialog === 'clerk' && isSignedIn && onNavigate && (
+      {openDialog === 'clerk' && isSignedIn && onNavigate && onIncidents && (
         <ClerkMenu
           name={clerk.name}
           session={view.session}
           onNavigate={onNavigate}
+          onIncidents={onIncidents}
           onSettings={() => setOpenDialog('settings')}
           onClose={close}
         />

@@ -1,10 +1,10 @@
-import { Bell, ChevronRight, Hourglass, OctagonAlert } from 'lucide-react';
+import { Bell, ChevronRight, Hourglass, OctagonAlert, ShieldAlert } from 'lucide-react';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorCode } from '../ui/errors';
 import { formatNotice, type Notice } from './notices';
 
-const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const;
+const ICONS = { problem: OctagonAlert, waiting: Hourglass, incident: ShieldAlert, note: Bell } as const;
 
 /** Shows as many notices as fit in the header. The area has a fixed size, so nothing moves when a notice appears or disappears. */
 export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly Notice[]; onOpenMessages: () => void }) {

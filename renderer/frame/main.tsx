@@ -29,6 +29,7 @@ import '../shift/shift.css';
 import '../reports/reports.css';
 import '../events/events.css';
 import '../clerks/clerks.css';
+import '../incidents/incidents.css';
 import '../kiosks/kiosks.css';
 import '../ready/ready.css';
 import '../log/log.css';

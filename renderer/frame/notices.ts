@@ -5,11 +5,13 @@ import { isInProgress, isPrinterUsable, type PrintQueueView } from '../../shared
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/reserves';
+import { describeIncident } from '../../shared/i18n/incidentText';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { groupBy } from '../features/groupBy';
 import { selectNotesToShow } from '../features/notes';
 import { countLocalStock, isGateConflict, isOffline, lacksReserve } from '../features/offline';
+import { findName } from '../features/orderText';
 import { describeRemedy } from '../features/printStage';
 import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
@@ -24,7 +26,7 @@ export interface Notice {
   readonly id: string;
   /** A React key that distinguishes notices with the same id. */
   readonly key?: string;
-  readonly kind: 'problem' | 'waiting' | 'note';
+  readonly kind: 'problem' | 'waiting' | 'incident' | 'note';
   readonly title: string;
   readonly text?: string | null;
   /** The error code, which the user can give to support. */
@@ -113,6 +115,15 @@ export function listBackupNotices(
   if (view.memberCount > 1) return warn(none, noneText);
   // This is probably a new site, so send the manager to the Kiosks screen, where they can add a kiosk and set up backups.
   return [{ id: 'backup', kind: 'note', title: singleKiosk, text: singleKioskText, action: { label: messages.nav.kiosks, run: onKiosks } }];
+}
+
+/** Returns a single notice for the incidents that no manager has seen yet. The view has incidents only while a manager is signed in. */
+export function listIncidentNotices({ incidents, session }: KioskView, show: () => void): readonly Notice[] {
+  const [newest, ...others] = incidents.filter(({ needsAttention }) => needsAttention);
+  if (newest === undefined) return [];
+  const texts = messages.incidents;
+  const { title: text } = describeIncident(newest, texts, (id) => findName(session.clerks, id));
+  return [{ id: 'incidents', kind: 'incident', title: texts.notice(others.length + 1), text, action: { label: texts.show, run: show } }];
 }
 
 /**

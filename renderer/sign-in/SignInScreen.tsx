@@ -81,8 +81,8 @@ function FailureLine({ failure }: { failure: Failure | null }) {
   const [secondsLeft, setSecondsLeft] = useState(0);
   useEffect(() => {
     if (failure?.waitMs === undefined) return undefined;
-    const deadline = Date.now() + failure.waitMs;
-    const tick = () => setSecondsLeft(Math.max(0, Math.ceil((deadline - Date.now()) / MS_PER_SECOND)));
+    const deadline = performance.now() + failure.waitMs;
+    const tick = () => setSecondsLeft(Math.max(0, Math.ceil((deadline - performance.now()) / MS_PER_SECOND)));
     tick();
     const timer = setInterval(tick, MS_PER_SECOND);
     return () => clearInterval(timer);

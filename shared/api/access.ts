@@ -10,6 +10,13 @@ import type { SessionView } from './session';
  */
 export type Access = 'anyone' | 'clerk' | readonly [Permission, ...Permission[]];
 
+/** Whoever has one of these permissions is a manager. */
+export const MANAGER_PERMISSIONS = ['clerks', 'kiosks'] as const satisfies Access;
+
+export function hasManagerPermission({ permissions = [] }: { readonly permissions?: readonly Permission[] | undefined }): boolean {
+  return MANAGER_PERMISSIONS.some((permission) => permissions.includes(permission));
+}
+
 export const SALES_ACCESS: Access = ['sell', 'void', 'reprint', 'reports'];
 /** Who may see tickets and use the printer. Previews and PDFs are restricted too, because they carry a valid ticket code. */
 export const PRINT_ACCESS: Access = ['sell', 'reprint'];

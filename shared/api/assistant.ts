@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
 import { PAPER_TYPES } from '../domain/paper';
 import { eventSchema, siteIdSchema, venueSettingsSchema } from '../domain/site';
+import { isTrivialPin } from '../domain/trivialPin';
 import type { RecoverySheet } from './backups';
 import { settingsSchema } from './settings';
 
@@ -25,7 +26,11 @@ export type MachineChoices = z.infer<typeof machineChoicesSchema>;
 export const newSiteSchema = z.strictObject({
   site: siteIdSchema,
   ...venueSettingsSchema.shape,
-  manager: z.strictObject({ id: clerkIdSchema, name: clerkNameSchema, pin: pinSchema }),
+  manager: z.strictObject({
+    id: clerkIdSchema,
+    name: clerkNameSchema,
+    pin: pinSchema.refine((pin) => !isTrivialPin(pin), 'is too easy to guess'),
+  }),
   events: z.array(eventSchema).min(1).max(200),
 });
 export type NewSite = z.infer<typeof newSiteSchema>;

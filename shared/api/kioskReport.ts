@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { incidentReportSchema } from '../domain/incidents';
 import { PRINTER_STATES } from './printing';
 
 /** The status that a kiosk sends to the other kiosks. The report is only displayed, and plays no part in consensus. */
@@ -31,5 +32,7 @@ export const kioskReportSchema = z.object({
       isOnOwnDisk: z.boolean(),
     })
     .nullable(),
+  /** Only for managers, so the view leaves it out of each kiosk's report, and has `incidents` instead. */
+  incidents: incidentReportSchema.optional(),
 });
 export type KioskReport = z.infer<typeof kioskReportSchema>;

@@ -5,6 +5,7 @@ import type { AppliedRefusalReason } from '../commands/results';
 import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
 import type { FaultKind } from '../domain/faults';
+import type { IncidentView } from '../domain/incidents';
 import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import type { ReplacementView, SoldItem } from '../domain/sales';
@@ -120,6 +121,8 @@ export interface KioskView {
   readonly problem: string | null;
   /** Problems that the operator should correct, but that don't stop sales. */
   readonly warnings: readonly LocalizedMessage[];
+  /** The wrong PINs and the refused and vouched links at all members. The page gets them only while a manager is signed in. */
+  readonly incidents: readonly IncidentView[];
   /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];
   /** This kiosk's automatic backups. */

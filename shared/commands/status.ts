@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Incarnation, KioskId, Slot } from '../ballot';
 import type { Check } from '../domain/findings';
+import type { IncidentView } from '../domain/incidents';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import { formatReserve } from '../i18n/reserveText';
 import type { CommandDefinition } from './definition';
@@ -48,6 +49,8 @@ export interface StatusResponse {
   readonly lost: readonly KioskId[];
   /** Descriptions of problems that the operator should correct, including each member that is dead or half broken. */
   readonly warnings: readonly string[];
+  /** The wrong PINs and the refused and vouched links at all members, each with a description; absent if there are none. */
+  readonly incidents?: readonly (IncidentView & { readonly text: string })[];
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
   /** The state of this kiosk's own reserve. It is absent if the kiosk has never asked for a reserve or worked offline. */
@@ -84,6 +87,7 @@ export const status = {
     for (const lostKiosk of response.lost)
       lines.push(`kiosk ${lostKiosk} has lost its data, and has no vote until: change readmit ${lostKiosk}`);
     for (const warning of response.warnings) lines.push(`warning: ${warning}`);
+    for (const { needsAttention, at, text } of response.incidents ?? []) if (needsAttention) lines.push(`incident at kiosk ${at}: ${text}`);
     return lines.join('\n');
   },
 } as const satisfies CommandDefinition;

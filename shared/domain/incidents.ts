@@ -1,4 +1,6 @@
-import type { KioskId } from '../ballot';
+import { z } from 'zod';
+import { type KioskId, kioskIdSchema } from '../ballot';
+import { KIOSK_ID_MAX } from '../constants';
 
 /** Why a link was refused. Each reason has a text for managers in `shared/i18n`. */
 export const LINK_REASONS = [
@@ -32,3 +34,58 @@ export type MeshIncident =
   | { readonly kind: 'refused-link'; readonly reason: LinkReason; readonly kiosk?: KioskId | undefined; readonly address: string }
   | { readonly kind: 'vouched-link'; readonly kiosk: KioskId; readonly address: string }
   | { readonly kind: 'refused-message'; readonly reason: MessageReason; readonly kiosk: KioskId };
+
+const INCIDENT_KINDS = ['wrong-pin', 'refused-link', 'vouched-link', 'refused-message'] as const;
+
+/** How many clerks or machines a kiosk lists by name for one kind and reason. */
+export const SOURCES_MAX: Readonly<Record<(typeof INCIDENT_KINDS)[number], number>> = {
+  'wrong-pin': 50,
+  'refused-link': 5,
+  'vouched-link': 10,
+  'refused-message': 5,
+};
+/** More rows than `SOURCES_MAX` allows for all kinds and reasons together. */
+const ROWS_MAX = 300;
+
+const incidentSchema = z.object({
+  kind: z.enum(INCIDENT_KINDS),
+  reason: z.enum([...LINK_REASONS, ...MESSAGE_REASONS]).optional(),
+  kiosk: kioskIdSchema.optional(),
+  address: z.string().max(64).optional(),
+  /** The clerk whose PIN was wrong. */
+  clerk: z.string().max(64).optional(),
+});
+export type Incident = Readonly<z.infer<typeof incidentSchema>>;
+
+/** In ms since 1970, by the site's time. */
+const timeSchema = z.int().min(-8.64e15).max(8.64e15);
+
+/** Equal incidents at one kiosk, folded. A row without `kiosk`, `address` and `clerk` counts the sources that had no room. */
+const rowSchema = incidentSchema.extend({
+  count: z.int().min(1),
+  /** How many of them are new since a manager marked the row as seen. */
+  unseen: z.int().min(0),
+  firstAt: timeSchema,
+  lastAt: timeSchema,
+  /** The kiosk numbers its news consecutively. This is the number of the row's latest. */
+  serial: z.int().min(0),
+});
+export type IncidentRow = Readonly<z.infer<typeof rowSchema>>;
+export const incidentRowsSchema = z.array(rowSchema).max(ROWS_MAX).readonly();
+
+/** Each mark says that a manager has seen the incidents at the kiosk `at`, up to a serial number. */
+export const seenMarksSchema = z
+  .array(z.strictObject({ at: kioskIdSchema, serial: z.int().min(0) }))
+  .max(KIOSK_ID_MAX)
+  .readonly();
+export type SeenMark = z.infer<typeof seenMarksSchema>[number];
+
+export const incidentReportSchema = z.object({ rows: incidentRowsSchema, marks: seenMarksSchema });
+export type IncidentReport = z.infer<typeof incidentReportSchema>;
+
+export interface IncidentView extends IncidentRow {
+  /** The kiosk at which it happened. */
+  readonly at: KioskId;
+  /** True if managers get a notice for it. */
+  readonly needsAttention: boolean;
+}

@@ -7,4 +7,6 @@ export const pinHashSchema = z.strictObject({
   salt: z.string().regex(/^[0-9a-f]{32}$/),
   /** The hash itself (scrypt's derived key), in hexadecimal. */
   key: z.string().regex(/^[0-9a-f]{64}$/),
+  /** Set if the PIN is too easy to guess for a manager. The hash does not tell, and its clerk may be made a manager later. */
+  isTrivial: z.literal(true).optional(),
 });

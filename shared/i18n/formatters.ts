@@ -14,3 +14,8 @@ export function getDateFormat(locale: string, options: Intl.DateTimeFormatOption
   if (!formatters.has(key)) formatters.set(key, new Intl.DateTimeFormat(locale, options));
   return formatters.get(key) as Intl.DateTimeFormat;
 }
+
+/** Formats a wait in seconds or, from two minutes on, in minutes. The units are the same in all languages. */
+export function formatWait(seconds: number): string {
+  return seconds < 120 ? `${seconds} s` : `${Math.ceil(seconds / 60)} min`;
+}

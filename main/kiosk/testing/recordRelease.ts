@@ -53,7 +53,7 @@ export async function recordRelease(folder: string): Promise<void> {
 async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild: string): Promise<RecordedResponses> {
   site.programs = earlySnapshotBuild;
   await site.startAll(MEMBERS);
-  const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '2468' };
+  const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
   await runOfficeDay(site, 1, 'first');
   await enrolStranger(site);

@@ -1,4 +1,5 @@
 /** Code shared by all request handlers: their dependencies, and helpers for refusals that come from this kiosk rather than from the log. */
+
 import type { Refusal } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
 import type { KioskSpec } from '../../../shared/domain/site';
@@ -11,6 +12,7 @@ import type { AutomaticBackups } from '../../operator/automaticBackups';
 import type { Reports } from '../../reports/reports';
 import type { SiteFiles } from '../../site/siteFiles';
 import type { ViewFeed } from '../../status/viewFeed';
+import type { PinGuard } from '../pinGuard';
 
 export interface HandlerDeps {
   readonly self: KioskSpec;
@@ -20,7 +22,7 @@ export interface HandlerDeps {
   readonly driver: Driver;
   readonly links: Links;
   readonly feed: ViewFeed;
-  readonly kiosk: { readonly backups: AutomaticBackups; readonly reports: Reports; stop(): Promise<void> };
+  readonly kiosk: { readonly backups: AutomaticBackups; readonly reports: Reports; readonly pins: PinGuard; stop(): Promise<void> };
   readonly log: (line: string) => void;
 }
 

@@ -1,6 +1,7 @@
 import type { StatusRequest, StatusResponse } from '../../../shared/commands/status';
 import { pickVenueSettings } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
+import { describeIncident } from '../../../shared/i18n/incidentText';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listLocalChecks } from '../../../shared/readiness/readiness';
 import { describeFault } from '../../status/status';
@@ -11,6 +12,10 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
   const replica = deps.driver.view();
   const { view } = deps.feed;
   const { role, leader, ballot, problem, reason, kiosks, warnings, site, reserves, reserve } = view;
+  const incidents = view.incidents.map((incident) => {
+    const { title, detail } = describeIncident(incident, texts.incidents, (id) => id);
+    return { ...incident, text: detail === null ? title : `${title}. ${detail}` };
+  });
   return {
     ok: true,
     op: 'status',
@@ -32,6 +37,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     notSelling: reason,
     lost: kiosks.filter(({ membership }) => membership === 'lost').map(({ id }) => id),
     warnings: [...warnings, ...(problem === null ? replica.faults.map(describeFault) : [])].map(toEnglish),
+    ...(incidents.length === 0 ? {} : { incidents }),
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(reserve === null ? {} : { reserve }),
     ...(request.checks ? { checks: listLocalChecks(view, Date.now() - view.clockOffMs, texts) } : {}),

@@ -41,6 +41,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   acknowledge: { roles: 'clerk', validArgument: 'r1' },
   freshness: { roles: 'anyone', validArgument: undefined },
   log: { roles: 'kiosks', validArgument: { from: 1, limit: 10 } },
+  markIncidentsSeen: { roles: 'kiosks clerks', validArgument: { marks: [{ at: 2, serial: 7 }] } },
   membershipChanges: { roles: 'kiosks', validArgument: undefined },
   invitation: { roles: 'kiosks', validArgument: undefined },
   checkManager: { roles: 'clerk', validArgument: approval },

@@ -1,9 +1,10 @@
+import { hasManagerPermission } from '../../../shared/api/access';
 import type { ClerkCommand } from '../../../shared/commands/clerk';
 import { type Clerk, MAX_CLERKS } from '../../../shared/domain/clerks';
 import { refuse } from '../refusals';
 import type { CommandHandler } from './handler';
 
-/** Adds or changes a clerk. Once a site has clerks, it always keeps at least one active manager. */
+/** Adds or changes a clerk. Once a site has clerks, it always keeps at least one active manager. No manager has a trivial PIN. */
 export const clerk: CommandHandler<ClerkCommand> = {
   // The fingerprint omits the PIN's hash, because a retry hashes the same PIN with a new salt.
   fingerprint: ({ action }) => [{ ...action, pin: action.pin !== undefined }],
@@ -17,6 +18,7 @@ export const clerk: CommandHandler<ClerkCommand> = {
       if (clerks.size === 0 && !permissions.includes('clerks')) return refuse('clerk', 'not_allowed', 'first_is_manager');
       if (before !== undefined) return refuse('clerk', 'not_allowed', 'clerk_exists', target);
       if (clerks.size >= MAX_CLERKS) return refuse('clerk', 'not_allowed', 'clerks_full', MAX_CLERKS);
+      if (pin.isTrivial && hasManagerPermission(action)) return refuse('clerk', 'not_allowed', 'trivial_pin');
       clerks.set(target, { id: target, name, permissions, active: true, pin });
       return { ok: true, op: 'clerk', clerk: target, slot };
     }
@@ -30,6 +32,10 @@ export const clerk: CommandHandler<ClerkCommand> = {
     };
     if (!isManager(after) && ![...clerks.values()].some((other) => other !== before && isManager(other)))
       return refuse('clerk', 'not_allowed', 'last_manager', target);
+    if (after.pin.isTrivial && hasManagerPermission(after))
+      return action.pin === undefined
+        ? refuse('clerk', 'not_allowed', 'trivial_old_pin', after.name)
+        : refuse('clerk', 'not_allowed', 'trivial_pin');
     clerks.set(target, after);
     return { ok: true, op: 'clerk', clerk: target, slot };
   },

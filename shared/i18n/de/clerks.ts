@@ -1,6 +1,7 @@
 // Texts for signing in, approvals, and managing clerks.
 
 import type { Catalogue } from '../catalogue';
+import { formatWait } from '../formatters';
 
 export const signIn: Catalogue['signIn'] = {
   title: 'Wer verkauft?',
@@ -18,7 +19,7 @@ export const signIn: Catalogue['signIn'] = {
     wait: 'zu viele Fehlversuche; einen Moment warten',
     faulty: 'dieser Kiosk kann gerade keine PIN prüfen; neu starten',
   },
-  wait: (seconds) => `Zu viele Fehlversuche. Nächster Versuch in ${seconds} s.`,
+  wait: (seconds) => `Zu viele Fehlversuche. ${formatWait(seconds)} warten oder die Leitung um eine neue PIN bitten.`,
 };
 
 export const clerkMenu: Catalogue['clerkMenu'] = {
@@ -62,6 +63,8 @@ export const setUp: Catalogue['setUp'] = {
   pin: 'PIN, 4 bis 12 Ziffern',
   repeatPin: 'PIN wiederholen',
   pinMismatch: 'Die PINs stimmen nicht überein.',
+  trivialPin:
+    'Für die Leitung zu leicht zu erraten. Ziffern ohne Muster wählen, am besten sechs oder mehr: keine Wiederholungen, Folgen, Tastenreihen oder Jahreszahlen.',
   create: 'Anlegen',
 };
 

@@ -4,6 +4,7 @@ import type { FaultKind } from '../../domain/faults';
 import { formatPlainAmount } from '../../domain/money';
 import type { Catalogue } from '../catalogue';
 import type { ZonedTime } from '../en/errors';
+import { formatWait } from '../formatters';
 import type { FileOperation, LocalizedMessage, NotSelling, RefusalPhrase } from '../messages';
 
 const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
@@ -267,6 +268,10 @@ export const errors: Catalogue['errors'] = {
   clerk_exists: (clerk) => `den Mitarbeiter ${clerk} gibt es schon; einen anderen Namen wählen oder den Mitarbeiter ändern`,
   clerks_full: (max) => `die Höchstzahl von ${max} Mitarbeitern ist erreicht; einen vorhandenen Zugang neu vergeben`,
   unknown_clerk: (clerk) => `den Mitarbeiter ${clerk} gibt es nicht; bitte anlegen`,
+  trivial_pin: () =>
+    'diese PIN ist für die Leitung zu leicht zu erraten; Ziffern ohne Muster wählen, am besten sechs oder mehr: keine Wiederholungen, Folgen, Tastenreihen oder Jahreszahlen',
+  trivial_old_pin: (clerk) =>
+    `die PIN von ${clerk} ist für die Leitung zu leicht zu erraten; zusammen mit der Berechtigung eine neue PIN vergeben`,
   last_manager: (clerk) => `nur ${clerk} gehört noch zur Leitung; zuerst einen weiteren Mitarbeiter dazu ernennen`,
   price_changed: (total, expected, currency) =>
     `die Preise haben sich geändert: die Summe beträgt jetzt ${amount(total, currency)}, nicht ${amount(expected, currency)}; den neuen Betrag nennen und erneut verkaufen`,
@@ -375,7 +380,7 @@ export const errors: Catalogue['errors'] = {
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
   clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',
-  pin_wait: (seconds) => `zu viele Fehlversuche; in ${seconds} s erneut versuchen`,
+  pin_wait: (seconds) => `zu viele Fehlversuche; ${formatWait(seconds)} warten oder die Leitung um eine neue PIN bitten`,
   not_committed: (sale) => `es gibt keinen bestätigten Verkauf ${sale}; nur bestätigte Verkäufe lassen sich drucken`,
   no_permission: () => 'dafür fehlt die Berechtigung; die Leitung bitten, sich anzumelden',
   operator_only: () => 'das kann nur der Betreiber; die Kommandozeile verwenden',

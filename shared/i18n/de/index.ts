@@ -3,6 +3,7 @@ export { errors, formatMessage, notSelling } from './errors';
 export * from './events';
 export * from './flows';
 export * from './frame';
+export * from './incidents';
 export * from './kiosks';
 export * from './log';
 export * from './printing';

@@ -1,5 +1,7 @@
 // Texts for signing in, approvals, and managing clerks.
 
+import { formatWait } from '../formatters';
+
 export const signIn = {
   title: 'Who is selling?',
   hint: (kiosk: string) => `Choose your name to open ${kiosk}.`,
@@ -16,7 +18,7 @@ export const signIn = {
     wait: 'too many wrong PINs; wait a moment',
     faulty: 'this kiosk can’t check PINs now; restart it',
   },
-  wait: (seconds: number) => `Too many wrong PINs. Try again in ${seconds} s.`,
+  wait: (seconds: number) => `Too many wrong PINs. Try again in ${formatWait(seconds)}, or ask a manager for a new PIN.`,
 };
 
 export const clerkMenu = {
@@ -60,6 +62,8 @@ export const setUp = {
   pin: 'PIN, 4 to 12 digits',
   repeatPin: 'Repeat the PIN',
   pinMismatch: 'The PINs don’t match.',
+  trivialPin:
+    'Too easy to guess for a manager. Choose digits without a pattern, best six or more: no repeats, runs, keypad lines or years.',
   create: 'Create',
 };
 

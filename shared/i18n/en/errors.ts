@@ -3,6 +3,7 @@
 
 import type { Fault, FaultKind } from '../../domain/faults';
 import { formatPlainAmount } from '../../domain/money';
+import { formatWait } from '../formatters';
 
 export type MessageCode = keyof typeof errors;
 
@@ -273,6 +274,9 @@ export const errors = {
   clerk_exists: (clerk: string) => `clerk ${clerk} already exists; use another id, or change that one`,
   clerks_full: (max: number) => `this site already has the maximum of ${max} clerks; reuse one of them`,
   unknown_clerk: (clerk: string) => `there is no clerk ${clerk}; add it with: clerk add ${clerk}`,
+  trivial_pin: () =>
+    'this PIN is too easy to guess for a manager; choose digits without a pattern, best six or more: no repeats, runs, keypad lines or years',
+  trivial_old_pin: (clerk: string) => `the PIN of ${clerk} is too easy to guess for a manager; set a new PIN together with the permission`,
   last_manager: (clerk: string) => `${clerk} is the last manager; add another one first`,
   price_changed: (total: number, expected: number, currency: string) =>
     `prices have changed: the total is ${formatPlainAmount(total, currency)} now, not ${formatPlainAmount(expected, currency)}; tell the customer and sell again`,
@@ -384,7 +388,7 @@ export const errors = {
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
-  pin_wait: (seconds: number) => `too many wrong PINs; wait ${seconds} s, then try again`,
+  pin_wait: (seconds: number) => `too many wrong PINs; wait ${formatWait(seconds)}, or ask a manager for a new PIN`,
   not_committed: (sale: string) => `there is no committed sale ${sale}; only committed sales can be printed`,
   no_permission: () => "you don't have permission for this; ask a manager to sign in",
   operator_only: () => 'only the operator can do this; use the command-line client',

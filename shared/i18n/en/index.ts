@@ -2,6 +2,7 @@ export * from './clerks';
 export * from './events';
 export * from './flows';
 export * from './frame';
+export * from './incidents';
 export * from './kiosks';
 export * from './log';
 export * from './printing';

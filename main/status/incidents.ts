@@ -1,0 +1,172 @@
+import path from 'node:path';
+import { z } from 'zod';
+import type { KioskId } from '../../shared/ballot';
+import {
+  type Incident,
+  type IncidentReport,
+  type IncidentRow,
+  type IncidentView,
+  incidentRowsSchema,
+  type MeshIncident,
+  type SeenMark,
+  SOURCES_MAX,
+} from '../../shared/domain/incidents';
+import { openStateFile, type StateFile } from '../storage/stateFile';
+
+/** Incidents on the network are saved at most this often, so that a flood can't keep the disk busy. */
+const SAVE_INTERVAL_MS = 10_000;
+/** A refused machine retries every few seconds. Once a manager has seen that, it is news again only after a pause this long. */
+const PAUSE_MS = 60 * 60_000;
+/** Fewer new wrong PINs for one clerk are listed, but are taken for typos, and raise no notice. */
+const SUSPICIOUS_PINS_MIN = 3;
+const ADDRESS_CHARS_MAX = 64;
+
+export type IncidentFile = StateFile<{ readonly serial: number; readonly rows: readonly IncidentRow[] }>;
+
+export function openIncidentFile(folder: string, log: (line: string) => void): Promise<IncidentFile> {
+  const schema = z.object({ serial: z.int().min(0), rows: incidentRowsSchema }).readonly();
+  return openStateFile(path.join(folder, 'incidents.json'), schema, log);
+}
+
+export interface IncidentsDeps {
+  readonly self: KioskId;
+  readonly file: IncidentFile;
+  /** Returns the time of a monotonic clock, in ms. */
+  readonly now: () => number;
+  /** Returns the site's time, in ms since 1970. */
+  readonly siteTime: () => number;
+  /** Returns what the other members last reported. */
+  readonly listReports: () => ReadonlyMap<KioskId, IncidentReport>;
+}
+
+/**
+ * The incidents that managers are told of. Each kiosk folds and saves its own, and sends them to the others in its report. They never enter
+ * the log, so a stranger can't make it grow, and no majority is needed.
+ */
+export class Incidents {
+  /** This kiosk's rows, by kind and reason. Each group has its own limit, so that a flood of one can't push out another. */
+  private readonly groups = new Map<string, IncidentRow[]>();
+  private serial: number;
+  /** What a manager here has seen of other kiosks' incidents. A mark is reported until that kiosk has applied it. */
+  private marks: readonly SeenMark[] = [];
+  private isSaved = true;
+  private savedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(private readonly deps: IncidentsDeps) {
+    this.serial = deps.file.saved?.serial ?? 0;
+    for (const row of deps.file.saved?.rows ?? []) this.findGroup(row).push(row);
+  }
+
+  /** Counts an incident. This only changes memory, and takes constant time. */
+  onMeshIncident(incident: MeshIncident): void {
+    this.add('address' in incident ? { ...incident, address: incident.address.slice(0, ADDRESS_CHARS_MAX) } : incident);
+  }
+
+  /** Counts a wrong PIN, and resolves once that is saved. */
+  onWrongPin(clerk: string): Promise<void> {
+    this.add({ kind: 'wrong-pin', clerk });
+    return this.flush();
+  }
+
+  /** Marks each kiosk's incidents as seen, up to the given serial number. */
+  markSeen(marks: readonly SeenMark[]): Promise<void> {
+    this.marks = [...this.marks.filter(({ at }) => !marks.some((mark) => mark.at === at)), ...marks];
+    this.applyMarks();
+    return this.flush();
+  }
+
+  /** Applies the other kiosks' marks, and saves any changes. Call it regularly. */
+  tick(): void {
+    this.applyMarks();
+    if (this.deps.now() - this.savedAt >= SAVE_INTERVAL_MS) void this.flush();
+  }
+
+  async flush(): Promise<void> {
+    if (this.isSaved) return;
+    this.isSaved = true;
+    this.savedAt = this.deps.now();
+    await this.deps.file.save({ serial: this.serial, rows: this.rows });
+  }
+
+  report(): IncidentReport {
+    return { rows: this.rows, marks: this.marks };
+  }
+
+  /** Returns the incidents of all members: those that need attention first, then the other new ones, and each part newest first. */
+  view(): readonly IncidentView[] {
+    const reports = new Map([...this.deps.listReports(), [this.deps.self, this.report()]]);
+    const marks = [...reports.values()].flatMap((report) => report.marks);
+    const views = [...reports].flatMap(([at, { rows }]) =>
+      rows.map((row) => {
+        const unseen = isMarked(row, at, marks) ? 0 : row.unseen;
+        return { ...row, at, unseen, needsAttention: unseen >= (row.kind === 'wrong-pin' ? SUSPICIOUS_PINS_MIN : 1) };
+      }),
+    );
+    const rank = ({ needsAttention, unseen }: IncidentView) => Number(needsAttention) + Number(unseen > 0);
+    return views.sort((a, b) => rank(b) - rank(a) || b.lastAt - a.lastAt);
+  }
+
+  private get rows(): readonly IncidentRow[] {
+    return [...this.groups.values()].flat();
+  }
+
+  private findGroup({ kind, reason }: Incident): IncidentRow[] {
+    const key = `${kind} ${reason}`;
+    return this.groups.get(key) ?? this.groups.set(key, []).get(key)!;
+  }
+
+  private add(incident: Incident): void {
+    const group = this.findGroup(incident);
+    const source = makeRoom(group, incident);
+    const index = group.findIndex((row) => isSameSource(row, source));
+    const now = Math.round(this.deps.siteTime());
+    const old = group[index];
+    const isNews = old === undefined || old.kind === 'wrong-pin' || Math.abs(now - old.lastAt) >= PAUSE_MS;
+    const { count = 0, unseen = 0, firstAt = now, serial = 0 } = old ?? {};
+    if (isNews) this.serial += 1;
+    group[old === undefined ? group.length : index] = {
+      ...source,
+      count: count + 1,
+      unseen: isNews || unseen > 0 ? unseen + 1 : 0,
+      firstAt: Math.min(firstAt, now),
+      lastAt: now,
+      serial: isNews ? this.serial : serial,
+    };
+    this.isSaved = false;
+  }
+
+  private applyMarks(): void {
+    const reports = this.deps.listReports();
+    const marks = [...this.marks, ...[...reports.values()].flatMap((report) => report.marks)];
+    for (const group of this.groups.values())
+      for (const [index, row] of group.entries()) {
+        if (row.unseen === 0 || !isMarked(row, this.deps.self, marks)) continue;
+        group[index] = { ...row, unseen: 0 };
+        this.isSaved = false;
+      }
+    this.marks = this.marks.filter((mark) => reports.get(mark.at)?.rows.some((row) => row.unseen > 0 && row.serial <= mark.serial));
+  }
+}
+
+/**
+ * Returns the source under which an incident is counted. If its group is full, the oldest row that was seen makes way. A row that nobody
+ * has seen is never dropped: further sources then share one row that names none.
+ */
+function makeRoom(group: IncidentRow[], incident: Incident): Incident {
+  const { kind, reason } = incident;
+  const others = reason === undefined ? { kind } : { kind, reason };
+  const named = group.filter((row) => !isSameSource(row, others));
+  if (named.length < SOURCES_MAX[kind] || named.some((row) => isSameSource(row, incident))) return incident;
+  const [oldest] = named.filter(({ unseen }) => unseen === 0).sort((a, b) => a.lastAt - b.lastAt);
+  if (oldest === undefined) return others;
+  group.splice(group.indexOf(oldest), 1);
+  return incident;
+}
+
+function isSameSource(a: Incident, b: Incident): boolean {
+  return a.kiosk === b.kiosk && a.address === b.address && a.clerk === b.clerk;
+}
+
+function isMarked({ serial }: IncidentRow, at: KioskId, marks: readonly SeenMark[]): boolean {
+  return marks.some((mark) => mark.at === at && mark.serial >= serial);
+}

@@ -1,0 +1,69 @@
+import type { KioskView } from '../../shared/api/service';
+import type { IncidentView } from '../../shared/domain/incidents';
+import { describeIncident } from '../../shared/i18n/incidentText';
+import { useCall } from '../api/queries';
+import { findName } from '../features/orderText';
+import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
+import { formatNumber, formatTimeRange } from '../ui/format';
+import { EmptyState, ScrollRegion } from '../ui/layout';
+
+/** Shows managers the wrong PINs and the refused and vouched links of all kiosks. */
+export function IncidentsDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+  const { incidents } = view;
+  const texts = messages.incidents;
+  const { mutate, error, isPending } = useCall('markIncidentsSeen');
+  const markSeen = () => {
+    // Mark only what is on the screen, and not what a kiosk has yet to report.
+    const marks = [...new Set(incidents.map(({ at }) => at))].map((at) => ({
+      at,
+      serial: Math.max(...incidents.filter((incident) => incident.at === at).map(({ serial }) => serial)),
+    }));
+    mutate({ marks });
+  };
+  const unreachable = view.kiosks.filter(({ membership, isConnected, isSelf }) => membership === 'member' && !isConnected && !isSelf);
+  return (
+    <Dialog title={texts.title} onClose={onClose}>
+      {unreachable.length > 0 && <p className="dialog-warning">{texts.unreachable(unreachable.map(({ name }) => name).join(', '))}</p>}
+      {incidents.length === 0 ? (
+        <EmptyState title={texts.none} hint={texts.hint} />
+      ) : (
+        <ScrollRegion className="incidents scroll" aria-label={texts.hint}>
+          <ul>
+            {incidents.map((incident) => {
+              const { at, kind, reason, kiosk, address, clerk } = incident;
+              return <IncidentItem key={[at, kind, reason, kiosk, address, clerk].join()} incident={incident} view={view} />;
+            })}
+          </ul>
+        </ScrollRegion>
+      )}
+      <ErrorLine error={error} />
+      <DialogActions
+        close={messages.common.close}
+        confirm={incidents.length === 0 ? undefined : texts.markSeen}
+        disabled={isPending || incidents.every(({ unseen }) => unseen === 0)}
+        onConfirm={markSeen}
+      />
+    </Dialog>
+  );
+}
+
+function IncidentItem({ incident, view }: { incident: IncidentView; view: KioskView }) {
+  const { at, count, unseen, firstAt, lastAt, needsAttention } = incident;
+  const texts = messages.incidents;
+  const { title, detail } = describeIncident(incident, texts, (id) => findName(view.session.clerks, id));
+  const place = view.kiosks.find(({ id }) => id === at)?.name ?? messages.common.kiosk(at);
+  return (
+    <li className="incident flex-column" data-testid="incident">
+      <div className="incident-head">
+        <strong>{title}</strong>
+        {unseen > 0 && <span className={needsAttention ? 'chip chip-low' : 'chip'}>{texts.unseen(formatNumber(unseen))}</span>}
+      </div>
+      {detail !== null && <span>{detail}</span>}
+      <span className="quiet">
+        {[texts.at(place), texts.times(count, formatNumber(count)), formatTimeRange(firstAt, lastAt, view.site.timeZone)].join(' · ')}
+      </span>
+    </li>
+  );
+}

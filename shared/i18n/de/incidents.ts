@@ -1,0 +1,42 @@
+// Texts for the managers' list of wrong PINs and of refused and vouched links.
+
+import type { Catalogue } from '../catalogue';
+
+export const incidents: Catalogue['incidents'] = {
+  title: 'Vorfälle',
+  hint: 'Falsche PINs und auffällige Verbindungen an allen Kiosken',
+  none: 'Nichts vorgefallen',
+  notice: (n) => (n === 1 ? 'Neuer Vorfall' : `${n} neue Vorfälle`),
+  show: 'Anzeigen',
+  markSeen: 'Als gesehen markieren',
+  unreachable: (kiosks) => `Nicht verbunden, daher können Vorfälle von dort fehlen: ${kiosks}`,
+  unseen: (count) => `${count} neu`,
+  at: (kiosk) => `An ${kiosk}`,
+  times: (n, count) => (n === 1 ? 'einmal' : `${count}-mal`),
+  kiosk: (id) => `Kiosk ${id}`,
+  otherClerks: 'weitere Mitarbeiter',
+  otherMachines: 'weitere Rechner',
+  kinds: {
+    'wrong-pin': (clerk) => `Falsche PIN für ${clerk}`,
+    'refused-link': (source) => `Verbindung abgelehnt: ${source}`,
+    'vouched-link': (source) => `Verbindung auf das Wort eines anderen Kiosks angenommen: ${source}`,
+    'refused-message': (source) => `Nachricht verworfen: ${source}`,
+  },
+  guessing: 'Waren das keine Tippfehler, dann rät jemand. Klären Sie, wer am Bildschirm war.',
+  vouched: 'Das ist normal, wenn der Kiosk kürzlich hinzukam. Hat ihn niemand hinzugefügt, als gestohlen markieren.',
+  reasons: {
+    'no-key': 'Das ist kein Kiosk, vielleicht ein Netzwerkscanner.',
+    'unknown-key': 'Sein Schlüssel ist hier unbekannt. Vielleicht gehört er zu einem anderen Standort.',
+    'too-many-connections': 'Zu viele Verbindungen auf einmal. Hält das an, den Rechner vom Netz nehmen.',
+    'before-restore': 'Dieser Kiosk stammt aus der Zeit vor dem Einspielen der Sicherung. Bitte ausschalten.',
+    stolen: 'Er ist als gestohlen markiert und befindet sich in Ihrem Netz.',
+    retired: 'Er ist stillgelegt, läuft aber noch. Dort den Standort verlassen.',
+    unlisted: 'Er wurde diesem Standort nicht hinzugefügt.',
+    'other-version': 'Er hat eine andere Version. Die ältere aktualisieren.',
+    'bad-hello': 'Seine Angaben passen nicht zu seinem Schlüssel oder zu diesem Standort.',
+    'runs-twice': 'Zwei Rechner verwenden diese Nummer. Einen davon ausschalten.',
+    'other-log': 'Seit einer Wiederherstellung hat er ein anderes Protokoll. Was zu tun ist, steht unter Kioske.',
+    unreadable: 'Die Nachricht war unlesbar. Prüfen, ob alle Kioske dieselbe Version haben.',
+    'not-allowed': 'Er durfte sie nicht senden. Ist der Rechner nicht in Ihrer Hand, als gestohlen markieren.',
+  },
+};

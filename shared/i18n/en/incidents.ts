@@ -1,0 +1,42 @@
+// Texts for the managers' list of wrong PINs and of refused and vouched links.
+
+import type { LinkReason, MessageReason } from '../../domain/incidents';
+
+export const incidents = {
+  title: 'Incidents',
+  hint: 'Wrong PINs and suspicious links at all kiosks',
+  none: 'Nothing has happened',
+  notice: (n: number): string => (n === 1 ? 'New incident' : `${n} new incidents`),
+  show: 'Show',
+  markSeen: 'Mark as seen',
+  unreachable: (kiosks: string) => `Not connected, so incidents there may be missing: ${kiosks}`,
+  unseen: (count: string) => `${count} new`,
+  at: (kiosk: string) => `At ${kiosk}`,
+  times: (n: number, count: string): string => (n === 1 ? 'once' : `${count} times`),
+  kiosk: (id: number) => `kiosk ${id}`,
+  otherClerks: 'other clerks',
+  otherMachines: 'other machines',
+  kinds: {
+    'wrong-pin': (clerk: string) => `Wrong PIN for ${clerk}`,
+    'refused-link': (source: string) => `Link refused: ${source}`,
+    'vouched-link': (source: string) => `Link accepted on another kiosk’s word: ${source}`,
+    'refused-message': (source: string) => `Message ignored: ${source}`,
+  },
+  guessing: 'If these were not typos, somebody is guessing. Find out who was at the screen.',
+  vouched: 'This is normal if the kiosk was added recently. If nobody added it, mark it as stolen.',
+  reasons: {
+    'no-key': 'It is not a kiosk. It may be a network scanner.',
+    'unknown-key': 'Its key is not known here. It may belong to another site.',
+    'too-many-connections': 'It opened too many connections. If this goes on, take it off the network.',
+    'before-restore': 'It is a kiosk from before the site was restored. Switch it off.',
+    stolen: 'It was marked as stolen, and is on your network.',
+    retired: 'It was retired, but is still running. Let it leave the site.',
+    unlisted: 'It has not been added to this site.',
+    'other-version': 'It runs another version. Update the older one.',
+    'bad-hello': 'What it says about itself does not match its key or this site.',
+    'runs-twice': 'Two machines use this number. Switch one of them off.',
+    'other-log': 'Since a recovery, it has a different log. See Kiosks for what to do.',
+    unreadable: 'The message was unreadable. Check that all kiosks run the same version.',
+    'not-allowed': 'It had no right to send this. If the machine is not in your hands, mark it as stolen.',
+  } satisfies Record<LinkReason | MessageReason, string>,
+};
