@@ -30,7 +30,7 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
     await once(tls.connect({ host, port, rejectUnauthorized: false }).resume(), 'close').catch(() => undefined);
     await expect
       .poll(async () => (await cluster.status(1)).incidents?.map(({ at, kind }) => `${at} ${kind}`))
-      .toEqual(['3 refused-link', '2 wrong-pin']);
+      .toEqual(['2 wrong-pin', '3 refused-link']);
   });
 
   const notice = page.getByTestId('incidents');
@@ -51,8 +51,8 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
     await page.locator('.notices-open').click();
     await press(page, 'Show');
     await expect(page.getByTestId('incident')).toHaveText([
-      /Link refused: 127\..*not a kiosk.*Kiosk 3 · once/,
       /Wrong PIN for Mia.*Kiosk 2 · [45] times/,
+      /Link refused: 127\..*not a kiosk.*Kiosk 3 · once/,
     ]);
     await auditScreen(page, 'incidents');
     await press(page, 'Mark as seen', 'Close');

@@ -68,6 +68,7 @@ it('a flood of one kind or reason leaves room for the others, and rows that were
   for (let index = 0; index < 100; index += 1) incidents.onMeshIncident(scan(`10.0.0.${index}`));
   const theft = { kind: 'refused-link', reason: 'stolen', kiosk: 3, address: '10.0.0.3' } as const;
   incidents.onMeshIncident(theft);
+  expect(incidents.view()[0]).toMatchObject(theft);
   await markAllSeen();
   const { length } = incidents.view();
   for (let index = 0; index < 100; index += 1) incidents.onMeshIncident(scan(`10.0.1.${index}`));

@@ -92,7 +92,7 @@ export class Incidents {
     return { rows: this.rows, marks: this.marks };
   }
 
-  /** Returns the incidents of all members: those that need attention first, then the other new ones, and each part newest first. */
+  /** Returns the incidents of all members, the most important first. */
   view(): readonly IncidentView[] {
     const reports = new Map([...this.deps.listReports(), [this.deps.self, this.report()]]);
     const marks = [...reports.values()].flatMap((report) => report.marks);
@@ -102,7 +102,6 @@ export class Incidents {
         return { ...row, at, unseen, needsAttention: unseen >= (row.kind === 'wrong-pin' ? SUSPICIOUS_PINS_MIN : 1) };
       }),
     );
-    const rank = ({ needsAttention, unseen }: IncidentView) => Number(needsAttention) + Number(unseen > 0);
     return views.sort((a, b) => rank(b) - rank(a) || b.lastAt - a.lastAt);
   }
 
@@ -161,6 +160,12 @@ function makeRoom(group: IncidentRow[], incident: Incident): Incident {
   if (oldest === undefined) return others;
   group.splice(group.indexOf(oldest), 1);
   return incident;
+}
+
+/** Anybody can cause refusals without a kiosk's key, so they must not hide the rest at the bottom of the list. */
+function rank({ kind, kiosk, needsAttention, unseen }: IncidentView): number {
+  if (!needsAttention) return unseen > 0 ? 1 : 0;
+  return kind === 'refused-link' && kiosk === undefined ? 2 : 3;
 }
 
 function isSameSource(a: Incident, b: Incident): boolean {
