@@ -80,7 +80,7 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
   await page.reload();
   await resize(app, page, 800, 600);
   await press(page, /^Mia: Schicht/);
-  await shot('menu');
+  await expect(button(page, 'Schließen')).toBeInViewport({ ratio: 1 });
   await press(page, /^Vorfälle/);
   await expect(page.getByRole('dialog')).toContainText(/Nicht verbunden.*Kiosk 3.*Falsche PIN für Mia/);
   await shot('german');

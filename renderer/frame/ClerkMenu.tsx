@@ -37,7 +37,7 @@ export function ClerkMenu({ name, session, onNavigate, onIncidents, onSettings, 
   const screens = listAllowedScreens(session);
   return (
     <Dialog title={name} onClose={onClose}>
-      <div className="stack">
+      <div className="clerk-menu stack">
         {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onNavigate('shift'))}
         {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onNavigate('ready'))}
         {hasAccess(session, MANAGER_PERMISSIONS) && renderItem(ShieldAlert, messages.incidents.title, messages.incidents.hint, onIncidents)}
