@@ -6,10 +6,11 @@ import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import { makeSlug } from '../../shared/domain/slug';
+import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
-import { isPinConfirmed, isTooEasy, RepeatedPinFields } from '../input/RepeatedPinFields';
+import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
@@ -88,8 +89,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const [active = clerk?.active ?? true, setActive] = useState<boolean>();
   const { run, busy, error, dialog } = useAction(onClose);
   const isPinValid = clerk === null ? pin.length >= PIN_DIGITS_MIN : pin === '' || isPinConfirmed(pins);
-  const isManager = hasManagerPermission({ permissions });
-  const isPinTooEasy = isManager && isTooEasy(pin);
+  const isPinTooEasy = hasManagerPermission({ permissions }) && isTrivialPin(pin);
   const canSubmit = name.trim() !== '' && isPinValid && !isPinTooEasy && !busy;
 
   const submit = async () => {
@@ -132,13 +132,13 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
           <PinField label={messages.setUp.pin} pin={pin} onPinChange={(digits) => setPins({ ...pins, pin: digits })} focused={false} />
         ) : (
           <div className="pin flex-column">
-            <RepeatedPinFields label={messages.clerks.newPin} pins={pins} isForManager={isManager} onChange={setPins} />
+            <RepeatedPinFields label={messages.clerks.newPin} pins={pins} onChange={setPins} />
             {isPinConfirmed(pins) && !isPinTooEasy && <p className="dialog-warning">{messages.clerks.signsOut(clerk.name)}</p>}
           </div>
         )}
         {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
       </DialogForm>
-      {clerk === null && isPinTooEasy && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
+      {isPinTooEasy && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={!canSubmit} />
       {dialog}

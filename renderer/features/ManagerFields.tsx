@@ -1,4 +1,5 @@
-import { isPinConfirmed, isTooEasy, type RepeatedPin, RepeatedPinFields } from '../input/RepeatedPinFields';
+import { isTrivialPin } from '../../shared/domain/trivialPin';
+import { isPinConfirmed, type RepeatedPin, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
 import { TextField } from '../ui/fields';
 
@@ -9,20 +10,23 @@ export interface ManagerForm extends RepeatedPin {
 export const EMPTY_MANAGER_FORM: ManagerForm = { name: '', pin: '', confirmation: '' };
 
 export function isManagerComplete(manager: ManagerForm): boolean {
-  return manager.name.trim() !== '' && isPinConfirmed(manager) && !isTooEasy(manager.pin);
+  return manager.name.trim() !== '' && isPinConfirmed(manager) && !isTrivialPin(manager.pin);
 }
 
 /** Asks for the name and the PIN of a site's first manager. */
 export function ManagerFields({ manager, onChange }: { manager: ManagerForm; onChange: (manager: ManagerForm) => void }) {
   return (
-    <RepeatedPinFields label={messages.setUp.pin} pins={manager} isForManager onChange={(pins) => onChange({ ...manager, ...pins })}>
-      <TextField
-        label={messages.common.name}
-        autoCapitalize="words"
-        maxLength={60}
-        value={manager.name}
-        onValue={(name) => onChange({ ...manager, name })}
-      />
-    </RepeatedPinFields>
+    <>
+      <RepeatedPinFields label={messages.setUp.pin} pins={manager} onChange={(pins) => onChange({ ...manager, ...pins })}>
+        <TextField
+          label={messages.common.name}
+          autoCapitalize="words"
+          maxLength={60}
+          value={manager.name}
+          onValue={(name) => onChange({ ...manager, name })}
+        />
+      </RepeatedPinFields>
+      {isTrivialPin(manager.pin) && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
+    </>
   );
 }

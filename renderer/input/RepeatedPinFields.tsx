@@ -1,5 +1,4 @@
 import { type ReactNode, useState } from 'react';
-import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { messages } from '../messages';
 import { Keypad } from './Keypad';
 import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from './PinField';
@@ -14,23 +13,17 @@ export function isPinConfirmed({ pin, confirmation }: RepeatedPin): boolean {
   return pin.length >= PIN_DIGITS_MIN && confirmation === pin;
 }
 
-/** Whether a manager must choose another PIN. */
-export function isTooEasy(pin: string): boolean {
-  return pin.length >= PIN_DIGITS_MIN && isTrivialPin(pin);
-}
-
 interface RepeatedPinFieldsProps {
   /** The label of the first field. */
   readonly label: string;
   readonly pins: RepeatedPin;
-  readonly isForManager: boolean;
   readonly onChange: (pins: RepeatedPin) => void;
   /** Another field, which is shown at the start of the same row. */
   readonly children?: ReactNode;
 }
 
 /** Asks for a new PIN twice, because a typo could lock out the only manager. One keypad serves both fields. */
-export function RepeatedPinFields({ label, pins, isForManager, onChange, children }: RepeatedPinFieldsProps) {
+export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedPinFieldsProps) {
   const [activeField, setActiveField] = useState<keyof RepeatedPin>('pin');
   const { pin, confirmation } = pins;
   const update = (field: keyof RepeatedPin, digits: string) => onChange({ pin, confirmation, [field]: digits.slice(0, PIN_DIGITS_MAX) });
@@ -54,12 +47,8 @@ export function RepeatedPinFields({ label, pins, isForManager, onChange, childre
         onDigit={(digit) => update(activeField, `${pins[activeField]}${digit}`)}
         onErase={() => update(activeField, pins[activeField].slice(0, -1))}
       />
-      {isForManager && isTooEasy(pin) ? (
-        <p className="dialog-warning">{messages.setUp.trivialPin}</p>
-      ) : (
-        confirmation !== '' &&
-        confirmation.length >= pin.length &&
-        confirmation !== pin && <p className="dialog-warning">{messages.setUp.pinMismatch}</p>
+      {confirmation !== '' && confirmation.length >= pin.length && confirmation !== pin && (
+        <p className="dialog-warning">{messages.setUp.pinMismatch}</p>
       )}
     </>
   );

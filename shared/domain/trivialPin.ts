@@ -32,7 +32,10 @@ const PATTERNS: readonly ((pin: string) => boolean)[] = [
   (pin) => COMMON_PINS.has(pin),
 ];
 
-/** Reports whether a PIN of 4 to 12 digits is too easy to guess for a manager. One more digit before or after a pattern does not help. */
+/**
+ * Reports whether a PIN is too easy to guess for a manager. One more digit before or after a pattern does not help. It returns false for
+ * fewer than four digits, which are no PIN yet.
+ */
 export function isTrivialPin(pin: string): boolean {
   return [pin, pin.slice(1), pin.slice(0, -1)].some((part) => part.length >= 4 && matchesPattern(part));
 }

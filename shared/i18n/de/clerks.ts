@@ -63,8 +63,7 @@ export const setUp: Catalogue['setUp'] = {
   pin: 'PIN, 4 bis 12 Ziffern',
   repeatPin: 'PIN wiederholen',
   pinMismatch: 'Die PINs stimmen nicht überein.',
-  trivialPin:
-    'Für die Leitung zu leicht zu erraten. Ziffern ohne Muster wählen, am besten sechs oder mehr: keine Wiederholungen, Folgen, Tastenreihen oder Jahreszahlen.',
+  trivialPin: 'Zu leicht zu erraten. Ziffern ohne Muster wählen, am besten sechs oder mehr.',
   create: 'Anlegen',
 };
 

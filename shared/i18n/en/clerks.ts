@@ -62,8 +62,7 @@ export const setUp = {
   pin: 'PIN, 4 to 12 digits',
   repeatPin: 'Repeat the PIN',
   pinMismatch: 'The PINs don’t match.',
-  trivialPin:
-    'Too easy to guess for a manager. Choose digits without a pattern, best six or more: no repeats, runs, keypad lines or years.',
+  trivialPin: 'Too easy for a manager. Choose digits without a pattern, ideally six or more.',
   create: 'Create',
 };
 

@@ -275,7 +275,7 @@ export const errors = {
   clerks_full: (max: number) => `this site already has the maximum of ${max} clerks; reuse one of them`,
   unknown_clerk: (clerk: string) => `there is no clerk ${clerk}; add it with: clerk add ${clerk}`,
   trivial_pin: () =>
-    'this PIN is too easy to guess for a manager; choose digits without a pattern, best six or more: no repeats, runs, keypad lines or years',
+    'this PIN is too easy to guess for a manager; choose digits without a pattern, ideally six or more: no repeats, runs, keypad lines or years',
   trivial_old_pin: (clerk: string) => `the PIN of ${clerk} is too easy to guess for a manager; set a new PIN together with the permission`,
   last_manager: (clerk: string) => `${clerk} is the last manager; add another one first`,
   price_changed: (total: number, expected: number, currency: string) =>
