@@ -2,8 +2,8 @@ import type { Command } from '../../shared/commands';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import type { EngineDeps } from './effects';
 
-/** A command that the kiosk issues by itself has this prefix in its request id, and `AUTO_CLERK` as its clerk. */
-const AUTO_ID_PREFIX = 'auto:';
+/** A command that the kiosk issues by itself has this prefix in its request id, and `SYSTEM_CLERK` as its clerk. */
+export const AUTO_ID_PREFIX = 'auto:';
 
 /** A command without the fields that all commands have. */
 export type CommandBody<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;

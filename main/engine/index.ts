@@ -1,5 +1,5 @@
 export { TICK_MS } from '../paxos';
-export type { CommandBody } from './automatic';
+export { AUTO_ID_PREFIX, type CommandBody } from './automatic';
 export { COMMAND_TRAITS, type EngineView } from './consensus';
 export type { Effect, EngineConfig, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';

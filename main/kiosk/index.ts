@@ -325,6 +325,7 @@ class Kiosk implements DriverListener {
     const { metrics, log } = this.options;
     const renderMetrics = () => this.service.metrics.render(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, renderMetrics, log);
+    void this.service.oldLedgers.load();
     this.tick();
     this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_INTERVAL_MS);
     this.periodicTasksTimer = setInterval(() => void this.runPeriodicTasks(), PERIODIC_TASKS_INTERVAL_MS);
@@ -415,7 +416,9 @@ class Kiosk implements DriverListener {
   private tick(): void {
     this.checkBlockers();
     this.status.tick();
-    if (!this.hasFailed) this.links.historyExchange.tick();
+    if (this.hasFailed) return;
+    this.links.historyExchange.tick();
+    void this.service.oldLedgers.tick();
   }
 
   /**

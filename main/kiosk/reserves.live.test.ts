@@ -80,7 +80,7 @@ describe('a reserve', () => {
     expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sales: 24.00 taken.*\n.*IS VERIFIED/);
   });
 
-  it('sells nothing from a ledger that was put back; it is imported and written off', async () => {
+  it('sells nothing from a ledger that was put back; it is reported and written off', async () => {
     const ledgerFile = path.join(site.dataFolder(3), 'ledger.db');
     const oldLedger = await readFile(ledgerFile);
     const lostSale = (await site.buy(3, 'forgotten')) as BuyResponse;
@@ -94,13 +94,44 @@ describe('a reserve', () => {
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
     expect(await site.runTextCommand(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
     const importCommand = `import ${path.join(site.dataFolder(3), 'aside/1/ledger.db')}`;
-    expect(await site.runTextCommand(1, importCommand)).toContain(`sale ${offlineSale.sale}`);
+    await expect.poll(() => site.firstEvent(1)).toMatchObject({ sold: 2 });
     expect(await site.runTextCommand(1, importCommand)).toContain('no new sales');
     expect(await site.runTextCommand(1, `write-off ${reserveId} match=${lostSale.tickets[0]}`)).toMatch(
       /7 of match .* back, 1 of match .* out of sale/,
     );
     expect((await site.waitForConvergence([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
     await site.expectStatus(1, { warnings: [] });
+  });
+
+  it('is reported once after several rejoins, before the kiosk is readmitted', async () => {
+    expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
+    const rejoin = async () => {
+      await site.kill(3);
+      await site.start(3, { args: ['--rejoin'] });
+    };
+    await rejoin();
+    await writeFile(path.join(site.dataFolder(3), 'aside/1/ledger.db'), 'damage\n'.repeat(2), { flag: 'a' });
+    await rejoin();
+    await site.expectStatus(3, { reserve: { unreported: [offlineSale.sale] } });
+
+    await start(1, 2);
+    await site.expectStatus(3, { reserve: { unreported: [], reported: { sales: 1, notes: [] } } });
+    expect((await site.status(1)).lost).toEqual([3]);
+    expect((await site.status(3)).warnings.join()).toContain('ledger.db is damaged');
+    expect(await admit(codes[0]!)).toMatchObject({ reason: 'already_used', first: { kiosk: 3 } });
+    const admission = await admit(codes[1]!);
+    expect(admission).toMatchObject({ ok: true, inside: 2 });
+    expect(admission).not.toHaveProperty('unreported');
+
+    await rejoin();
+    await expect.poll(async () => (await site.status(3)).warnings.join()).toContain('ledger.db is damaged');
+    await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
+    expect(await site.runTextCommand(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
+    await site.expectStatus(3, { warnings: [] });
+    expect((await site.waitForConvergence([1, 2, 3])).state.events).toMatchObject([{ sold: 2, remaining: 198 }]);
+    expect((await site.log(1)).flatMap(({ commands }) => commands.filter(({ op }) => op === 'import'))).toMatchObject([{ kiosk: 3 }]);
+    await site.kill(2, 'SIGTERM');
+    expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sales: 24.00 taken.*\n.*IS VERIFIED/);
   });
 
   it('is imported from a damaged ledger as far as that is intact, and the gap is named', async () => {

@@ -1,9 +1,8 @@
-import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { MAX_SALES_PER_SETTLE, type ReserveSale } from '../../shared/domain/reserves';
 import type { Value } from '../log/values';
 import { type Result, toFailure } from '../site/load';
-import { LEDGER_FILE, readLedger } from '../storage/ledgerFile';
+import { LEDGER_FILE, listQuarantinedLedgers, readLedger } from '../storage/ledgerFile';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
@@ -16,11 +15,10 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   const emptyLog = new Tickets();
   const sales = new Map<string, ReserveSale>();
   try {
-    const quarantineNames = (await readdir(path.join(data, QUARANTINE_FOLDER)).catch(nullIfMissing)) ?? [];
-    for (const folder of [...quarantineNames.map((name) => path.join(data, QUARANTINE_FOLDER, name)), data]) {
-      const file = path.join(folder, LEDGER_FILE);
+    const currentFile = path.join(data, LEDGER_FILE);
+    for (const file of [...(await listQuarantinedLedgers(data)), currentFile]) {
       const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
-      if (tail === 'damaged' && folder === data)
+      if (tail === 'damaged' && file === currentFile)
         return toFailure(
           `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
         );

@@ -37,6 +37,7 @@ import { handleImport, handleWriteOff } from './handlers/reserves';
 import { handleStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
+import { OldLedgers } from './oldLedgers';
 import { Outbox, resultToResponse, Submitter } from './outbox';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
@@ -58,6 +59,7 @@ export class Requests implements KioskService {
   readonly session: ClerkSession;
   readonly reprinter: Reprinter;
   readonly inviter: Inviter;
+  readonly oldLedgers: OldLedgers;
   readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer. It does nothing if the kiosk runs without a window. */
   openDrawer = () => {};
@@ -78,6 +80,7 @@ export class Requests implements KioskService {
     });
     this.submitter = new Submitter(deps, this.outbox);
     this.membership = new MembershipHandler(deps, this.outbox);
+    this.oldLedgers = new OldLedgers(deps, this.submitter);
     this.reprinter = new Reprinter(deps);
     this.inviter = createInviter(deps);
   }

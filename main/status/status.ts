@@ -9,6 +9,7 @@ import type { History } from '../history/history';
 import type { Driver } from '../kiosk/driver';
 import type { Links } from '../mesh/links';
 import type { AutomaticBackups } from '../operator/automaticBackups';
+import type { OldLedgers } from '../requests/oldLedgers';
 import type { Outbox } from '../requests/outbox';
 import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
@@ -56,7 +57,7 @@ export class Status {
 
   constructor(
     private readonly deps: StatusDeps,
-    private readonly requests: { readonly session: ClerkSession; readonly outbox: Outbox },
+    private readonly requests: { readonly session: ClerkSession; readonly outbox: Outbox; readonly oldLedgers: OldLedgers },
   ) {}
 
   onOpen(): void {
@@ -103,7 +104,10 @@ export class Status {
       printer: this.printer,
       expectsReserve:
         members.length > 1 && [...reserves.computeFairShares(self.id, members.length, now).values()].some((share) => share > 0),
-      unreported: ledger.unreportedSales().length + ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
+      unreported:
+        this.requests.oldLedgers.unreportedCount +
+        ledger.unreportedSales().length +
+        ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
       backup: target === null ? null : { lastGoodAt, hasFailed: error !== null, isOnOwnDisk },
       incidents: this.deps.incidents.report(),
     });
@@ -145,7 +149,7 @@ export class Status {
       warnings: this.listWarnings(),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
-      reserve: engine.escrow.view(),
+      reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
       backup: this.deps.backups.state,
       isUnplugged: links.isUnplugged,
     };
@@ -182,8 +186,12 @@ export class Status {
     const { files, engine, driver } = this.deps;
     const { lostReserve } = engine.escrow;
     const stalledFile = findStalledWrite(WRITE_STALLED_MS);
+    const reserves = listReserves(driver);
+    // The gaps in an old ledger matter until its reserve is written off.
+    const awaitsWriteOff = reserves.some(({ kiosk, state }) => kiosk === this.deps.self.id && state === 'lost');
     return [
-      ...listReserveAlarms(engine.tickets, listReserves(driver)),
+      ...listReserveAlarms(engine.tickets, reserves),
+      ...(awaitsWriteOff ? this.requests.oldLedgers.warnings : []),
       ...listMissingReserveWarnings(engine.tickets),
       ...this.listLinkWarnings(),
       lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),

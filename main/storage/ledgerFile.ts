@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { DATA_FORMAT } from '../../shared/constants';
 import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
@@ -7,6 +7,7 @@ import { ioError, newerFormatError, requireFormat, StorageError } from './errors
 import { backUpAndTruncate, exists, syncFolder, writeDurably } from './files';
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
 import { salvage, scan } from './line';
+import { QUARANTINE_FOLDER } from './quarantine';
 
 export const LEDGER_FILE = 'ledger.db';
 const DAMAGED_FAULT = { reason: 'is damaged', discards: 'folder' } as const;
@@ -32,6 +33,23 @@ export async function readLedger(file: string) {
   if (tail === 'damaged' && !endsIntact()) missingIds.push(lastId + 1);
   const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
   return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing: missingIds, intactBytes, bytes };
+}
+
+/** Returns the paths of the ledgers that were quarantined in a data folder, oldest first. @throws the system's error */
+export async function listQuarantinedLedgers(dataFolder: string): Promise<readonly string[]> {
+  const list = (folder: string) =>
+    readdir(folder).catch((error: NodeJS.ErrnoException): string[] => {
+      if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw error;
+      return [];
+    });
+  const root = path.join(dataFolder, QUARANTINE_FOLDER);
+  const files: string[] = [];
+  for (const name of (await list(root)).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))) {
+    // A folder that can't be listed may have a ledger. Reading that ledger reports the error, without hiding the other ledgers.
+    const names = await list(path.join(root, name)).catch(() => [LEDGER_FILE]);
+    if (names.includes(LEDGER_FILE)) files.push(path.join(root, name, LEDGER_FILE));
+  }
+  return files;
 }
 
 function parseRecords(file: string, documents: readonly Document[]): LedgerRecord[] {

@@ -105,7 +105,7 @@ const reconciliationNoteSchema = z.discriminatedUnion('kind', [
    */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
   z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled', 'clock_wrong']), sale }),
-  /** `event_lost` means that the event was lost in a recovery, so the sale can't be recorded. */
+  /** `event_lost` means that the log lacks the event, for example after a recovery, so the sale can't be recorded. */
   z.strictObject({ kind: z.enum(['event_cancelled', 'event_closed', 'event_lost', 'quota_exceeded']), sale, event: nameIdSchema }),
   /** The sale's tickets were written off, and have since been held for customers, or removed by lowering the capacity. */
   z.strictObject({ kind: z.enum(['holds_short', 'capacity_raised']), sale, event: nameIdSchema }),

@@ -1,11 +1,12 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import type { Response } from '../../../shared/api/responses';
-import type { ImportRequest } from '../../../shared/commands/import';
+import type { Refusal, Response } from '../../../shared/api/responses';
+import type { ImportCommand, ImportRequest } from '../../../shared/commands/import';
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import type { WriteOffRequest } from '../../../shared/commands/writeOff';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
+import type { LedgerRecord, OfflineCommand } from '../../log/ledger';
 import { listFolder, listMountPoints, mediaFolders } from '../../operator/drives';
 import { readLedger } from '../../storage';
 import { StorageError } from '../../storage/errors';
@@ -35,37 +36,22 @@ export async function handleWriteOff(
 export async function handleImport(request: ImportRequest, base: CommandBase, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
   const { op, file, timeoutMs } = request;
   const { requestId, clerk, approver } = base;
-  const { engine, files } = deps;
+  const { engine } = deps;
   const refuse = refusalFactory(op, requestId);
   const contents = await readLedgerIfRegularFile(file).catch((error: unknown) => (error instanceof StorageError ? error : null));
   if (contents instanceof StorageError) return refuse('bad_request', { message: contents.message, said: contents.said });
   const ledger = new Ledger(() => engine.tickets, contents?.records ?? []);
-  const header = contents?.records.find((record) => record.t === 'begun');
-  // The ledger's header must name this site. If the header is damaged, accept the ledger if it has a sale from one of this site's reserves.
-  const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
-  if (contents === null || !(header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid))
-    return refuse('bad_request', messageFields('no_ledger', file));
+  if (contents === null || !isOfSite(contents.records, ledger, deps)) return refuse('bad_request', messageFields('no_ledger', file));
   for (const sale of ledger.unreportedSales())
     if (await isInvented(sale, deps)) return refuse('not_allowed', messageFields('ledger_invented', file, sale.sale, sale.kiosk));
-
-  const unreportedCommands = (ops: readonly string[]) => ledger.unreportedCommands().filter((command) => ops.includes(command.op));
-  const steps = [
-    () => unreportedCommands(['shift']),
-    () =>
-      ledger
-        .unreportedSales()
-        .map((sale) => ({ op, ...submitter.buildBaseFields({ clerk }, approver), sale: ledger.toImportedSale(sale) })),
-    () => unreportedCommands(['print', 'confirm', 'admit']),
-  ];
-  const reports: OfflineSalesReport[] = [];
-  for (const step of steps) {
-    for (const command of step()) {
-      const response = await submitter.submit(command, timeoutMs);
-      // Other commands, such as ticket scans, count as imported even if they are refused, provided that the log has recorded the refusal.
-      if (!response.ok && (command.op === op || engine.tickets.findKnownResult(command) === null)) return { ...response, op, requestId };
-      if (response.ok && response.op === op) reports.push(response);
-    }
-  }
+  const { reports, refusal } = await importRecords(
+    ledger,
+    () => ledger.unreportedSales(),
+    () => submitter.buildBaseFields({ clerk }, approver),
+    (command) => submitter.submit(command, timeoutMs),
+    engine,
+  );
+  if (refusal !== null) return { ...refusal, op, requestId };
   const sales = reports.flatMap((report) => report.sales);
   if (contents.missing.length > 0)
     return refuse(
@@ -73,6 +59,46 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
       messageFields('ledger_in_part', file, sales.length, contents.missing.join(', '), ledger.missingSales().join(', ')),
     );
   return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: engine.tickets.applied };
+}
+
+/** Reports whether a ledger's header names this site. If the header is damaged, it must have a sale from one of this site's reserves. */
+export function isOfSite(
+  records: readonly LedgerRecord[],
+  ledger: Ledger,
+  { engine, files }: Pick<HandlerDeps, 'engine' | 'files'>,
+): boolean {
+  const header = records.find((record) => record.t === 'begun');
+  const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
+  return header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid;
+}
+
+/**
+ * Submits a ledger's unreported shifts, then the sales that `listSales` returns, then the prints and scans of sales that the log has.
+ * @returns the log's reports on the sales, and the refusal that stopped the import, if any
+ */
+export async function importRecords(
+  ledger: Ledger,
+  listSales: () => readonly ReserveSale[],
+  buildBaseFields: () => CommandBase,
+  submit: (command: OfflineCommand | ImportCommand) => Promise<Response>,
+  engine: HandlerDeps['engine'],
+): Promise<{ readonly reports: readonly OfflineSalesReport[]; readonly refusal: Refusal | null }> {
+  const steps = [
+    () => ledger.unreportedCommands().filter(({ op }) => op === 'shift'),
+    () => listSales().map((sale): ImportCommand => ({ op: 'import', ...buildBaseFields(), sale: ledger.toImportedSale(sale) })),
+    () => ledger.unreportedCommands().filter((command) => command.op !== 'shift' && ledger.findUnreportedSale(command.sale) === null),
+  ];
+  const reports: OfflineSalesReport[] = [];
+  for (const step of steps) {
+    for (const command of step()) {
+      const response = await submit(command);
+      // Other commands, such as ticket scans, count as imported even if they are refused, provided that the log has recorded the refusal.
+      if (!response.ok && (command.op === 'import' || engine.tickets.findKnownResult(command) === null))
+        return { reports, refusal: response };
+      if (response.ok && response.op === 'import') reports.push(response);
+    }
+  }
+  return { reports, refusal: null };
 }
 
 /**
@@ -102,6 +128,6 @@ export async function findLedgers(folders = mediaFolders()): Promise<readonly st
 }
 
 /** Reads a ledger only from a regular file, because reading a pipe or a device might never end. */
-async function readLedgerIfRegularFile(file: string) {
+export async function readLedgerIfRegularFile(file: string) {
   return path.isAbsolute(file) && (await stat(file)).isFile() ? readLedger(file) : null;
 }

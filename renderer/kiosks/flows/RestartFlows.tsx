@@ -29,7 +29,7 @@ export function RejoinFlow() {
         <li>{texts.readmit(view.kiosk.id)}</li>
       </ol>
       {isSuperseded(view) && <Warning text={texts.ownSales} />}
-      <Warning text={describeUnreportedSales(view)} />
+      <Warning text={describeUnreportedSales(view, texts.unreported)} />
       <Checkbox label={texts.othersHaveSales} checked={isConfirmed} onChecked={setIsConfirmed} />
     </FlowDialog>
   );
@@ -48,7 +48,9 @@ export function LeaveFlow() {
     view.role !== 'removed' &&
     view.kiosks.some((kiosk) => kiosk.isSelf && isMember(kiosk));
   const membershipWarning = view.memberCount === 1 ? texts.onlyKiosk : texts.member;
-  const warnings = [isStillMember ? membershipWarning : null, describeUnreportedSales(view)].filter((text) => text !== null);
+  const warnings = [isStillMember ? membershipWarning : null, describeUnreportedSales(view, messages.flows.unreported)].filter(
+    (text) => text !== null,
+  );
   const run = () => mutate({ erase: data === 'erase', approval });
   return (
     <FlowDialog action={{ label: texts.confirm[data], run, disabled: warnings.length > 0 && !isConfirmed, danger: true }} error={error}>
@@ -70,6 +72,6 @@ function RestartingDialog() {
   );
 }
 
-function describeUnreportedSales({ reserve }: KioskView): string | null {
-  return reserve?.unreported.length ? messages.flows.unreported(reserve.unreported.length) : null;
+function describeUnreportedSales({ reserve }: KioskView, describe: (n: number) => string): string | null {
+  return reserve?.unreported.length ? describe(reserve.unreported.length) : null;
 }

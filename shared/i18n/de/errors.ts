@@ -142,7 +142,7 @@ export const errors: Catalogue['errors'] = {
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>
-    `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; kommt er nicht zurück, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
+    `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; kommt er nicht mit seinen alten Daten zurück, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   own_reserve_lost: (reserve) =>
     `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, daher ist der Rest nicht im Verkauf; an diesem Kiosk bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   reserve_quotas: (events) =>
@@ -159,6 +159,10 @@ export const errors: Catalogue['errors'] = {
     `es wurde nichts importiert: Verkauf ${sale} in ${file} stammt aus keinem offenen Vorrat von Kiosk ${kiosk}, die Datei wurde also vielleicht verändert; verwenden Sie eine Kopie, die immer in Ihren Händen war`,
   ledger_in_part: (file, sales, records, lost) =>
     `${file} ist beschädigt; aus den intakten Einträgen wurden ${sales} neue Verkäufe importiert, aber Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  old_ledger_unread: (file) =>
+    `${file} ist kein lesbares Vorratsbuch dieses Standorts, daher werden seine Verkäufe nicht gemeldet; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  old_ledger_in_part: (file, lost) =>
+    `${file} ist beschädigt, daher werden nur die intakten Verkäufe gemeldet${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>
@@ -186,7 +190,7 @@ export const errors: Catalogue['errors'] = {
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet, ersetzt oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war`,
   note_event_lost: (sale, event) =>
-    `Verkauf ${sale} gehört zu ${event}, das bei einer Wiederherstellung verloren ging; legen Sie die Veranstaltung neu an und importieren Sie dann das Vorratsbuch`,
+    `Verkauf ${sale} gehört zu ${event}, das der Standort verloren hat oder nie hatte; legen Sie die Veranstaltung an, und starten Sie dann den Kiosk neu, der verkauft hat, oder importieren Sie sein Vorratsbuch`,
 
   no_events: () => 'dieser Standort hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
   unknown_event: (event, knownIds, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${joinNames(knownIds, more)}`,

@@ -68,7 +68,7 @@ export const flows: Catalogue['flows'] = {
       `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, nehmen Sie ihn lieber wieder auf: Er meldet dann seine Verkäufe.`,
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
     ledger:
-      'Ist seine Festplatte lesbar, kopieren Sie die Datei ledger.db aus seinem Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
+      'Ist er neu beigetreten, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie die Datei ledger.db aus seinem Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
     import: (file) => `${file} importieren`,
     imported: (n) => `Die Datei wurde importiert. Neue Verkäufe: ${n}.`,
     numbers:
@@ -155,10 +155,12 @@ export const flows: Catalogue['flows'] = {
     title: 'Dem Standort neu beitreten',
     quarantine: 'Dieser Kiosk legt seine Daten beiseite und startet neu. Nichts wird gelöscht.',
     load: 'Er lädt die Verkäufe von den anderen Kiosken, die dafür laufen müssen.',
+    unreported: (n) =>
+      `Verkäufe ohne Netz, die nur dieser Kiosk kennt: ${n}. Er meldet sie, sobald er die Verkäufe der anderen geladen hat.`,
     readmit: (id) =>
       `Öffnen Sie an einem verkaufenden Kiosk „Kioske“ und wählen Sie bei Kiosk ${id} „Wieder zulassen“ oder „Aufnehmen“. Bis dahin hat er keine Stimme.`,
     ownSales:
-      'Die anderen Kioske kennen die letzten Verkäufe von hier vielleicht nicht. Vergleichen Sie zuerst unter „Verkäufe“ und notieren Sie die fehlenden Tickets. Senken Sie dort die Kapazität oder schließen Sie die Veranstaltung, damit sie nicht erneut verkauft werden.',
+      'Die anderen Kioske kennen die letzten Verkäufe von hier vielleicht nicht. Vergleichen Sie zuerst unter „Verkäufe“ und notieren Sie die fehlenden Tickets, die nicht ohne Netz verkauft wurden. Senken Sie dort die Kapazität oder schließen Sie die Veranstaltung, damit sie nicht erneut verkauft werden.',
     majorityAtRisk:
       'Ohne die Daten dieses Kiosks hätte der Standort keine Mehrheit und würde nicht mehr verkaufen. Zuerst andere Kioske starten oder aufnehmen.',
     othersHaveSales: 'Ein anderer Kiosk dieses Standorts läuft und hat die Verkäufe',

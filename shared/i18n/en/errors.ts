@@ -157,7 +157,7 @@ export const errors = {
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; import its ledger.db if you have it, and once it can never sell again: write-off ${reserve}`,
+    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it has rejoined, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${reserve}`,
   own_reserve_lost: (reserve: string) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${reserve}`,
   reserve_quotas: (events: string) =>
@@ -174,6 +174,10 @@ export const errors = {
     `nothing was imported: sale ${sale} in ${file} is not from an unsettled reserve of kiosk ${kiosk}, so somebody may have changed the file; use a copy that has always been in your hands`,
   ledger_in_part: (file: string, sales: number, records: string, lost: string) =>
     `${file} is damaged; ${sales} new sales were imported from its intact records, but record ${records} can't be read${lost && `, and sale ${lost} is missing`}; check the tickets before you write off`,
+  old_ledger_unread: (file: string) =>
+    `${file} is not a readable ledger of this site, so its offline sales are not reported; check the tickets before you write off`,
+  old_ledger_in_part: (file: string, lost: string) =>
+    `${file} is damaged, so only its intact sales are reported${lost && `, and sale ${lost} is missing`}; check the tickets before you write off`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${other} and ${sale}; refund one of them`,
   note_repeated: (sale: string, other: string) =>
@@ -207,7 +211,7 @@ export const errors = {
   note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: ZonedTime) =>
     `ticket ${number} of ${event} (sale ${sale}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
   note_event_lost: (sale: string, event: string) =>
-    `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
+    `sale ${sale} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its ledger`,
 
   // Refusals that result from applying a command in the log.
   no_events: () => 'this site has no events yet; ask a manager to add one',

@@ -66,7 +66,7 @@ export const flows = {
       `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, do that instead and add it again: it then reports its sales.`,
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
     ledger:
-      'If its disk can be read, copy the file ledger.db from its data folder to a USB stick and plug that in here, to import its sales first.',
+      'If it has rejoined, it reports its sales by itself. Otherwise, if its disk can be read, copy the file ledger.db from its data folder to a USB stick and plug that in here, to import its sales first.',
     import: (file: string) => `Import ${file}`,
     imported: (n: number) => `The ledger was imported. Sales that were new: ${n}.`,
     numbers: 'Check its printed tickets, printer and cash. All higher numbers go back on sale, so if in doubt, enter a higher one.',
@@ -148,9 +148,10 @@ export const flows = {
     title: 'Rejoin the site',
     quarantine: 'This kiosk sets its data aside and restarts. Nothing is erased.',
     load: 'It loads the sales from the other kiosks, which must be running.',
+    unreported: (n: number) => `Offline sales that only this kiosk knows: ${n}. It reports them once it has loaded the others’ sales.`,
     readmit: (id: number) => `At a selling kiosk, open Kiosks and choose Readmit or Add for kiosk ${id}. Until then it has no vote.`,
     ownSales:
-      'The other kiosks may not know the latest sales of this one. First compare them under Sales, and write down the missing tickets. Lower the capacity or close the event there, so that they are not sold again.',
+      'The other kiosks may not know the latest sales of this one. First compare them under Sales, and write down the missing tickets that were not sold offline. Lower the capacity or close the event there, so that they are not sold again.',
     majorityAtRisk: 'The site would have no majority without this kiosk’s data, and would stop selling. Start or add other kiosks first.',
     othersHaveSales: 'Another kiosk of this site is running and has the sales',
     confirm: 'Set aside and restart',

@@ -28,7 +28,7 @@ export const errors: MessageFormatters = {
   write_off_asks: (event, first, last) =>
     `the last ticket number of ${event} that this kiosk sold is needed; enter a number from ${first} to ${last}, or 0 if it sold none`,
   reserve_lost: (reserve, kiosk) =>
-    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it is not coming back, write off reserve ${reserve} under Kiosks`,
+    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; unless it comes back with its old data, write off reserve ${reserve} under Kiosks`,
   own_reserve_lost: (reserve) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; write off reserve ${reserve} here, under Kiosks`,
   refunded_in_part: (sale) => `some tickets of sale ${sale} were refunded already; refund the rest under Sales`,
