@@ -35,6 +35,7 @@ export default defineConfig({
           cli: entry('main/cli/index.ts'),
           simulate: entry('main/simulator/index.ts'),
           bench: entry('bench/index.ts'),
+          flooder: entry('bench/flooder.ts'),
           nemesis: entry('e2e/nemesis/index.ts'),
           fuzz: entry('e2e/fuzz/index.ts'),
         },

@@ -7,6 +7,7 @@ import { ROOT } from './app';
 import { measureEvening, measureFailover, measureLatency } from './compare';
 import { checkDurability } from './durability';
 import { measureFlapping } from './flapping';
+import { FLOOD_PARTS } from './flood';
 import { GRAY_PARTS } from './gray';
 import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
@@ -31,6 +32,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
   durability: { durability: checkDurability },
   flapping: { flapping: measureFlapping },
   gray: GRAY_PARTS,
+  flood: FLOOD_PARTS,
 };
 
 async function main(options: Options): Promise<void> {

@@ -39,6 +39,11 @@ Benches and their parts:
               narrow    the link carries 56 kbit/s
               clock     the clock is ten years behind
               behind    the leader dies while a kiosk catches up over a slow link
+  flood       p99 of a sale while a stranger sends 200 packets or connections a second, next to the quiet figure; needs root
+              mdns      at the port of multicast DNS
+              link      at the link port
+              pairing   at the link port, as a machine that wants to join
+              metrics   at the port of --metrics
 
 The status is 1 if a bound is missed. The figures depend on the machine and its load, so only compare within one run.`;
 
@@ -46,13 +51,13 @@ The status is 1 if a bound is missed. The figures depend on the machine and its 
 export function defineProgram(benches: readonly string[], run: (options: Options) => Promise<void>) {
   return createProgram('npm run bench --')
     .description(
-      'The benches run the Electron app on this machine, each kiosk with its window open on a virtual display; only gray has no windows. ' +
+      'The benches run the Electron app on this machine, each kiosk with its window open on a virtual display; gray and flood have no windows. ' +
         'They need Linux.',
     )
     .addHelpText('after', BENCHES_HELP)
     .addArgument(new Argument('[bench]', 'the bench to run').choices(benches).default('compare'))
-    .option('--only <part>', 'run one part of compare, window or gray')
-    .option('--passes <n>', 'how often latency, evening and growth repeat a measurement', createIntegerParser('--passes', 1, 100), 5)
+    .option('--only <part>', 'run one part of compare, window, gray or flood')
+    .option('--passes <n>', 'how often latency, evening, growth and flood repeat a measurement', createIntegerParser('--passes', 1, 100), 5)
     .option(
       '--seconds <n>',
       'the length of a pass; the warm-up of latency, a pass of the evening and a fault of gray take three times as long',

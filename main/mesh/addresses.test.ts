@@ -52,3 +52,16 @@ it('a kiosk listens on all addresses, unless the whole site is on one machine', 
   expect(chooseListenHost(site('127.0.0.1', '::1', 'localhost'), self)).toBe('127.0.0.1');
   expect(chooseListenHost(site('127.0.0.1', 'gate-2'), self)).toBe(undefined);
 });
+
+it('announcements make a kiosk dial few addresses, and those of one host leave room for others', () => {
+  vi.useFakeTimers();
+  const { addresses, onChange, listHosts } = createBook();
+  const announce = (index: number, host: string) => addresses.learnFromNetwork([{ kiosk: 2 + (index % 250), host, port: 1 + index }]);
+  for (let index = 0; index < 1_000; index += 1) announce(index, '10.0.6.6');
+  expect(onChange).toHaveBeenCalledTimes(16);
+  announce(0, '10.0.1.2');
+  expect(listHosts()).toContain('10.0.1.2');
+  for (let index = 0; index < 1_000; index += 1, vi.advanceTimersByTime(1_000)) announce(index, `10.6.${index >> 8}.${index & 255}`);
+  expect(onChange.mock.calls.length).toBeLessThan(500);
+  expect(listHosts()).toHaveLength(1 + 32);
+});

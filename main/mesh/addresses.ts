@@ -3,6 +3,7 @@ import net from 'node:net';
 import os from 'node:os';
 import type { KioskId } from '../../shared/ballot';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
+import { Budget } from '../budget';
 import type { EnrolledKiosk } from '../log/snapshot';
 import type { Address, PeerAddress } from './options';
 
@@ -11,6 +12,11 @@ interface NamedAddress extends PeerAddress {
 }
 
 const ADDRESSES_PER_KIOSK = 4;
+/** How many unverified addresses are dialled in all. */
+const UNVERIFIED_ADDRESSES_MAX = 32;
+/** How many new addresses one host may announce. Each makes this kiosk dial, and may push out a true one. */
+const ANNOUNCEMENTS_PER_SECOND = 0.2;
+const ANNOUNCEMENTS_BURST = 16;
 
 /**
  * The known addresses of the kiosks. They come from the site file, the log, the operator and the kiosks themselves. Any of them may be out
@@ -20,7 +26,9 @@ const ADDRESSES_PER_KIOSK = 4;
 export class AddressBook {
   /** The trusted addresses of each kiosk, newest first. */
   private readonly trustedAddresses = new Map<KioskId, readonly NamedAddress[]>();
-  private readonly unverifiedAddresses = new Map<KioskId, readonly PeerAddress[]>();
+  /** The unverified addresses of all kiosks, newest first. */
+  private unverifiedAddresses: readonly PeerAddress[] = [];
+  private readonly announcements = new Budget(ANNOUNCEMENTS_PER_SECOND, ANNOUNCEMENTS_BURST);
   private siteKiosks: readonly KioskSpec[] = [];
 
   /** @param onChange called when an address is added, or when a known address becomes a kiosk's newest */
@@ -61,23 +69,30 @@ export class AddressBook {
     this.learn(addresses.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk)));
   }
 
-  /** Learns addresses from mDNS or from another kiosk. They are unverified until the TLS handshake succeeds. */
+  /** Learns addresses from mDNS. They are unverified until the TLS handshake succeeds. */
   learnFromNetwork(addresses: readonly PeerAddress[]): void {
-    let hasChanged = false;
-    for (const { kiosk, host, port } of addresses) {
-      const previous = this.unverifiedAddresses.get(kiosk) ?? [];
-      if (previous.some((other) => other.host === host && other.port === port)) continue;
-      this.unverifiedAddresses.set(kiosk, [{ kiosk, host, port, isUnverified: true }, ...previous].slice(0, ADDRESSES_PER_KIOSK));
-      hasChanged = true;
-    }
-    if (hasChanged) this.onChange();
+    for (const address of addresses)
+      if (this.announcements.balance(address.host) >= 1 && this.addUnverified(address)) this.announcements.spend(1, address.host);
   }
 
   /**
    * Learns addresses that a peer has shared. It ignores unknown kiosks, whose addresses would otherwise be probed until the next restart.
    */
   learnFromPeer(addresses: readonly PeerAddress[]): void {
-    this.learnFromNetwork(addresses.filter(({ kiosk }) => this.trustedAddresses.has(kiosk)));
+    for (const address of addresses) if (this.trustedAddresses.has(address.kiosk)) this.addUnverified(address);
+  }
+
+  /** Returns false if the address is known already. */
+  private addUnverified({ kiosk, host, port }: PeerAddress): boolean {
+    const address = { kiosk, host, port, isUnverified: true };
+    if (this.unverifiedAddresses.some((other) => isSameAddress(other, address))) return false;
+    const replaced = this.unverifiedAddresses.filter((other) => other.kiosk === kiosk)[ADDRESSES_PER_KIOSK - 1];
+    this.unverifiedAddresses = [address, ...this.unverifiedAddresses.filter((other) => other !== replaced)].slice(
+      0,
+      UNVERIFIED_ADDRESSES_MAX,
+    );
+    this.onChange();
+    return true;
   }
 
   /** Returns a kiosk's newest trusted address. */
@@ -93,9 +108,9 @@ export class AddressBook {
   /** Returns all addresses at which the other kiosks should be dialled. */
   peers(): readonly PeerAddress[] {
     const trustedAddresses = [...this.trustedAddresses.values()].flat();
-    const unverifiedAddresses = [...this.unverifiedAddresses.values()]
-      .flat()
-      .filter((address) => !trustedAddresses.some((other) => isSameAddress(other, address)));
+    const unverifiedAddresses = this.unverifiedAddresses.filter(
+      (address) => !trustedAddresses.some((other) => isSameAddress(other, address)),
+    );
     return [...trustedAddresses, ...unverifiedAddresses].filter(({ kiosk }) => kiosk !== this.self);
   }
 }

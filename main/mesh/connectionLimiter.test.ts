@@ -2,11 +2,14 @@ import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import { describe, expect, it, vi } from 'vitest';
 import { ConnectionLimiter } from './connectionLimiter';
+import type { Meter } from './meter';
 import {
-  HANDSHAKES_BURST,
-  HANDSHAKES_PER_SECOND,
-  TRACKED_ADDRESSES_MAX,
+  CONNECT_TIMEOUT_MS,
+  CONNECTION_COST_MS,
+  FIRST_BYTE_TIMEOUT_MS,
+  UNAUTHENTICATED_BURST_MS,
   UNAUTHENTICATED_MAX,
+  UNAUTHENTICATED_OVERDRAFT_MS,
   UNAUTHENTICATED_PER_ADDRESS_MAX,
 } from './settings';
 
@@ -14,7 +17,9 @@ let lastPort = 1_000;
 
 class FakeSocket extends EventEmitter {
   readonly remotePort = ++lastPort;
+  readonly readableLength = 1;
   destroyed = false;
+  meter: Meter | null = null;
   constructor(readonly remoteAddress: string) {
     super();
   }
@@ -22,6 +27,19 @@ class FakeSocket extends EventEmitter {
     if (this.destroyed) return;
     this.destroyed = true;
     this.emit('close');
+  }
+  /** Sends the first bytes, and reports whether the connection is served. */
+  speak(): boolean {
+    this.emit('readable');
+    return this.meter !== null;
+  }
+  /** Causes work that takes this long, and reports whether it was done. The clock is set back, so that the budget does not grow. */
+  work(ms: number): boolean {
+    const now = vi.spyOn(performance, 'now');
+    const usage = vi.spyOn(process, 'cpuUsage').mockReturnValue({ user: 1_000 * ms, system: 0 });
+    const isDone = this.meter!.run(() => void now.mockReturnValueOnce(Number.POSITIVE_INFINITY));
+    for (const spy of [now, usage]) spy.mockRestore();
+    return isDone;
   }
 }
 
@@ -31,81 +49,79 @@ function createLimiter() {
   const limiter = new ConnectionLimiter((address) => floodingAddresses.push(address));
   const connect = (address = '10.0.0.1') => {
     const socket = new FakeSocket(address);
-    limiter.admit(socket as unknown as Socket);
+    limiter.admit(socket as unknown as Socket, (meter) => (socket.meter = meter));
     return socket;
   };
-  const startHandshake = (socket: FakeSocket) => limiter.startHandshake(socket as unknown as Socket);
-  return { limiter, floodingAddresses, connect, startHandshake };
+  const authenticate = (socket: FakeSocket) => limiter.markAuthenticated(socket as unknown as Socket);
+  return { limiter, floodingAddresses, connect, authenticate };
 }
 
 describe('the connection limiter', () => {
   it('closes the oldest stranger for a new one, silent ones first', () => {
-    const { limiter, floodingAddresses, connect, startHandshake } = createLimiter();
+    const { limiter, floodingAddresses, connect } = createLimiter();
     const sockets = Array.from({ length: UNAUTHENTICATED_PER_ADDRESS_MAX }, () => connect());
-    expect(startHandshake(sockets[0]!)).toBe(true);
+    expect(sockets[0]!.speak()).toBe(true);
     connect();
     connect();
-    expect(sockets.map(({ destroyed }) => destroyed).indexOf(false)).toBe(0);
     expect(sockets.filter(({ destroyed }) => destroyed)).toEqual([sockets[1], sockets[2]]);
     expect(floodingAddresses).toEqual(['10.0.0.1', '10.0.0.1']);
     expect(connect('10.0.0.2').destroyed).toBe(false);
     expect(limiter.size).toBe(UNAUTHENTICATED_PER_ADDRESS_MAX + 1);
   });
 
-  it('limits the handshakes per second of one address after a burst; silent connections cost none', () => {
-    const { connect, startHandshake } = createLimiter();
-    for (let attempt = 0; attempt < 5 * HANDSHAKES_BURST; attempt += 1) connect().destroy();
-    const countAllowedHandshakes = () => {
-      // The loop is bounded, so that the test fails instead of hanging if the limiter never refuses.
-      const results = Array.from({ length: 2 * HANDSHAKES_BURST }, () => {
-        const socket = connect();
-        const isAllowed = startHandshake(socket);
-        expect(socket.destroyed).toBe(!isAllowed);
-        socket.destroy();
-        return isAllowed;
-      });
-      return results.filter((isAllowed) => isAllowed).length;
-    };
-    expect(countAllowedHandshakes()).toBe(HANDSHAKES_BURST);
-    vi.advanceTimersByTime(1_000);
-    expect(countAllowedHandshakes()).toBe(HANDSHAKES_PER_SECOND);
-    vi.advanceTimersByTime(1_000_000);
-    expect(countAllowedHandshakes()).toBe(HANDSHAKES_BURST);
+  it('closes a connection that stays silent, or does not authenticate', () => {
+    const { connect, authenticate } = createLimiter();
+    const [silent, slow, kiosk] = [connect(), connect(), connect()];
+    for (const socket of [slow, kiosk]) socket.speak();
+    authenticate(kiosk);
+    vi.advanceTimersByTime(FIRST_BYTE_TIMEOUT_MS);
+    expect([silent.destroyed, slow.destroyed]).toEqual([true, false]);
+    vi.advanceTimersByTime(CONNECT_TIMEOUT_MS);
+    expect([slow.destroyed, kiosk.destroyed]).toEqual([true, false]);
   });
 
-  it('reserves places for addresses of the site that strangers cannot take', () => {
-    const { limiter, connect, startHandshake } = createLimiter();
-    limiter.addKioskAddress('10.0.0.1');
-    // A dual-stack socket reports an IPv4 address in this form.
-    const kioskSocket = connect('::ffff:10.0.0.1');
-    expect(startHandshake(kioskSocket)).toBe(true);
-    const floodSockets = Array.from({ length: 3 * UNAUTHENTICATED_MAX }, (_, index) => connect(`10.0.1.${index}`));
-    for (const floodSocket of floodSockets) if (!floodSocket.destroyed) startHandshake(floodSocket);
-    for (let index = 0; index < UNAUTHENTICATED_MAX; index += 1) startHandshake(connect(`10.0.2.${index}`));
-    expect(kioskSocket.destroyed).toBe(false);
-    expect(limiter.size).toBe(UNAUTHENTICATED_MAX + 1);
-    limiter.markAuthenticated(kioskSocket as unknown as Socket);
-    expect(limiter.size).toBe(UNAUTHENTICATED_MAX);
-  });
-
-  it('lets an authenticated kiosk call again at once, any number of times', () => {
-    const { limiter, connect, startHandshake } = createLimiter();
-    for (let attempt = 0; attempt < 5 * HANDSHAKES_BURST; attempt += 1) {
+  it.each([0, 2, 50])('serves an address until its budget is used up, if a handshake takes %i ms; silent connections are free', (ms) => {
+    const { connect } = createLimiter();
+    for (let attempt = 0; attempt < 1_000; attempt += 1) connect().destroy();
+    const results = Array.from({ length: 1_000 }, () => {
       const socket = connect();
-      expect(startHandshake(socket)).toBe(true);
-      limiter.markAuthenticated(socket as unknown as Socket);
+      const isServed = socket.speak() && socket.work(ms);
+      expect(socket.destroyed).toBe(!isServed);
       socket.destroy();
-    }
+      return isServed;
+    });
+    expect(results.filter(Boolean)).toHaveLength(Math.ceil(UNAUTHENTICATED_BURST_MS / (ms + CONNECTION_COST_MS)));
   });
 
-  it('remembers a bounded number of addresses', () => {
-    const { limiter, connect, startHandshake } = createLimiter();
-    for (let index = 0; index < 4 * TRACKED_ADDRESSES_MAX; index += 1) {
-      const socket = connect(`10.${index >> 16}.${(index >> 8) & 255}.${index & 255}`);
-      startHandshake(socket);
-      limiter.markAuthenticated(socket as unknown as Socket);
+  it('lets connections finish on credit, but not without end', () => {
+    const { connect } = createLimiter();
+    const [first, second] = [connect(), connect()];
+    for (const socket of [first, second]) socket.speak();
+    first.work(UNAUTHENTICATED_BURST_MS);
+    expect([connect().speak(), second.work(UNAUTHENTICATED_OVERDRAFT_MS), first.work(0)]).toEqual([false, true, false]);
+  });
+
+  it.each(['kiosk 2', 'unverified'] as const)('keeps places and time for the group "%s" that strangers cannot take', (group) => {
+    const { limiter, connect } = createLimiter();
+    limiter.setGroup('10.0.0.1', group);
+    // A dual-stack socket reports an IPv4 address in this form.
+    const kiosk = connect('::ffff:10.0.0.1');
+    const flood = Array.from({ length: 1_000 }, (_, index) => {
+      const socket = connect(`10.1.${index >> 8}.${index & 255}`);
+      return socket.speak() && socket.work(1);
+    });
+    for (let index = 0; index < 2 * UNAUTHENTICATED_MAX; index += 1) connect(`10.2.0.${index}`);
+    expect(flood.filter(Boolean).length).toBeLessThan(2 * UNAUTHENTICATED_BURST_MS);
+    expect([kiosk.speak(), kiosk.destroyed, limiter.size]).toEqual([true, false, UNAUTHENTICATED_MAX + 1]);
+  });
+
+  it('lets an authenticated kiosk call again at once, any number of times, and work without limit', () => {
+    const { connect, authenticate } = createLimiter();
+    for (let attempt = 0; attempt < 10; attempt += 1) {
+      const socket = connect();
+      expect(socket.speak() && socket.work(UNAUTHENTICATED_BURST_MS)).toBe(true);
+      authenticate(socket);
+      expect([socket.work(1_000), socket.work(1_000)]).toEqual([true, true]);
     }
-    const { buckets, kioskAddresses } = limiter as unknown as Record<'buckets' | 'kioskAddresses', { readonly size: number }>;
-    expect([buckets.size, kioskAddresses.size, limiter.size]).toEqual([TRACKED_ADDRESSES_MAX, TRACKED_ADDRESSES_MAX, 0]);
   });
 });

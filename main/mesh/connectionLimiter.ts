@@ -1,34 +1,29 @@
 import type { Socket } from 'node:net';
-import {
-  HANDSHAKES_BURST,
-  HANDSHAKES_PER_SECOND,
-  TRACKED_ADDRESSES_MAX,
-  UNAUTHENTICATED_MAX,
-  UNAUTHENTICATED_PER_ADDRESS_MAX,
-} from './settings';
+import { setNewest } from '../budget';
+import { type AddressGroup, createWorkBudget, Meter } from './meter';
+import { CONNECT_TIMEOUT_MS, FIRST_BYTE_TIMEOUT_MS, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS_MAX } from './settings';
 
 /** A connection whose peer has not yet proved that it belongs to the site. */
 interface PendingConnection {
   readonly address: string;
+  readonly group: AddressGroup;
   readonly socket: Socket;
-  hasSentData: boolean;
-}
-
-interface TokenBucket {
-  tokens: number;
-  refilledAt: number;
+  /** Closes the connection if it sends nothing, or does not authenticate in time. */
+  timer: NodeJS.Timeout;
+  /** Null until the peer has sent something. */
+  meter: Meter | null;
 }
 
 /**
- * Limits unauthenticated connections, so that a flood can't lock out the site's kiosks. When a limit is reached, the oldest idle connection
- * is evicted, or the oldest of all if none is idle. The addresses of known kiosks have a separate quota. TLS handshakes are expensive, so
- * they are also rate-limited per address.
+ * Limits the number, the lifetime and the processor time of unauthenticated connections, so that a flood neither slows the kiosk nor locks
+ * out the site's other kiosks. Each limit applies to an address and to its group. When there are too many connections, the oldest idle one
+ * is evicted, or the oldest of all if none is idle.
  */
 export class ConnectionLimiter {
   private readonly connections = new Map<string, PendingConnection>();
-  private readonly buckets = new Map<string, TokenBucket>();
-  /** The IP addresses that are known to belong to the site's kiosks. */
-  private readonly kioskAddresses = new Set<string>();
+  private readonly budget = createWorkBudget();
+  /** The group of each IP address that is not `unknown`. */
+  private readonly groups = new Map<string, AddressGroup>();
 
   constructor(private readonly onFlood: (address: string) => void) {}
 
@@ -36,85 +31,60 @@ export class ConnectionLimiter {
     return this.connections.size;
   }
 
-  /** Exempts a kiosk's address from the limit that all unknown addresses share. */
-  addKioskAddress(address: string): void {
+  /** Takes an address out of the group that all unknown addresses share. A kiosk's address never becomes `unverified`. */
+  setGroup(address: string, group: AddressGroup): void {
     const normalized = normalizeAddress(address);
-    this.kioskAddresses.delete(normalized);
-    dropOldestIfFull(this.kioskAddresses);
-    this.kioskAddresses.add(normalized);
-  }
-
-  /** Starts counting a new connection. If that exceeds a limit, an older connection is closed. */
-  admit(socket: Socket): void {
-    const key = connectionKey(socket);
-    const address = peerAddress(socket);
-    const pendingConnections = [...this.connections.values()];
-    const sameAddress = pendingConnections.filter((other) => other.address === address);
-    if (sameAddress.length >= UNAUTHENTICATED_PER_ADDRESS_MAX) this.evictOldest(sameAddress);
-    else if (!this.kioskAddresses.has(address)) {
-      const unknownOrigin = pendingConnections.filter((other) => !this.kioskAddresses.has(other.address));
-      if (unknownOrigin.length >= UNAUTHENTICATED_MAX) this.evictOldest(unknownOrigin);
-    }
-    this.connections.set(key, { address, socket, hasSentData: false });
-    socket.once('close', () => this.connections.delete(key));
-  }
-
-  /** Applies the per-address rate limit to a new TLS handshake. If the limit is exceeded, it closes the connection and returns false. */
-  startHandshake(socket: Socket): boolean {
-    const connection = this.connections.get(connectionKey(socket));
-    if (connection === undefined) return false;
-    const bucket = this.refillBucket(connection.address);
-    if (bucket.tokens < 1) {
-      this.onFlood(connection.address);
-      socket.destroy();
-      return false;
-    }
-    bucket.tokens -= 1;
-    connection.hasSentData = true;
-    return true;
+    setNewest(this.groups, normalized, group === 'unverified' ? (this.groups.get(normalized) ?? group) : group);
   }
 
   /**
-   * Marks a connection as authenticated: it no longer counts against the limits, and its handshake token is refunded. `socket` may be the
-   * TCP or the TLS socket.
+   * Takes charge of a new connection. If that exceeds a limit, an older connection is closed.
+   * @param serve called once there is something to read, unless the budget is used up. It must do all later work through the meter
    */
-  markAuthenticated(socket: Socket): void {
+  admit(socket: Socket, serve: (meter: Meter) => void): void {
+    const key = connectionKey(socket);
     const address = peerAddress(socket);
-    this.addKioskAddress(address);
-    const bucket = this.refillBucket(address);
-    bucket.tokens = Math.min(HANDSHAKES_BURST, bucket.tokens + 1);
-    this.connections.delete(connectionKey(socket));
+    const group = this.groups.get(address) ?? 'unknown';
+    const pendingConnections = [...this.connections.values()];
+    const sameAddress = pendingConnections.filter((other) => other.address === address);
+    const sameGroup = pendingConnections.filter((other) => other.group === group);
+    if (sameAddress.length >= UNAUTHENTICATED_PER_ADDRESS_MAX) this.evictOldest(sameAddress);
+    else if (sameGroup.length >= UNAUTHENTICATED_MAX) this.evictOldest(sameGroup);
+    const close = () => socket.destroy();
+    const connection: PendingConnection = { address, group, socket, timer: setTimeout(close, FIRST_BYTE_TIMEOUT_MS), meter: null };
+    this.connections.set(key, connection);
+    socket.on('error', close).once('close', () => {
+      clearTimeout(connection.timer);
+      if (this.connections.get(key) === connection) this.connections.delete(key);
+    });
+    socket.once('readable', () => {
+      // `readable` also fires, with no data, when the peer closes the connection without sending anything.
+      if (socket.readableLength === 0) return close();
+      clearTimeout(connection.timer);
+      connection.timer = setTimeout(close, CONNECT_TIMEOUT_MS);
+      const meter = Meter.open(this.budget, address, group);
+      connection.meter = meter;
+      if (meter?.run(() => serve(meter))) return;
+      this.onFlood(address);
+      close();
+    });
   }
 
-  isUnauthenticated(socket: Socket): boolean {
-    return this.connections.has(connectionKey(socket));
+  /** Lifts all limits from a connection, and refunds its cost. `socket` may be the TCP or the TLS socket. */
+  markAuthenticated(socket: Socket): void {
+    const key = connectionKey(socket);
+    const connection = this.connections.get(key);
+    clearTimeout(connection?.timer);
+    connection?.meter?.onAuthenticated();
+    this.connections.delete(key);
   }
 
   private evictOldest(connections: readonly PendingConnection[]): void {
-    const oldest = connections.find(({ hasSentData }) => !hasSentData) ?? connections[0]!;
+    const oldest = connections.find(({ meter }) => meter === null) ?? connections[0]!;
     this.onFlood(oldest.address);
     this.connections.delete(connectionKey(oldest.socket));
     oldest.socket.destroy();
   }
-
-  private refillBucket(address: string): TokenBucket {
-    const now = performance.now();
-    const existing = this.buckets.get(address);
-    if (existing !== undefined) {
-      existing.tokens = Math.min(HANDSHAKES_BURST, existing.tokens + ((now - existing.refilledAt) / 1_000) * HANDSHAKES_PER_SECOND);
-      existing.refilledAt = now;
-      return existing;
-    }
-    const newBucket: TokenBucket = { tokens: HANDSHAKES_BURST, refilledAt: now };
-    dropOldestIfFull(this.buckets);
-    this.buckets.set(address, newBucket);
-    return newBucket;
-  }
-}
-
-function dropOldestIfFull(addresses: Map<string, unknown> | Set<string>): void {
-  const [oldest] = addresses.keys();
-  if (oldest !== undefined && addresses.size >= TRACKED_ADDRESSES_MAX) addresses.delete(oldest);
 }
 
 /** Returns the IP address of a connection's other end, or `unknown` if the connection was closed too early to tell. */

@@ -1,10 +1,12 @@
 import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import type { Budget } from '../budget';
 import type { PeerKey } from '../site/peerKey';
 import { formatAddress } from './addresses';
 import { admit, checkKey, findKeyRefusal } from './admission';
 import type { HostResolver } from './hostResolver';
+import { type AddressGroup, Meter } from './meter';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { describeOversizedMessage, isOversizedMessageError, sanitizeForLog } from './refusals';
 import {
@@ -36,6 +38,8 @@ export class Dialer {
   private activeSocket: Socket | null = null;
   /** Aborts the current TLS connection, whether it is still being opened or already carries `activeSocket`. */
   private attempt: AbortController | null = null;
+  /** Measures what the current TLS connection costs until it becomes the link. */
+  private meter: Meter | null = null;
   private readonly probes = new Set<net.Socket>();
   private probeCount = 0;
   private wasLinked = false;
@@ -49,7 +53,13 @@ export class Dialer {
     private readonly options: MeshOptions,
     private readonly callbacks: LinkCallbacks,
     private readonly resolver: HostResolver,
+    /** The processor time for connections that do not become links. All dialers share it. */
+    private readonly budget: Budget,
   ) {}
+
+  private get group(): AddressGroup {
+    return this.peer.isUnverified === true ? 'unverified' : `kiosk ${this.peer.kiosk}`;
+  }
 
   /** An error message if the peer's host name can't be resolved, and otherwise null. */
   get linkError(): LocalizedMessage | null {
@@ -71,6 +81,7 @@ export class Dialer {
   /** Stops dialling once there is a link. If the link uses this dialer's socket, the socket stays open and the mesh takes it over. */
   onLinked(socket: LinkSocket): void {
     if (this.activeSocket === socket) {
+      this.meter?.onAuthenticated();
       this.activeSocket = null;
       this.attempt = null;
     }
@@ -105,8 +116,10 @@ export class Dialer {
 
   /** Logs why the attempt failed, and dials again later. `cause` is null if the peer is merely unreachable, which is not logged. */
   private logAndFail(cause: string | null, retryMs?: number): void {
-    const { kiosk, host, port } = this.peer;
-    if (cause !== null) this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${host}:${port}: ${cause}`);
+    const { kiosk, host, port, isUnverified } = this.peer;
+    // There may be any number of unverified addresses, so log each cause for only one of them.
+    if (cause !== null)
+      this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${host}:${port}: ${cause}`, isUnverified ? cause : undefined);
     this.fail(retryMs);
   }
 
@@ -118,12 +131,12 @@ export class Dialer {
   private probe(): void {
     const { kiosk, host, port, isUnverified } = this.peer;
     this.dialAfter(PROBE_INTERVAL_MS);
-    // Probe an unverified address with one socket at a time. Anybody can announce addresses, so an attacker could otherwise exhaust our
+    // Probe an unverified address with one socket at a time. Such addresses can be forged, so an attacker could otherwise exhaust our
     // file descriptors.
     if (isUnverified === true && !this.wasLinked && this.probes.size > 0) return;
     const addresses = this.resolver.find(host);
     if (this.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
-    if (isUnverified !== true) for (const address of addresses) this.callbacks.onResolved(address);
+    for (const address of addresses) this.callbacks.onResolved(address, this.group);
     // A name may have several addresses, which are tried in turn.
     this.probeCount += 1;
     const address = addresses[this.probeCount % addresses.length];
@@ -144,19 +157,29 @@ export class Dialer {
   }
 
   private async connect(address: string): Promise<void> {
-    const { kiosk, port } = this.peer;
+    const { port } = this.peer;
+    const meter = Meter.open(this.budget, `${address} ${port}`, this.group);
+    if (meter === null) return this.fail();
+    this.meter = meter;
     const attempt = new AbortController();
     this.attempt = attempt;
     const { signal } = attempt;
-    const connection = await connectTls({ host: address, port, keys: this.options.keys, signal }).catch((error: Error) => error);
+    const connection = await connectTls({ host: address, port, keys: this.options.keys, signal, meter }).catch((error: Error) => error);
     if (signal.aborted) return;
     if (connection instanceof Error) return this.logAndFail(isNonKioskError(connection) ? NOT_A_KIOSK_MESSAGE : null);
+    if (!meter.run(() => this.onHandshake(connection, address))) this.fail();
+  }
+
+  private onHandshake(connection: TlsConnection, address: string): void {
+    const { kiosk } = this.peer;
     const check = checkKey(this.options, connection.peer);
-    if (!check.ok) return this.logAndFail(check.message);
-    if (check.kiosk !== kiosk) return this.logAndFail(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
-    // The expected kiosk has answered, so extend the timeout in case the network is slow.
-    this.failAfter(CONNECT_TIMEOUT_MS);
-    this.sendHello(connection, address);
+    if (!check.ok) this.logAndFail(check.message);
+    else if (check.kiosk !== kiosk) this.logAndFail(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
+    else {
+      // The expected kiosk has answered, so extend the timeout in case the network is slow.
+      this.failAfter(CONNECT_TIMEOUT_MS);
+      this.sendHello(connection, address);
+    }
   }
 
   /** Opens a WebSocket over the authenticated TLS connection, and sends the hello. */

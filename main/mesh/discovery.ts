@@ -1,92 +1,90 @@
-import type { EventEmitter } from 'node:events';
+import dgram from 'node:dgram';
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Bonjour } from 'bonjour-service';
-import { kioskIdSchema } from '../../shared/ballot';
-import { type KioskSpec, portSchema } from '../../shared/domain/site';
-import { hashText } from '../hash';
-import { withTimeout } from '../timeout';
-import { isLoopback } from './addresses';
+import type { KioskSpec } from '../../shared/domain/site';
+import { Budget } from '../budget';
+import { isLoopback, listLocalIpAddresses } from './addresses';
+import { encodeAnnouncement, isQuery, QUERY, readAnnouncement } from './mdnsPackets';
 import type { Address, PeerAddress } from './options';
+import { RefusalLog } from './refusals';
 
-const SERVICE_TYPE = 'quorum-kiosk';
-const SERVICE_NAME = `_${SERVICE_TYPE}._tcp.local`;
-const SITE_HASH_LENGTH = 16;
+const MDNS_GROUP = '224.0.0.251';
+const MDNS_PORT = 5_353;
+const MDNS_TTL = 255;
+const LOOPBACK = '127.0.0.1';
 const QUERY_INTERVAL_MS = 15_000;
-const UNPUBLISH_TIMEOUT_MS = 500;
-const LOOPBACK_OPTIONS = { interface: '127.0.0.1', bind: '0.0.0.0' };
+/** The shortest time between two announcements (RFC 6762, 6). Each is multicast, so it answers everybody who has asked meanwhile. */
+const ANNOUNCE_INTERVAL_MS = 1_000;
+/** More traffic than this from one address is logged as a flood. A packet counts as one, plus one for each `PACKET_BYTES`. */
+const PACKETS_PER_SECOND = 25;
+const PACKETS_BURST = 200;
+const PACKET_BYTES = 1_000;
 /** How many queries a search sends. Several are needed because multicast packets can be lost. */
 const SEARCH_QUERIES = 4;
 /** How long a search waits for answers after each query. */
 const SEARCH_WAIT_MS = 750;
-/** The maximum number of addresses that one search reports. The limit is needed because anybody can forge mDNS answers. */
-const SEARCH_RESULTS_MAX = 100;
+/** How many ports of one machine a search reports. It is limited because a machine without a site can't recognize forged answers. */
+const SEARCH_RESULTS_PER_HOST = 64;
 
 export interface DiscoveryOptions {
   readonly uid: string;
   readonly self: KioskSpec;
-  /** Called with the address of a possible kiosk of this site. mDNS is unauthenticated, so the address may be forged. */
+  /** Called with the address of a possible kiosk of this site. Whoever has had the site file can forge one. */
   readonly onFound: (address: PeerAddress) => void;
   readonly log: (line: string) => void;
 }
 
-/** The part of multicast-dns, a dependency of bonjour-service, that is used here. */
-interface MulticastDns extends EventEmitter {
-  query(name: string, type: 'PTR'): void;
-}
-
-interface DnsResponse {
-  readonly answers: readonly DnsRecord[];
-  readonly additionals: readonly DnsRecord[];
-}
-
-interface DnsRecord {
-  readonly type: string;
-  readonly name: string;
-  readonly data: unknown;
-}
-
 /** Finds kiosks of this site on the same network by multicast DNS, even if the site file and the log have wrong addresses. */
 export class Discovery {
-  private readonly bonjour: Bonjour;
+  private readonly socket: MdnsSocket;
   private readonly queryTimer: NodeJS.Timeout;
-  private failed = false;
+  private readonly traffic = new Budget(PACKETS_PER_SECOND, PACKETS_BURST);
+  private readonly refusals: RefusalLog;
+  private announceTimer: NodeJS.Timeout | undefined;
+  private announcedAt = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly options: DiscoveryOptions) {
-    const { uid, self } = options;
-    // Publish only a hash of the site's uid.
-    const siteHash = hashText(uid).slice(0, SITE_HASH_LENGTH);
-    const namePattern = new RegExp(`^${SERVICE_TYPE}-${siteHash}-(\\d+)\\.`);
-    const onKiosk = (name: string, address: Address) => {
-      const parsedId = kioskIdSchema.safeParse(Number(namePattern.exec(name)?.[1]));
-      if (parsedId.success && parsedId.data !== self.id) options.onFound({ kiosk: parsedId.data, ...address });
+    const { self, log } = options;
+    this.refusals = new RefusalLog(log);
+    const listHosts = () => {
+      // If the site runs on a single machine, announce this kiosk on the loopback interface only.
+      const hosts = isLoopback(self.host) ? [] : listLocalIpAddresses();
+      return hosts.length > 0 ? hosts : [LOOPBACK];
     };
-    // If the site runs on a single machine, announce this kiosk on the loopback interface only.
-    const { bonjour, sendQuery } = openMdns(isLoopback(self.host), onKiosk, (error) => this.fail(error));
-    this.bonjour = bonjour;
-    this.bonjour.publish({
-      name: `${SERVICE_TYPE}-${siteHash}-${self.id}`,
-      type: SERVICE_TYPE,
-      port: self.port,
-      probe: false,
-      disableIPv6: true,
-    });
+    this.socket = new MdnsSocket(
+      listHosts,
+      (packet, host) => this.onPacket(packet, host),
+      (error) => log(`can't search this network for kiosks (${error.message}); only known addresses are tried`),
+    );
+    // This kiosk hears its own query too, and so announces itself.
+    const sendQuery = () => this.socket.send(() => QUERY);
     sendQuery();
-    this.queryTimer = setInterval(sendQuery, QUERY_INTERVAL_MS);
-    this.queryTimer.unref();
+    this.queryTimer = setInterval(sendQuery, QUERY_INTERVAL_MS).unref();
   }
 
-  /** Withdraws the mDNS announcement, waiting at most `UNPUBLISH_TIMEOUT_MS`. */
   close(): Promise<void> {
     clearInterval(this.queryTimer);
-    if (this.failed) return Promise.resolve();
-    const unpublished = new Promise<void>((resolve) => this.bonjour.unpublishAll(() => this.bonjour.destroy(() => resolve())));
-    return withTimeout(unpublished, UNPUBLISH_TIMEOUT_MS, 'the announcement').catch(() => undefined);
+    clearTimeout(this.announceTimer);
+    return this.socket.close();
   }
 
-  private fail(error: Error): void {
-    if (this.failed) return;
-    this.failed = true;
-    this.options.log(`can't search this network for kiosks (${error.message}); only known addresses are tried`);
+  private onPacket(packet: Buffer, host: string): void {
+    // A flood is only logged. Checking a packet costs less than receiving it, and dropping packets would drop those of the kiosks too.
+    if (this.traffic.balance(host) > 0) this.traffic.spend(1 + packet.length / PACKET_BYTES, host);
+    else this.refusals.add(`this network is flooded with mDNS packets, for example from ${host}`, 'flood');
+    if (isQuery(packet)) this.announceSoon();
+    const address = readAnnouncement(packet, host, this.options.uid);
+    if (address !== null && address.kiosk !== this.options.self.id) this.options.onFound(address);
+  }
+
+  private announceSoon(): void {
+    const { uid, self } = this.options;
+    const announce = () => {
+      this.announceTimer = undefined;
+      this.announcedAt = performance.now();
+      this.socket.send((host) => encodeAnnouncement(uid, { kiosk: self.id, host, port: self.port }));
+    };
+    this.announceTimer ??= setTimeout(announce, Math.max(0, this.announcedAt + ANNOUNCE_INTERVAL_MS - performance.now())).unref();
   }
 }
 
@@ -96,36 +94,72 @@ export class Discovery {
  */
 export async function searchKiosks(signal: AbortSignal, onFound: (address: Address) => void): Promise<void> {
   const found = new Set<string>();
-  const onKiosk = (_name: string, address: Address) => {
-    const key = `${address.host} ${address.port}`;
-    if (found.has(key) || found.size >= SEARCH_RESULTS_MAX) return;
-    found.add(key);
-    onFound(address);
+  const budget = new Budget(0, SEARCH_RESULTS_PER_HOST);
+  const onPacket = (packet: Buffer, host: string) => {
+    const port = readAnnouncement(packet, host, null)?.port;
+    if (port === undefined || found.has(`${host} ${port}`) || budget.balance(host) <= 0) return;
+    found.add(`${host} ${port}`);
+    budget.spend(1, host);
+    onFound({ host, port });
   };
   // Socket errors are ignored. The search then finds nothing, and the user is asked for the address.
-  const sockets = [false, true].map((isLocal) => openMdns(isLocal, onKiosk, () => undefined));
+  const socket = new MdnsSocket(
+    () => [...listLocalIpAddresses(), LOOPBACK],
+    onPacket,
+    () => undefined,
+  );
   for (let query = 0; query < SEARCH_QUERIES && !signal.aborted; query++) {
-    for (const { sendQuery } of sockets) sendQuery();
+    socket.send(() => QUERY);
     await sleep(SEARCH_WAIT_MS, undefined, { signal }).catch(() => undefined);
   }
-  for (const { bonjour } of sockets) bonjour.destroy();
+  await socket.close();
 }
 
-/**
- * Opens an mDNS socket on the network or, if `isLocal`, on loopback. `onKiosk` gets the service name of each kiosk that announces itself.
- */
-function openMdns(isLocal: boolean, onKiosk: (name: string, address: Address) => void, onError: (error: Error) => void) {
-  const bindOptions: object = isLocal ? LOOPBACK_OPTIONS : {};
-  const bonjour = new Bonjour(bindOptions, onError);
-  const { mdns } = (bonjour as unknown as { readonly server: { readonly mdns: MulticastDns } }).server;
-  // bonjour-service does not handle socket errors such as a port in use, and an unhandled `error` event would end the process.
-  mdns.on('error', onError);
-  mdns.on('response', ({ answers, additionals }: DnsResponse, { address: host }: { readonly address: string }) => {
-    for (const { type, name, data } of [...answers, ...additionals]) {
-      if (type !== 'SRV' || !name.endsWith(`.${SERVICE_NAME}`)) continue;
-      const port = portSchema.safeParse((data as { readonly port: number }).port);
-      if (port.success) onKiosk(name, { host, port: port.data });
+/** A socket on the port of mDNS, which it shares with the machine's other programs. */
+class MdnsSocket {
+  private readonly socket = dgram.createSocket({ type: 'udp4', reuseAddr: true });
+  /** Packets are sent one at a time, because the outgoing interface is a setting of the socket. */
+  private queue: Promise<unknown>;
+  private isBound = false;
+
+  /**
+   * @param listHosts returns the local IPv4 addresses to use. They may change at any time
+   * @param onFailure called if the port can't be bound. Nothing is then sent or received
+   */
+  constructor(
+    private readonly listHosts: () => readonly string[],
+    onPacket: (packet: Buffer, host: string) => void,
+    onFailure: (error: Error) => void,
+  ) {
+    this.socket.on('message', (packet, { address }) => onPacket(packet, address));
+    this.socket.on('error', () => undefined);
+    this.queue = once(this.socket.bind(MDNS_PORT), 'listening').then(() => (this.isBound = true), onFailure);
+  }
+
+  /** Multicasts a packet from each local address, and listens there from now on. */
+  send(encode: (host: string) => Buffer): void {
+    const sendFromAll = async () => {
+      // An interface may have gone, or may not support multicast.
+      for (const host of this.listHosts()) await this.sendFrom(host, encode(host)).catch(() => undefined);
+    };
+    this.queue = this.queue.then(sendFromAll).catch(() => undefined);
+  }
+
+  close(): Promise<void> {
+    this.socket.removeAllListeners('message');
+    return new Promise((resolve) => this.socket.close(resolve));
+  }
+
+  private async sendFrom(host: string, packet: Buffer): Promise<void> {
+    const { socket } = this;
+    if (!this.isBound) return;
+    socket.setMulticastTTL(MDNS_TTL);
+    socket.setMulticastInterface(host);
+    try {
+      socket.addMembership(MDNS_GROUP, host);
+    } catch {
+      // The interface has joined the group already.
     }
-  });
-  return { bonjour, sendQuery: () => mdns.query(SERVICE_NAME, 'PTR') };
+    await new Promise((resolve) => socket.send(packet, MDNS_PORT, MDNS_GROUP, resolve));
+  }
 }

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { LOOKUP_INTERVAL_MS } from './settings';
+import { LOOKUP_INTERVAL_MS, RESOLVED_ADDRESSES_MAX } from './settings';
 
 /** Resolves host names in the background. If the name service fails or hangs, the last result is used. */
 export class HostResolver {
@@ -23,7 +23,7 @@ export class HostResolver {
   private async lookUp(host: string): Promise<void> {
     this.dueAt.set(host, Number.POSITIVE_INFINITY);
     const results = await lookup(host, { all: true }).catch(() => null);
-    this.cache.set(host, results?.map(({ address }) => address) ?? this.cache.get(host) ?? []);
+    this.cache.set(host, results?.slice(0, RESOLVED_ADDRESSES_MAX).map(({ address }) => address) ?? this.cache.get(host) ?? []);
     this.dueAt.set(host, performance.now() + LOOKUP_INTERVAL_MS);
   }
 }

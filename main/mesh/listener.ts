@@ -8,12 +8,12 @@ import type { Hello } from '../log/messages';
 import { readPeerKey } from '../site/peerKey';
 import { admit, checkKey, findKeyRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
+import { type AddressGroup, type Meter, startMeteredTls } from './meter';
 import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
 import { describeOversizedMessage, isOversizedMessageError } from './refusals';
 import {
   CLOSE_GRACE_MS,
   CONNECT_TIMEOUT_MS,
-  FIRST_BYTE_TIMEOUT_MS,
   HELLO_EVENT,
   LINK_REFUSED_EVENT,
   LISTEN_RETRY_MS,
@@ -25,18 +25,23 @@ import {
 } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
+/** The first byte that every TLS client sends. */
+const HANDSHAKE_RECORD = 22;
+
 /**
  * Accepts connections from other kiosks. A peer must pass the connection limiter, authenticate with a known key, and send a valid hello.
  */
 export class Listener {
-  /** Accepts TCP connections, and hands those that pass the limiter to `tlsServer`. */
+  /** Accepts TCP connections, and hands them to the limiter. */
   private readonly tcpServer = net.createServer({ noDelay: true }, (socket) => this.onConnection(socket));
   private readonly limiter: ConnectionLimiter;
-  /** Performs the TLS handshakes, and hands the connections of the site's kiosks to `http`. */
-  private readonly tlsServer: tls.Server;
+  private readonly secureContext: tls.SecureContext;
+  /** Gets the connections of the site's kiosks after their TLS handshake. */
   private readonly http: http.Server;
   private readonly socketIoServer: Server;
   private readonly sockets = new Set<TcpSocket>();
+  /** The connections that have sent a hello. */
+  private readonly greeted = new WeakSet<TLSSocket>();
   private boundPort = 0;
   private retryTimer: NodeJS.Timeout | undefined;
   private listenError: LocalizedMessage | null = null;
@@ -46,18 +51,10 @@ export class Listener {
     private readonly callbacks: LinkCallbacks,
   ) {
     this.limiter = new ConnectionLimiter((address) => {
-      callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`);
+      callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`, 'no-key');
       callbacks.onIncident({ kind: 'refused-link', reason: 'too-many-connections', address });
     });
-    this.tlsServer = tls.createServer(
-      {
-        ...tlsOptions(options.keys),
-        requestCert: true,
-        ALPNProtocols: ['http/1.1', PAIRING_PROTOCOL],
-        handshakeTimeout: CONNECT_TIMEOUT_MS,
-      },
-      (socket) => this.onSecureConnection(socket),
-    );
+    this.secureContext = tls.createSecureContext({ ...tlsOptions(options.keys), sessionIdContext: PAIRING_PROTOCOL });
     this.http = http.createServer(
       { maxHeaderSize: REQUEST_HEADER_BYTES_MAX },
       // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
@@ -73,7 +70,6 @@ export class Listener {
       connectTimeout: CONNECT_TIMEOUT_MS,
       perMessageDeflate: false,
     });
-    this.tlsServer.on('tlsClientError', (error: NodeJS.ErrnoException, socket: TLSSocket) => this.onHandshakeError(error, socket));
     this.socketIoServer.use((socket, next) => this.authorize(socket, next));
     this.socketIoServer.on('connection', (socket) => this.onSocket(socket));
   }
@@ -126,40 +122,41 @@ export class Listener {
     clearTimeout(forceCloseTimer);
   }
 
-  addKioskAddress(address: string): void {
-    this.limiter.addKioskAddress(address);
+  setAddressGroup(address: string, group: AddressGroup): void {
+    this.limiter.setGroup(address, group);
   }
 
   private onConnection(socket: TcpSocket): void {
-    socket.on('error', () => socket.destroy());
-    this.limiter.admit(socket);
     this.sockets.add(socket);
-    // Node enforces its request timeouts only after `listen()`, which is never called on `this.http`, so we set our own.
-    const idleTimer = setTimeout(() => socket.destroy(), FIRST_BYTE_TIMEOUT_MS);
-    const authTimer = setTimeout(() => {
-      if (this.limiter.isUnauthenticated(socket)) socket.destroy();
-    }, CONNECT_TIMEOUT_MS);
-    socket.once('close', () => {
-      clearTimeout(idleTimer);
-      clearTimeout(authTimer);
-      this.sockets.delete(socket);
-    });
-    // `readable` also fires, with no data, when the peer closes the connection without sending anything.
-    socket.once('readable', () => {
-      clearTimeout(idleTimer);
-      if (socket.readableLength === 0) socket.destroy();
-      else if (this.limiter.startHandshake(socket)) this.tlsServer.emit('connection', socket);
-    });
+    socket.once('close', () => this.sockets.delete(socket));
+    this.limiter.admit(socket, (meter) => this.startHandshake(socket, meter));
   }
 
-  private onHandshakeError({ code }: NodeJS.ErrnoException, socket: TLSSocket): void {
-    // Log only TLS protocol errors. Any other error just means that the connection was lost.
-    if (code?.startsWith('ERR_SSL')) this.refuse(socket, { reason: 'no-key', message: `it is not a kiosk: it shows no key (${code})` });
-    else socket.destroy();
+  private startHandshake(socket: TcpSocket, meter: Meter): void {
+    const refuse = (cause: string) => this.refuse(socket, { reason: 'no-key', message: `it is not a kiosk: it shows no key (${cause})` });
+    const firstBytes: Buffer = socket.read();
+    if (firstBytes[0] !== HANDSHAKE_RECORD) return void refuse('no TLS');
+    socket.unshift(firstBytes);
+    const tlsSocket = startMeteredTls(
+      socket,
+      meter,
+      (stream) =>
+        new tls.TLSSocket(stream as TcpSocket, {
+          isServer: true,
+          secureContext: this.secureContext,
+          requestCert: true,
+          rejectUnauthorized: false,
+          ALPNProtocols: ['http/1.1', PAIRING_PROTOCOL],
+        }),
+    );
+    const onHandshakeError = ({ code }: NodeJS.ErrnoException) => {
+      // Log only TLS protocol errors. Any other error just means that the connection was lost.
+      if (code?.startsWith('ERR_SSL')) refuse(code);
+    };
+    tlsSocket.once('error', onHandshakeError).once('secure', () => this.onSecureConnection(tlsSocket.off('error', onHandshakeError)));
   }
 
   private onSecureConnection(socket: TLSSocket): void {
-    socket.on('error', () => socket.destroy());
     const peer = readPeerKey(socket);
     if (peer !== null && socket.alpnProtocol === PAIRING_PROTOCOL) {
       this.options.onPairing(socket, peer, () => this.limiter.markAuthenticated(socket));
@@ -170,16 +167,20 @@ export class Listener {
     else this.refuse(socket, check);
   }
 
-  private refuse(socket: TLSSocket, { reason, message }: LinkRefusal): void {
+  private refuse(socket: TcpSocket, { reason, message }: LinkRefusal): void {
     const address = peerAddress(socket);
-    this.callbacks.onRefused(`refused a link from ${address}: ${message}`);
+    // Log each reason once, however many addresses a flood comes from.
+    this.callbacks.onRefused(`refused a link from ${address}: ${message}`, reason);
     this.callbacks.onIncident({ kind: 'refused-link', reason, address });
     socket.destroy();
   }
 
   private authorize(socket: Socket, next: (error?: Error) => void): void {
-    // Check the key again, because the keyring may have changed since the handshake.
     const tlsSocket = socket.request.socket as TLSSocket;
+    // socket.io would take any number of hellos on one connection, and the meter does not see the work that they cause here.
+    if (this.greeted.has(tlsSocket)) return void tlsSocket.destroy();
+    this.greeted.add(tlsSocket);
+    // Check the key again, because the keyring may have changed since the handshake.
     const check = checkKey(this.options, readPeerKey(tlsSocket));
     const admission = admit(this.options, socket.handshake.auth, check);
     const refusal = admission.ok ? this.options.findLinkRefusal(admission.hello) : admission;
@@ -220,6 +221,7 @@ export class Listener {
     socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
       this.limiter.markAuthenticated(tlsSocket);
+      this.limiter.setGroup(peerAddress(tlsSocket), `kiosk ${hello.kiosk}`);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };
     if (isDecider) link();

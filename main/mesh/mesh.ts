@@ -8,6 +8,7 @@ import { checkKey, findKeyRefusal } from './admission';
 import { Dialer } from './dialer';
 import { HostResolver } from './hostResolver';
 import { Listener } from './listener';
+import { createWorkBudget } from './meter';
 import type { LinkCallbacks, LinkRefusal, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { RefusalLog, sanitizeForLog } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
@@ -34,12 +35,13 @@ export class Mesh {
     if (!this.closed) this.options.onRefused(message);
   });
   private readonly resolver = new HostResolver();
+  private readonly dialBudget = createWorkBudget();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
-    onResolved: (address) => this.listener.addKioskAddress(address),
+    onResolved: (address, group) => this.listener.setAddressGroup(address, group),
     onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
-    onRefused: (message) => this.refusals.add(message),
+    onRefused: (message, key) => this.refusals.add(message, key),
     onIncident: (incident) => {
       if (!this.closed) this.options.onIncident(incident);
     },
@@ -106,7 +108,7 @@ export class Mesh {
       const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.hasAddress(address)));
       const newDialers = addresses
         .filter((address) => !oldDialers.some((dialer) => dialer.hasAddress(address)))
-        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver));
+        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, this.dialBudget));
       const link = this.links.get(kiosk);
       for (const dialer of oldDialers) if (!keptDialers.includes(dialer)) dialer.stop();
       if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.start();

@@ -4,6 +4,7 @@ import type { LinkReason, MeshIncident } from '../../shared/domain/incidents';
 import type { Hello, LogStatus, Message } from '../log/messages';
 import type { Keyring } from '../site/keyring';
 import type { PeerKey } from '../site/peerKey';
+import type { AddressGroup } from './meter';
 import type { LinkKeys } from './tls';
 
 export interface Address {
@@ -91,10 +92,11 @@ export interface LinkCallbacks {
   /** Reports whether this connection should become the link. Only the kiosk with the lower id decides that. */
   shouldAccept(hello: Hello): boolean;
   /** Called with each IP address that a peer's host name resolves to. */
-  onResolved(address: string): void;
+  onResolved(address: string, group: AddressGroup): void;
   onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
   onUnlink(kiosk: KioskId, socket: LinkSocket): void;
-  onRefused(message: string): void;
+  /** Messages with the same `key` are logged once a minute. By default the key is the message. */
+  onRefused(message: string, key?: string): void;
   onIncident(incident: MeshIncident): void;
   /** Called when the peer refuses the link. `value` is the `LinkRefusal` that it sent, not yet validated. */
   onRefusedBy(kiosk: KioskId, value: unknown): void;

@@ -51,17 +51,25 @@ export const SELECT_LINK_EVENT = 'chosen';
 export const MESSAGE_EVENT = 'm';
 /** Tells a kiosk why it is refused, before the connection is closed. */
 export const LINK_REFUSED_EVENT = 'turned-away';
-/** The maximum number of unauthenticated connections from all unknown addresses together. */
+/** The maximum number of unauthenticated connections from one group of addresses, such as all unknown ones. */
 export const UNAUTHENTICATED_MAX = 64;
 /** The maximum number of unauthenticated connections from a single address. */
 export const UNAUTHENTICATED_PER_ADDRESS_MAX = 24;
 /** An incoming connection that sends nothing for this long after it opens is closed. */
 export const FIRST_BYTE_TIMEOUT_MS = 3_000;
-/** How many TLS handshakes one address may start per second, after an initial burst. Each takes about a millisecond. */
-export const HANDSHAKES_PER_SECOND = 10;
-export const HANDSHAKES_BURST = 40;
-/** The maximum number of addresses that the connection limiter tracks. */
-export const TRACKED_ADDRESSES_MAX = 1_024;
+/**
+ * The processor time that the connections of one address may take until they are authenticated: per second, at once, and beyond that to
+ * finish what has begun. A TLS handshake takes about two milliseconds.
+ */
+export const UNAUTHENTICATED_MS_PER_SECOND = 5;
+export const UNAUTHENTICATED_BURST_MS = 100;
+export const UNAUTHENTICATED_OVERDRAFT_MS = 150;
+/** What a connection is charged for the work that can't be measured, such as accepting and closing it. */
+export const CONNECTION_COST_MS = 0.5;
+/** How much a peer may send in a TLS handshake. A kiosk with the longest chain of enrolments sends less than 7 KB. */
+export const HANDSHAKE_BYTES_MAX = 8_192;
+/** How many of a host name's IP addresses are used. */
+export const RESOLVED_ADDRESSES_MAX = 8;
 /** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */
 export const REQUEST_HEADER_BYTES_MAX = 4_096;
 /** A removed kiosk stays linked this long, so that it learns of its removal. */

@@ -1,8 +1,10 @@
 import { constants, type KeyObject } from 'node:crypto';
 import { once } from 'node:events';
 import { Agent } from 'node:https';
+import net from 'node:net';
 import tls, { type TLSSocket } from 'node:tls';
 import { type PeerKey, readPeerKey } from '../site/peerKey';
+import { type Meter, startMeteredTls } from './meter';
 
 /** The ALPN protocol that a machine requests in order to join the site. Pairing uses the same port as the links. */
 export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
@@ -21,6 +23,8 @@ export interface TlsTarget {
   readonly protocol?: typeof PAIRING_PROTOCOL;
   /** Aborting this signal destroys the socket, during the handshake or after it. */
   readonly signal: AbortSignal;
+  /** Is charged with the work that the peer causes. */
+  readonly meter?: Meter;
 }
 
 export interface TlsConnection {
@@ -41,6 +45,9 @@ export function tlsOptions({ link, certificate }: LinkKeys) {
     // Pass an empty list, or Node would spend time loading its built-in certificate authorities.
     ca: [] as string[],
     minVersion: 'TLSv1.3',
+    // Allow only what kiosks use. Otherwise a stranger could choose a key exchange that takes a hundred times as long.
+    ecdhCurve: 'X25519',
+    sigalgs: 'ecdsa_secp256r1_sha256',
     rejectUnauthorized: false,
     secureOptions: constants.SSL_OP_NO_TICKET,
   } as const;
@@ -51,13 +58,19 @@ export function tlsOptions({ link, certificate }: LinkKeys) {
  * Any later error closes the socket and is not thrown.
  * @throws a system or TLS error, or an AbortError
  */
-export async function connectTls({ host, port, keys, protocol, signal }: TlsTarget): Promise<TlsConnection> {
+export async function connectTls({ host, port, keys, protocol, signal, meter }: TlsTarget): Promise<TlsConnection> {
   signal.throwIfAborted();
-  const socket = tls.connect({ host, port, ...tlsOptions(keys), ...(protocol === undefined ? {} : { ALPNProtocols: [protocol] }) });
-  const destroy = () => socket.destroy();
+  const tcpSocket = net.connect({ host, port, noDelay: true });
+  const destroy = () => tcpSocket.destroy();
   signal.addEventListener('abort', destroy);
-  socket.on('error', destroy).once('close', () => signal.removeEventListener('abort', destroy));
-  await once(socket.setNoDelay(), 'secureConnect', { signal });
+  tcpSocket.on('error', destroy).once('close', () => signal.removeEventListener('abort', destroy));
+  await once(tcpSocket, 'connect', { signal });
+  const options = { ...tlsOptions(keys), ...(protocol === undefined ? {} : { ALPNProtocols: [protocol] }) };
+  const socket = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
+  await new Promise((resolve, reject) => {
+    const onClose = () => reject(signal.reason ?? Object.assign(new Error('the connection was closed'), { code: 'ECONNRESET' }));
+    socket.once('secureConnect', resolve).once('error', reject).once('close', onClose);
+  });
   return { socket, peer: readPeerKey(socket) };
 }
 

@@ -4,7 +4,7 @@ import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 import { io, Manager } from 'socket.io-client';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import { createCertificate } from '../site/certificate';
@@ -179,6 +179,8 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
     return socket;
   };
   setMaxListeners(0, controller.signal);
+  // Make the handshakes free, so that only their number counts.
+  vi.spyOn(process, 'cpuUsage').mockReturnValue({ user: 0, system: 0 });
   const authenticated = await connect();
   const evicted = once(await connect(), 'close');
   for (let count = 0; count < UNAUTHENTICATED_PER_ADDRESS_MAX; count += 1) await connect();

@@ -29,9 +29,12 @@ import {
 
 /** How long the joiner waits for its enrolment. The inviter's own timeout is shorter, so it normally sends a refusal first. */
 const WELCOME_TIMEOUT_MS = 30_000;
-/** A kiosk that is flooded with connections resets new ones. The joiner therefore dials up to `DIAL_ATTEMPTS` times, `REDIAL_MS` apart. */
-const DIAL_ATTEMPTS = 20;
-const REDIAL_MS = 100;
+/**
+ * A kiosk that is flooded from many addresses resets all but about one in a hundred new connections. The joiner therefore dials up to
+ * `DIAL_ATTEMPTS` times, `REDIAL_MS` apart.
+ */
+const DIAL_ATTEMPTS = 600;
+const REDIAL_MS = 50;
 
 export interface JoinOptions {
   /** The code as it was typed. */

@@ -1,13 +1,12 @@
 import { once } from 'node:events';
-import http from 'node:http';
 import net from 'node:net';
+import { ConnectionLimiter, peerAddress } from '../mesh/connectionLimiter';
+import { RefusalLog } from '../mesh/refusals';
 import type { MetricsAddress } from './metricsAddress';
 
-/** The maximum number of open connections. A scraper needs only one or two. */
-const CONNECTIONS_MAX = 8;
-const TIMEOUT_MS = 5_000;
 const RETRY_MS = 2_000;
-const HEADER_BYTES_MAX = 4_096;
+const REQUEST_BYTES_MAX = 4_096;
+const NOT_FOUND = 'HTTP/1.1 404 Not Found\r\nconnection: close\r\ncontent-length: 0\r\n\r\n';
 
 export interface MetricsServer {
   close(): Promise<void>;
@@ -15,7 +14,8 @@ export interface MetricsServer {
 
 /**
  * Serves `GET /metrics` and nothing else. The endpoint is read-only and exposes no secrets. If the address is unavailable, the kiosk runs
- * without metrics and keeps retrying.
+ * without metrics and keeps retrying. A connection carries one request. Node's HTTP server is not used, because it would parse thousands
+ * of pipelined requests at once.
  * @param renderMetrics returns the response body for each request
  */
 export async function startMetrics(
@@ -23,16 +23,25 @@ export async function startMetrics(
   renderMetrics: () => string,
   log: (line: string) => void,
 ): Promise<MetricsServer> {
-  const server = http.createServer(
-    { maxHeaderSize: HEADER_BYTES_MAX, headersTimeout: TIMEOUT_MS, requestTimeout: TIMEOUT_MS },
-    (request, response) => {
-      const isMetricsRequest = request.method === 'GET' && request.url?.split('?')[0] === '/metrics';
-      if (!isMetricsRequest) response.writeHead(404, { connection: 'close' }).end();
-      else response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(renderMetrics());
-    },
-  );
-  server.maxConnections = CONNECTIONS_MAX;
-  server.on('clientError', (_error, socket) => socket.destroy());
+  const refusals = new RefusalLog(log);
+  const logRefusal = (address: string) => refusals.add(`refused requests for metrics from ${address}: too many, or not valid`, 'metrics');
+  const limiter = new ConnectionLimiter(logRefusal);
+  const sockets = new Set<net.Socket>();
+  const server = net.createServer((socket) => {
+    sockets.add(socket.once('close', () => sockets.delete(socket)));
+    let request = '';
+    const onData = (chunk: Buffer) => {
+      request += chunk.toString('latin1', 0, REQUEST_BYTES_MAX - request.length);
+      if (/\n\r?\n/.test(request)) {
+        socket.pause().write(/^GET \/metrics[ ?]/.test(request) ? formatResponse(renderMetrics()) : NOT_FOUND);
+        socket.destroySoon();
+      } else if (request.length === REQUEST_BYTES_MAX) {
+        logRefusal(peerAddress(socket));
+        socket.destroy();
+      }
+    };
+    limiter.admit(socket, (meter) => socket.on('data', (chunk) => meter.run(() => onData(chunk)) || socket.destroy()));
+  });
   let retryTimer: NodeJS.Timeout | undefined;
   server.on('error', (error: NodeJS.ErrnoException) => {
     const address = net.isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
@@ -48,7 +57,16 @@ export async function startMetrics(
       new Promise((resolve) => {
         clearTimeout(retryTimer);
         server.close(() => resolve());
-        server.closeAllConnections();
+        for (const socket of sockets) socket.destroy();
       }),
   };
+}
+
+function formatResponse(body: string): string {
+  const headers = [
+    'connection: close',
+    'content-type: text/plain; version=0.0.4; charset=utf-8',
+    `content-length: ${Buffer.byteLength(body)}`,
+  ];
+  return ['HTTP/1.1 200 OK', ...headers, '', body].join('\r\n');
 }

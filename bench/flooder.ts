@@ -1,0 +1,63 @@
+import dgram from 'node:dgram';
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import tls from 'node:tls';
+import {
+  COSTLY_CERTIFICATES,
+  type ConnectionFlood,
+  connectFlood,
+  createTlsFloods,
+  forgeAnnouncements,
+  forgeCostlyKeys,
+  PACKET_FLOODS,
+  type PacketFlood,
+  PLAIN_FLOODS,
+} from '../e2e/harness/floods';
+import { tlsOptions } from '../main/mesh/tls';
+import { FLOOD_PER_SECOND, type FloodOrder, MANY_ADDRESSES, SIGNED_ANNOUNCEMENTS } from './flood';
+
+/**
+ * The stranger of the flood bench, on a host of its own. Its arguments are its address and the site's uid. It carries out each `FloodOrder`
+ * on standard input, and then prints how many packets or connections it has sent.
+ */
+
+const FIRST_PORT = 10_000;
+const PORTS = 64;
+
+async function main(ownAddress: string, uid: string): Promise<void> {
+  const { link, pairing } = await createTlsFloods(uid);
+  const connectionFloods: Record<string, ConnectionFlood> = { ...PLAIN_FLOODS, ...link, ...pairing };
+  const packetFloods: Record<string, PacketFlood> = {
+    ...PACKET_FLOODS,
+    [SIGNED_ANNOUNCEMENTS]: forgeAnnouncements(uid, FIRST_PORT, PORTS),
+  };
+  // A kiosk that dials an announced address meets costly certificates.
+  const serverOptions = tlsOptions(await forgeCostlyKeys(COSTLY_CERTIFICATES.few));
+  for (let port = FIRST_PORT; port < FIRST_PORT + PORTS; port += 1)
+    tls.createServer(serverOptions, (socket) => socket.destroy()).listen(port);
+  const udp = dgram.createSocket('udp4').on('error', () => undefined);
+  await once(udp.bind(), 'listening');
+  process.stdout.write('ready\n');
+  let index = 0;
+  for await (const line of createInterface(process.stdin)) {
+    const { id, name, host, port, isFromMany, ms }: FloodOrder = JSON.parse(line);
+    const sockets: Socket[] = [];
+    const start = performance.now();
+    let count = 0;
+    for (; performance.now() < start + ms; count += 1, index += 1) {
+      const localAddress = isFromMany ? `${MANY_ADDRESSES}.${(index >> 7) & 255}.${1 + (index & 127)}` : ownAddress;
+      const buildPacket = packetFloods[name];
+      if (buildPacket !== undefined) udp.send(buildPacket(index, ownAddress), port, host);
+      else sockets.push(connectFlood(connectionFloods[name]!, { host, port, localAddress }));
+      const waitMs = start + (1_000 * (count + 1)) / FLOOD_PER_SECOND - performance.now();
+      if (waitMs > 0) await sleep(waitMs);
+    }
+    for (const socket of sockets) socket.destroy();
+    process.stdout.write(`sent ${id} ${count}\n`);
+  }
+  process.exit();
+}
+
+void main(process.argv[2]!, process.argv[3]!);

@@ -1,0 +1,103 @@
+import { once } from 'node:events';
+import type net from 'node:net';
+import tls from 'node:tls';
+import { describe, expect, it, vi } from 'vitest';
+import {
+  COSTLY_CERTIFICATES,
+  type ConnectionFlood,
+  connectFlood,
+  createTlsFloods,
+  forgeCostlyKeys,
+  PLAIN_FLOODS,
+} from '../../e2e/harness/floods';
+import { at, generateSiteKeys, listen, type TestMesh, TestNetwork, UID } from './fixtures';
+import { UNAUTHENTICATED_BURST_MS } from './settings';
+import { connectTls, tlsOptions } from './tls';
+
+const keys = await generateSiteKeys();
+const { link, pairing } = await createTlsFloods(UID);
+const { 'idle connections': _idle, ...plain } = PLAIN_FLOODS;
+const costlyKeys = await forgeCostlyKeys(COSTLY_CERTIFICATES.many);
+const network = new TestNetwork();
+/** What each piece of work is taken to cost. */
+const STEP_MS = 10;
+
+const closed = (socket: net.Socket) => new Promise((resolve) => socket.once('close', resolve));
+
+/** Makes each piece of metered work cost `ms`. The clock stands still otherwise, so the budgets do not grow. */
+function fixCosts(ms: number): void {
+  const now = performance.now();
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(now);
+  vi.spyOn(process, 'cpuUsage').mockImplementation((previous) => {
+    if (previous !== undefined) clock.mockReturnValueOnce(Number.POSITIVE_INFINITY);
+    return { user: 1_000 * ms, system: 0 };
+  });
+}
+
+/** Opens one connection after another, each from a new address, and returns how many bytes each was sent. */
+async function flood(node: TestMesh, kind: ConnectionFlood, count: number): Promise<number[]> {
+  const answers: number[] = [];
+  for (let index = 1; index <= count; index += 1) {
+    const socket = connectFlood(kind, { host: '127.0.0.1', port: node.mesh.port, localAddress: `127.44.0.${index}` });
+    await closed(socket);
+    answers.push(socket.bytesRead);
+  }
+  return answers;
+}
+
+describe.runIf(process.platform === 'linux')('a flood at the link port from many addresses', () => {
+  it.each(Object.entries({ ...plain, ...link, ...pairing }))('%s: few answers, a short log, and kiosks still link', async (_name, kind) => {
+    // The kiosk has moved, and its address is known only from mDNS.
+    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: 1, isUnverified: true }] });
+    fixCosts(STEP_MS);
+    const answers = await flood(one, kind, 40);
+    expect(answers.filter((bytes) => bytes > 0).length).toBeLessThanOrEqual(UNAUTHENTICATED_BURST_MS / STEP_MS);
+    expect(Math.max(...answers)).toBeLessThan(2_000);
+    // One line says that there is a flood, and another may say that its key is unknown.
+    expect(one.refusals.length).toBeOneOf([1, 2]);
+    fixCosts(0);
+    const two = await network.startMesh(2, keys[1], { peers: [at(1, one)] });
+    await two.waitForLinks('+1');
+  });
+
+  it('cannot choose a costly key exchange', async () => {
+    const one = await network.startMesh(1, keys[0]);
+    const [answer] = await flood(one, link['handshakes with an 8192-bit key exchange'], 1);
+    expect(answer).toBeLessThan(10);
+  });
+});
+
+describe('a long chain of certificates is not read', () => {
+  it('by the listener', async () => {
+    const one = await network.startMesh(1, keys[0]);
+    const socket = tls.connect({ host: '127.0.0.1', port: one.mesh.port, ...tlsOptions(costlyKeys) });
+    await closed(socket.on('error', () => undefined).resume());
+    await one.waitForRefusal(/./);
+    expect(one.refusals).toEqual([expect.stringContaining('ERR_SSL_PACKET_LENGTH_TOO_LONG')]);
+  });
+
+  it('by a kiosk that dials', async () => {
+    const server = tls.createServer(tlsOptions(costlyKeys));
+    network.onCleanup(() => server.close());
+    const target = { host: '127.0.0.1', port: await listen(server), keys: keys[0], signal: new AbortController().signal };
+    await expect(connectTls(target)).rejects.toMatchObject({ code: 'ERR_SSL_PACKET_LENGTH_TOO_LONG' });
+  });
+});
+
+it('a kiosk stops shaking hands with forged addresses, and still dials the true one', async () => {
+  const [foreignKeys] = await generateSiteKeys('uid11111');
+  const server = tls.createServer(tlsOptions(foreignKeys), (socket) => socket.on('error', () => undefined));
+  network.onCleanup(() => server.close());
+  const forged = { kiosk: 2, host: '127.0.0.1', port: await listen(server), isUnverified: true };
+  const one = await network.startMesh(1, keys[0]);
+  fixCosts(UNAUTHENTICATED_BURST_MS);
+  let handshakes = 0;
+  server.on('keylog', (line) => (handshakes += Number(String(line).startsWith('SERVER_HANDSHAKE'))));
+  one.mesh.setPeers([forged]);
+  // The first attempt is a probe and a handshake. The later ones are only probes.
+  for (let count = 0; count < 4; count += 1) await once(server, 'connection');
+  expect(handshakes).toBe(1);
+  fixCosts(0);
+  one.mesh.setPeers([forged, at(2, await network.startMesh(2, keys[1]))]);
+  await one.waitForLinks('+2');
+});
