@@ -45,7 +45,8 @@ export function hashLinkKey(publicKey: KeyObject): string {
 
 /** Returns the 32 bytes of a public Ed25519 key in base64url. */
 export function encodeSigningKey(publicKey: KeyObject): string {
-  return publicKey.export({ format: 'jwk' }).x!;
+  // Don't export it as a JWK: Node 20 deadlocks if it collects garbage while it does that with a new key.
+  return publicKey.export({ type: 'spki', format: 'der' }).subarray(-32).toString('base64url');
 }
 
 /** Reports whether `signature` is a valid signature of `message` for the public key `signing`. Returns false if the key is malformed. */
