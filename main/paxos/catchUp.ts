@@ -1,10 +1,11 @@
 import { isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
+import { isMember } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import { type MessageOf, takePage } from './messages';
 import type { Progress, SnapshotExchange } from './snapshots';
-import { FORWARD_LAG_SLOTS_MAX, type Millis } from './timing';
+import { CHUNK_BYTES_MIN, FORWARD_LAG_SLOTS_MAX, type Millis } from './timing';
 import type { Identity } from './values';
 
 /**
@@ -12,10 +13,11 @@ import type { Identity } from './values';
  * node can supply them, in pages. A node that keeps up with the leader commits through `Replica.onCommit` instead.
  */
 export class CatchUp {
-  /** The page request in flight. There is at most one. */
-  private request: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
+  /** The page request in flight. There is at most one. `isRepeat` means that the same peer has failed to send this page before. */
+  private request: { readonly kiosk: KioskId; readonly from: Slot; readonly at: Millis; readonly isRepeat: boolean } | null = null;
   private readonly chunkSizer: ChunkSizer;
   private commitIndexAtLastTick: Slot = 0;
+  private lastRelayedSlot: Slot = 0;
 
   constructor(
     private readonly core: Core,
@@ -33,8 +35,30 @@ export class CatchUp {
       if (!this.chunkSizer.isLate(core.now - request.at, this.election.estimateRoundTripMs(request.kiosk))) return;
       this.chunkSizer.onTimeout();
     }
-    this.request = { kiosk, at: core.now };
-    core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.chunkSizer.bytes });
+    const from = core.log.commitIndex + 1;
+    this.request = { kiosk, from, at: core.now, isRepeat: request?.kiosk === kiosk && request.from === from };
+    core.out.send(kiosk, { t: 'log-request', from, bytes: this.chunkSizer.bytes });
+  }
+
+  /** Reports whether this node is stuck, because the page that it needs from this peer does not arrive. */
+  isStuckOn(kiosk: KioskId): boolean {
+    const { request } = this;
+    return request?.kiosk === kiosk && request.isRepeat && request.from > this.core.log.commitIndex;
+  }
+
+  /**
+   * Sends the newly committed entries to the members that reach the leader through this node. They get no Accept and no Commit, and would
+   * otherwise learn each result only after their next heartbeat. It runs after every step.
+   */
+  relayCommits(): void {
+    const { log, config } = this.core;
+    if (log.commitIndex === this.lastRelayedSlot) return;
+    const from = this.lastRelayedSlot + 1;
+    this.lastRelayedSlot = log.commitIndex;
+    for (const { peer, status } of this.election.allNeighbours()) {
+      if (status?.relay === config.self.kiosk && isMember(this.core.voters, peer))
+        this.onRequest(peer, { t: 'log-request', from: Math.max(from, status.chosen + 1), bytes: CHUNK_BYTES_MIN });
+    }
   }
 
   /** Responds with a page of committed entries. If those entries have been compacted, it sends the last compacted slot (`base`) instead. */

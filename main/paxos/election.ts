@@ -162,6 +162,11 @@ export class Election {
     return this.core.now <= this.reachableUntil(neighbour);
   }
 
+  reaches(kiosk: KioskId): boolean {
+    const neighbour = this.neighbours.get(kiosk);
+    return neighbour !== undefined && this.isReachable(neighbour);
+  }
+
   /** Reports whether a connected peer has failed to respond in time. Unlike `isReachable`, this waits for a new link's first response. */
   isSilent(kiosk: KioskId): boolean {
     const neighbour = this.neighbours.get(kiosk);
@@ -332,10 +337,12 @@ export class Election {
   status(): PeerStatus {
     const { claims, serves } = this.claim();
     const voteMs = Math.round(this.leaderVoteMs);
+    const hop = claims ? null : this.nextHop();
     return {
       promised: this.core.promised,
       claims,
       serves: claims ? serves : this.servingNeighbour() !== null,
+      ...(hop?.status?.claims === false ? { relay: hop.peer.kiosk } : {}),
       quietMs: Math.round(this.core.now - (this.lastActivityAt ?? this.core.now)),
       connected: this.reachesMajority(),
       content: this.hasHealthyLeader(),

@@ -531,7 +531,10 @@ export class Leadership {
       for (const { kiosk } of recipients) if (kiosk !== this.core.config.self.kiosk) this.commitRecipients.add(kiosk);
     }
     if (this.commitRecipients.size === 0) return;
-    for (const { peer } of this.election.allNeighbours()) if (this.commitRecipients.has(peer.kiosk)) this.sendCommitIndex(peer.kiosk);
+    // A node that this leader does not reach learns the result from its relay, which may be any peer.
+    const needsRelay = [...this.commitRecipients].some((kiosk) => !this.election.reaches(kiosk));
+    for (const { peer } of this.election.allNeighbours())
+      if (needsRelay || this.commitRecipients.has(peer.kiosk)) this.sendCommitIndex(peer.kiosk);
     this.commitRecipients.clear();
   }
 

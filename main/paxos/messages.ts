@@ -23,6 +23,8 @@ const statusSchema = z.object({
   claims: z.boolean(),
   /** Whether the node passes new commands into the log: it is the leader and accepts them, or it reaches such a leader directly. */
   serves: z.boolean(),
+  /** The peer through which the node reaches the leader, if it does not reach the leader directly. */
+  relay: kioskIdSchema.optional(),
   /** Whether the node reaches a majority of the members, counting itself ("quorum-connected" in Omni-Paxos). */
   connected: z.boolean(),
   /** Whether the node has a healthy leader and therefore wants no election. */

@@ -1,7 +1,16 @@
 import { isSameBallot, type Slot } from '../../shared/ballot';
 import type { Core } from './core';
 import type { Election } from './election';
-import { BATCH_WAIT_MS, type Millis, STALL_MS, STALL_ROUND_TRIPS, TOO_SLOW_MEMORY_MS, TRICKLE_COMMANDS, TRICKLE_MS } from './timing';
+import {
+  BATCH_WAIT_MS,
+  type Millis,
+  SLOW_VOTE_MARGIN_MS,
+  STALL_MS,
+  STALL_ROUND_TRIPS,
+  TOO_SLOW_MEMORY_MS,
+  TRICKLE_COMMANDS,
+  TRICKLE_MS,
+} from './timing';
 
 /** A moment, as a reading of `Health.runningMs` and of `ProgressMonitor.committedCount`. */
 export interface Mark {
@@ -50,12 +59,14 @@ export class ProgressMonitor {
     const { leaderVoteMs } = this.election;
     if (leaderVoteMs > STALL_MS + 2 * health.diskMs) this.tooSlowAt = health.runningMs;
     const isTooSlow = leaderVoteMs > 0 && health.runningMs - this.tooSlowAt < TOO_SLOW_MEMORY_MS;
-    // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time.
+    // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time. The first of the two need
+    // not commit anything.
+    const stallMs = Math.max(STALL_MS, 2 * leaderVoteMs + SLOW_VOTE_MARGIN_MS);
     const isTrickling =
       oldestCommand !== null &&
       this.committedCount - oldestCommand.committedCount < TRICKLE_COMMANDS &&
       this.exceeds(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, 2 * (leaderVoteMs + BATCH_WAIT_MS)));
-    this.isStalled = this.exceeds(this.waitMs, STALL_MS) || isTrickling || isTooSlow;
+    this.isStalled = this.exceeds(this.waitMs, stallMs) || isTrickling || isTooSlow;
   }
 
   /** Whether the next slot has been waiting too long for its votes. */

@@ -347,6 +347,7 @@ export class Replica<A extends App = App> {
     }
     if (this.leadership === null && this.election.shouldCampaign()) this.campaign();
     this.leadership?.advance();
+    this.catchUp.relayCommits();
     this.routing.advance();
     // Routing may just have queued local commands. Propose them in this step rather than the next.
     if (this.workQueue.hasWork) this.leadership?.advance();

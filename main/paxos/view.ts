@@ -126,12 +126,13 @@ export function buildView(deps: ReplicaComponents, progress: Pick<ReplicaView, '
   };
 }
 
-function listFaults({ core, election }: ReplicaComponents): readonly Fault[] {
+function listFaults({ core, election, catchUp }: ReplicaComponents): readonly Fault[] {
   const reachable = election.allNeighbours().filter((neighbour) => election.isReachable(neighbour));
   const findKind = (kiosk: KioskId): Fault['kind'] | null => {
-    if (kiosk === core.config.self.kiosk) return findReportedFault(election.fitness(), false);
+    // This node may be behind through no fault of its own. If so, the link that holds it up is named instead.
+    if (kiosk === core.config.self.kiosk) return findReportedFault({ ...election.fitness(), behind: false }, false);
     const neighbour = election.neighbour(kiosk);
-    const isLinkSlow = neighbour?.roundTrip.isSlow(core.now) === true;
+    const isLinkSlow = neighbour?.roundTrip.isSlow(core.now) === true || catchUp.isStuckOn(kiosk);
     if (neighbour?.status != null && reachable.includes(neighbour)) return findReportedFault(neighbour.status, isLinkSlow);
     if (isLinkSlow) return 'link';
     // What a slow peer reports may be out of date.

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
+import { ALPHA, TICK_MS } from '../paxos';
 import { NO_FAULTS } from './faults';
 import { CELLS, type Cell, describeCell, pickCell, runGray } from './gray';
 import { fillLog, type GrayFaultName } from './grayFaults';
@@ -78,12 +79,13 @@ describe.each(SEEDS.slice(0, 3))('a kiosk whose commands commit stays online, se
     expect(purchase).toMatchObject({ result: { reason: 'not_enough' } });
   });
 
-  it('if its majority needs a disk that takes 0.7 s', () => {
+  // Between rare sales, the disk is busy with writes that commit nothing.
+  it.each([300, 2_100])('if its majority needs a disk that takes 0.7 s, with a sale every %i ms', (intervalMs) => {
     const site = openSiteWithReserves(seed);
     const [leader, slow, dead] = leaderFirst(site);
     site.crash(dead);
     site.slowDisk(slow, 700);
-    expectSoldOnline(site, sellFor(site, [leader], 10_000, 300));
+    expectSoldOnline(site, sellFor(site, [leader], 15_000, intervalMs));
   });
 
   it.each([1, 3])('if all %i disks take 1.5 s from the start', (initialMembers) => {
@@ -159,6 +161,38 @@ it('a kiosk that reaches its leader only through a kiosk whose disk hangs knows 
   site.buy(leader);
   site.run(3_000);
   expect(site.runUntil(() => !site.view(relayed).isStalled, 10_000)).toBe(false);
+});
+
+it('a kiosk that reaches its leader only through another gets its results without waiting for a heartbeat', () => {
+  const site = openSite(1);
+  const [leader, , relayed] = leaderFirst(site);
+  site.cut(leader, relayed, true);
+  site.run(1_000);
+  for (let sale = 0; sale < 10; sale += 1) expect(awaitResult(site, site.buy(relayed), TICK_MS)).toMatchObject({ ok: true });
+});
+
+it('a kiosk that falls behind because large messages from its relay are lost names that link, and not itself', () => {
+  const site = openSite(1);
+  const [leader, sick, relayed] = leaderFirst(site);
+  site.isolate(relayed, true);
+  for (let sale = 0; sale < 2 * ALPHA; sale += 1) sell(site, leader);
+  site.lines.set(sick, { bytesMax: 1_200 });
+  site.heal();
+  site.cut(leader, relayed, true);
+  const blamed = new Set<string>();
+  for (const end = site.now + 10_000; site.now < end; site.run(TICK_MS))
+    for (const { kiosk, kind } of site.view(relayed).faults) blamed.add(`${kiosk} ${kind}`);
+  expect(blamed).not.toContain(`${relayed} behind`);
+  expect(site.view(relayed).faults).toContainEqual({ kiosk: sick, kind: 'link' });
+});
+
+it('a distant member does not delay going offline while the majority needs a disk that hangs', () => {
+  const site = openSiteWithReserves(1, { initialMembers: 5 });
+  const [healthy, distant] = leaderFirst(site);
+  site.lines.set(distant, { delayMs: 600 });
+  site.run(25_000);
+  for (const kiosk of site.kiosks.keys()) if (kiosk !== healthy && kiosk !== distant) site.hangDisk(kiosk, 60_000);
+  expect(awaitResult(site, site.buy(healthy), 1_500)).toMatchObject({ ok: true, unreported: true });
 });
 
 it('a thousand reads at once cost a few heartbeat rounds', () => {
