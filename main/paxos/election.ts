@@ -11,6 +11,7 @@ import {
   CAMPAIGN_BACKOFF_MAX_MS,
   CAMPAIGN_BACKOFF_MS,
   CAMPAIGN_STAGGER_MS,
+  CAMPAIGN_TIMEOUT_MS,
   ELECTION_TIMEOUT_INTERVALS,
   HEARTBEAT_MS,
   IDLE_AFTER_MS,
@@ -25,6 +26,7 @@ import {
   SLOW_LINK_MS,
   TICK_MS,
   TIMEOUT_EXTENSIONS_MAX,
+  UNFIT_LEADER_MS,
 } from './timing';
 import type { Identity, Member } from './values';
 
@@ -86,6 +88,8 @@ export class Election {
   /** The first heartbeat round after this node lost its leader. `shouldCampaign` ignores responses to earlier rounds. */
   private leaderlessRound = 0;
   private leaderlessSince: Millis | null = null;
+  /** Since when another member has been fitter than the owner of `ballot`, or null if none is. */
+  private outranked: { readonly ballot: Ballot; readonly since: Millis } | null = null;
   /** Caches the result of `reachesMajority`. The result is valid until the time `until`, as long as `voters` has not changed. */
   private cachedMajority: { readonly result: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
   readonly clusterTime: ClusterTime;
@@ -268,9 +272,9 @@ export class Election {
     return times[this.core.voters.length >> 1] ?? times.at(-1) ?? 0;
   }
 
-  /** Returns a link's average round-trip time, or the time for which a response has been due if that is longer. */
+  /** Returns how long a link's responses often take, or the time for which a response has been due if that is longer. */
   private measureLinkMs(neighbour: Neighbour): Millis {
-    return Math.max(neighbour.roundTrip.averageMs, this.core.now - neighbour.reachedAt - this.heartbeatIntervalMs(neighbour) - this.tickMs);
+    return Math.max(neighbour.roundTrip.slowResponseMs, this.core.now - neighbour.reachedAt - this.heartbeatIntervalMs(neighbour) - this.tickMs);
   }
 
   private reachableMembers(): readonly Neighbour[] {
@@ -310,6 +314,41 @@ export class Election {
     return leader?.status?.connected === true;
   }
 
+  /** Whether this node wants no election, because it has a leader that is healthy and fit. */
+  get isContent(): boolean {
+    return this.hasHealthyLeader() && !this.isLeaderUnfit;
+  }
+
+  /**
+   * Whether another member has been fitter than the leader for UNFIT_LEADER_MS. The leader then hands over. Its followers apply the same
+   * rule, so that they can replace it without waiting for a message over its bad link.
+   */
+  get isLeaderUnfit(): boolean {
+    const { outranked, core } = this;
+    return outranked !== null && isSameBallot(outranked.ballot, core.promised) && core.now - outranked.since >= UNFIT_LEADER_MS;
+  }
+
+  /** Reports whether a member is fitter than the leader or candidate, which may be this node; see `compareFitness`. */
+  private isLeaderOutranked(): boolean {
+    if (this.claim().claims) return this.isOutrankedBy(this.reachableNeighbours());
+    const leader = this.leaderNeighbour();
+    if (leader === null) return false;
+    // A peer's report comes late over a slow link, so the peer counts as no faster than that link.
+    const observe = ({ peer, status }: Candidate): Fitness => ({
+      ...status,
+      majorityMs: Math.max(status.majorityMs, this.measureLinkMs(this.neighbours.get(peer.kiosk)!)),
+    });
+    const leaderFitness = observe({ peer: leader.peer, status: leader.status! });
+    const rivals = this.listCandidates(this.reachableNeighbours()).map(observe);
+    if (this.core.isVoter && this.reachesMajority()) rivals.push(this.fitness());
+    return rivals.some((rival) => compareFitness(rival, leaderFitness) < 0);
+  }
+
+  private isOutrankedBy(neighbours: readonly Neighbour[]): boolean {
+    const fitness = this.fitness();
+    return this.listCandidates(neighbours).some(({ status }) => compareFitness(status, fitness) < 0);
+  }
+
   /** Returns the peer that claims the promised ballot, as leader or candidate. Returns null if there is none or it seems to have failed. */
   leaderNeighbour(): Neighbour | null {
     const neighbour = this.findLinkedNeighbour(this.core.promised);
@@ -345,7 +384,7 @@ export class Election {
       ...(hop?.status?.claims === false ? { relay: hop.peer.kiosk } : {}),
       quietMs: Math.round(this.core.now - (this.lastActivityAt ?? this.core.now)),
       connected: this.reachesMajority(),
-      content: this.hasHealthyLeader(),
+      content: this.isContent,
       chosen: this.core.log.commitIndex,
       applied: this.core.applied,
       version: this.core.config.logVersion(),
@@ -442,6 +481,9 @@ export class Election {
   tick(): void {
     this.clusterTime.update();
     this.extendTimeoutsAfterPause();
+    const { now, promised } = this.core;
+    if (!this.isLeaderOutranked()) this.outranked = null;
+    else if (this.outranked === null || !isSameBallot(this.outranked.ballot, promised)) this.outranked = { ballot: promised, since: now };
     if (this.core.now - this.roundStartedAt >= this.heartbeatMs) this.startRound(true);
   }
 
@@ -470,7 +512,7 @@ export class Election {
   /** Reports whether this node should campaign now. It runs after every step, and returns early while the leader is healthy. */
   shouldCampaign(): boolean {
     if (!this.core.isBootstrapped || this.core.leaving || this.core.isSuspended || !this.core.isVoter || this.claim().claims) return false;
-    if (this.hasHealthyLeader()) {
+    if (this.isContent) {
       this.leaderlessSince = null;
       this.failedCampaigns = 0;
       return false;
@@ -485,7 +527,9 @@ export class Election {
     const roundTripMs = this.measureMajority(({ roundTrip }) => roundTrip.timeoutMs);
     const responders: Neighbour[] = [];
     let awaitedCount = 0;
+    const unfitLeader = this.isLeaderUnfit ? this.leaderNeighbour() : null;
     for (const neighbour of this.neighbours.values()) {
+      if (neighbour === unfitLeader) continue;
       if (neighbour.lastRound >= this.leaderlessRound) responders.push(neighbour);
       else if (!this.isSuspected(neighbour)) awaitedCount += 1;
     }
@@ -498,7 +542,9 @@ export class Election {
     if (!this.core.rules.isQuorum(this.core.voters, voters)) return false;
     const self = { peer: this.core.config.self, status: this.fitness() };
     const rank = this.listCandidates(reachableResponders).filter((other) => compareCandidates(other, self) < 0).length;
-    return this.core.now - this.leaderlessSince >= rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs);
+    // A less fit node leaves time for a whole campaign. It may be the last to hear of the winner, and would then depose it.
+    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (this.isOutrankedBy(reachableResponders) ? CAMPAIGN_TIMEOUT_MS : 0);
+    return this.core.now - this.leaderlessSince >= waitMs;
   }
 
   /** Returns the peer that should lead if this node does not, or undefined if no peer could. */

@@ -8,7 +8,6 @@ import { isMember, type MembershipEntry } from './configurations';
 import { Core } from './core';
 import { DivergenceCheck } from './divergence';
 import { Election } from './election';
-import { compareFitness } from './fitness';
 import type { Input, LogStart, Peer, Ready } from './io';
 import type { JournalRecord, ObservedVote, PersistedState } from './journal';
 import { Leadership } from './leadership';
@@ -19,7 +18,7 @@ import { replayJournal } from './replay';
 import { Routing, WorkQueue } from './routing';
 import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
-import { type Millis, SAVE_VOTES_INTERVAL_MS, UNFIT_LEADER_MS } from './timing';
+import { type Millis, SAVE_VOTES_INTERVAL_MS } from './timing';
 import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
 import { buildView, type ReplicaView } from './view';
 
@@ -51,9 +50,7 @@ export class Replica<A extends App = App> {
   private readonly seenPeers = new Set<KioskId>();
   /** The last slot that `takeReady` has returned. */
   private lastTakenSlot: Slot = 0;
-  private hadHealthyLeader = false;
-  /** Since when another member has been fitter to lead than this leader, or null if none is. */
-  private unfitSince: Millis | null = null;
+  private wasContent = false;
   private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
 
   /**
@@ -362,17 +359,16 @@ export class Replica<A extends App = App> {
     if (verdict?.kind === 'wrong') this.core.out.reportDivergence(verdict.own);
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     if (this.core.isSuspended) this.stepDown();
-    const hasHealthyLeader = this.election.hasHealthyLeader();
+    const { isContent } = this.election;
     // Tell the peers at once that this node has lost its leader. They won't campaign as long as this node reports a healthy leader.
-    if (this.hadHealthyLeader && !hasHealthyLeader) this.election.broadcastStatus();
-    this.hadHealthyLeader = hasHealthyLeader;
+    if (this.wasContent && !isContent) this.election.broadcastStatus();
+    this.wasContent = isContent;
   }
 
   private tick(): void {
     this.core.out.writeDeferred();
     if (this.core.health.isProbeDue(this.election.isIdle)) this.core.write({ t: 'chosen', slot: this.core.savedCommitIndex });
     this.election.tick();
-    this.unfitSince = this.hasFitterSuccessor() ? (this.unfitSince ?? this.core.now) : null;
     this.leadership?.tick();
     this.catchUp.tick();
     this.snapshots.tick();
@@ -470,20 +466,13 @@ export class Replica<A extends App = App> {
     if (leadership === null) return false;
     // A leader that has lost its majority steps down, as with CheckQuorum in etcd/raft. So does a candidate that has timed out.
     if (!this.election.reachesMajority() || leadership.hasTimedOut) return false;
-    const isUnfit = this.unfitSince !== null && core.now - this.unfitSince >= UNFIT_LEADER_MS;
     // An unfit leader does not wait for its slots, because it may be the reason why they are not chosen. Its successor finishes them.
-    if (isUnfit || leadership.isRemovalComplete || (core.leaving && leadership.isIdle)) {
+    if (this.election.isLeaderUnfit || leadership.isRemovalComplete || (core.leaving && leadership.isIdle)) {
       const successor = this.election.findSuccessor();
       if (successor !== undefined) leadership.sendHandOver(successor.peer.kiosk);
       return false;
     }
     return true;
-  }
-
-  /** Reports whether this node leads or campaigns, although another member is fitter to lead; see `compareFitness`. */
-  private hasFitterSuccessor(): boolean {
-    const successor = this.leadership === null ? undefined : this.election.findSuccessor();
-    return successor !== undefined && compareFitness(successor.status, this.election.fitness()) < 0;
   }
 
   private onConnected(peer: Peer): void {
@@ -557,7 +546,6 @@ export class Replica<A extends App = App> {
     if (this.leadership === null) return;
     if (!this.election.reachesMajority()) recordUnacknowledged(this.core);
     this.leadership = null;
-    this.unfitSince = null;
     this.workQueue.setLeadership(null);
     this.election.broadcastStatus();
   }

@@ -22,11 +22,11 @@ interface Estimate {
  * counting them would inflate the timeouts and delay the next election. They are therefore ignored, unless the outages keep recurring.
  */
 export class RoundTrip {
-  /** A moving average of all response times, including the late ones. It is high on a link that loses packets. */
-  averageMs: Millis = 0;
   /** The shortest recent response time. It is high only on a link that is always slow, and not on one that is lossy or congested. */
   baseMs: Millis = 0;
   private samples: { readonly at: Millis; ms: Millis }[] = [];
+  /** An estimate from all response times, including the late ones. */
+  private overall: Estimate = { ms: 0, deviationMs: 0 };
   private slowAt: Millis = Number.NEGATIVE_INFINITY;
   private estimate: Estimate | null = null;
   private respondedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -40,6 +40,11 @@ export class RoundTrip {
   /** An estimated upper bound on the round-trip time, like TCP's retransmission timeout. It is 0 before the first response. */
   get timeoutMs(): Millis {
     return this.estimate === null ? 0 : Math.min(ROUND_TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
+  }
+
+  /** How long a response often takes, counting the late ones. It is steadily high on a link that loses packets, unlike the average. */
+  get slowResponseMs(): Millis {
+    return this.overall.ms + this.overall.deviationMs;
   }
 
   /** Reports whether the link has recently been slow or has lost packets. */
@@ -62,8 +67,8 @@ export class RoundTrip {
     this.respondedAt = now;
     const ms = Math.max(0, now - startedAt - pausedMs);
     this.updateBase(now, ms);
-    this.averageMs += (ms - this.averageMs) / 8;
-    if (this.averageMs > SLOW_LINK_MS) this.slowAt = now;
+    this.overall = smooth(this.overall, ms);
+    if (this.overall.ms > SLOW_LINK_MS) this.slowAt = now;
     const wasHeldUp = this.estimateBeforeGap !== null && startedAt <= this.gapEndedAt;
     const isLate = wasHeldUp && ms > gapMs;
     if (!isLate) this.gapCount = 0;
