@@ -9,13 +9,17 @@ import type { Options } from './options';
 import type { Row } from './report';
 import { logProgress } from './system';
 
-/** The rule: from `GRACE_MS` after a fault began, a sale at a healthy kiosk takes at most `BOUND_MS`. */
+/**
+ * The rule: from `GRACE_MS` after a fault began, a sale at a healthy kiosk takes at most `BOUND_MS`. It must be online if a majority can
+ * still vote at once.
+ */
 const BOUND_MS = 1_500;
 const GRACE_MS = 3_000;
 /** A customer who has waited this long leaves without a ticket. */
 const GIVE_UP_MS = 10_000;
 const BETWEEN_SALES_MS = 200;
 const RETRY_MS = 50;
+const NEVER = Number.POSITIVE_INFINITY;
 /** The sites are mostly idle, so several are measured at once. They are all started before the first fault begins. */
 const SITES_AT_ONCE = 4;
 const SLOTS_BEHIND = 550;
@@ -62,6 +66,7 @@ interface Sale {
   readonly ms: number;
   /** Null if the customer gave up. */
   readonly kind: SaleKind | null;
+  readonly mustBeOnline: boolean;
 }
 
 /** One site with one fault. */
@@ -108,9 +113,10 @@ async function sellDuringFault(subject: Subject, hosts: GrayHosts, placement: Pl
   const select = (state: NodeState) => nodes.filter((_, index) => placement[index] === state);
   await Promise.all([...select('sick').map((node) => hosts.setFaults(node, faults)), ...select('dead').map((node) => subject.kill(node))]);
   // These customers don't count, but a fault of a disk shows only when something is written.
-  const earlySales = serveCustomers(subject, select('healthy'), GRACE_MS);
+  const earlySales = serveCustomers(subject, select('healthy'), GRACE_MS, NEVER);
+  const slowCount = select('dead').length + (faults.syncMs === undefined && faults.link === undefined ? 0 : select('sick').length);
   await sleep(GRACE_MS);
-  const sales = await serveCustomers(subject, select('healthy'), 3_000 * seconds);
+  const sales = await serveCustomers(subject, select('healthy'), 3_000 * seconds, slowCount < NODES.length / 2 ? 0 : NEVER);
   await earlySales;
   return sales;
 }
@@ -131,7 +137,7 @@ async function measureBehind(folder: string, options: Options): Promise<Row[]> {
         const slotsBehind = await site.restart(kiosk, healthy);
         await site.kill(leader);
         logProgress(`  kiosk ${kiosk} was ${slotsBehind} slots behind when the leader died`);
-        return serveCustomers(site, [healthy], 3_000 * options.seconds);
+        return serveCustomers(site, [healthy], 3_000 * options.seconds, GRACE_MS);
       };
       return { subject: site, measure };
     },
@@ -174,13 +180,16 @@ async function runTrials(folder: string, trials: readonly Trial[]) {
   return (some: readonly Trial[] = []) => some.flatMap((trial) => salesByTrial.get(trial)!);
 }
 
-/** Serves one customer after another at each of these nodes. No customer arrives after `ms`. */
-async function serveCustomers(subject: Subject, nodes: readonly number[], ms: number): Promise<Sale[]> {
-  const end = performance.now() + ms;
+/** Serves one customer after another at each of these nodes. No customer arrives after `ms`. Sales must be online from `onlineFromMs` on. */
+async function serveCustomers(subject: Subject, nodes: readonly number[], ms: number, onlineFromMs: number): Promise<Sale[]> {
+  const start = performance.now();
   const sales: Sale[] = [];
   await Promise.all(
     nodes.map(async (node) => {
-      for (; performance.now() < end; await sleep(BETWEEN_SALES_MS)) sales.push(await serveCustomer(subject, node));
+      for (; performance.now() < start + ms; await sleep(BETWEEN_SALES_MS)) {
+        const mustBeOnline = performance.now() >= start + onlineFromMs;
+        sales.push({ ...(await serveCustomer(subject, node)), mustBeOnline });
+      }
     }),
   );
   return sales;
@@ -189,7 +198,7 @@ async function serveCustomers(subject: Subject, nodes: readonly number[], ms: nu
 let customerCount = 0;
 
 /** Repeats a request until it sells a ticket. A refusal serves nobody, because there is a reserve. */
-async function serveCustomer(subject: Subject, node: number): Promise<Sale> {
+async function serveCustomer(subject: Subject, node: number): Promise<Omit<Sale, 'mustBeOnline'>> {
   customerCount += 1;
   const [id, start] = [`customer:${customerCount}`, performance.now()];
   const gaveUp = sleep(GIVE_UP_MS, 'gave up' as const, { ref: false });
@@ -210,13 +219,17 @@ function summarize(sales: readonly Sale[]): string {
   return `${(findSlowestMs(sales) / 1_000).toFixed(2)} s ${[...new Set(sales.map(({ kind }) => kind))].sort().join(' and ')}`;
 }
 
-/** Returns the row of a cell, and one for each reference that has sales. The bound is on the time itself, not on a ratio. */
+/** Returns the rows of a cell, and one for each reference that has sales. The bound is on the time itself, not on a ratio. */
 function toRows(place: { row: string; column: string }, sales: readonly Sale[], references: Record<string, readonly Sale[]>): Row[] {
   const figure = { unit: 'ms', samples: [findSlowestMs(sales)] };
   const measured = Object.entries(references).filter(([, theirs]) => theirs.length > 0);
   const text = [summarize(sales), ...measured.map(([name, theirs]) => `${name}: ${summarize(theirs)}`)].join('; ');
+  const dueOnline = sales.filter(({ mustBeOnline }) => mustBeOnline);
+  const offlineCount = dueOnline.filter(({ kind }) => kind !== 'online').length;
+  const what = `  not online, of ${dueOnline.length} that must be`;
   return [
     { what: `${place.row}, ${place.column}: slowest sale`, ...figure, atMost: BOUND_MS, cell: { ...place, text } },
     ...measured.map(([name, theirs]) => ({ what: '  the same', ...figure, reference: { name, samples: [findSlowestMs(theirs)] } })),
+    ...(dueOnline.length === 0 ? [] : [{ what, unit: 'sales', samples: [offlineCount], atMost: 0 }]),
   ];
 }
