@@ -1,16 +1,7 @@
 import { isSameBallot, type Slot } from '../../shared/ballot';
 import type { Core } from './core';
 import type { Election } from './election';
-import {
-  BATCH_WAIT_MS,
-  type Millis,
-  SLOW_VOTE_MARGIN_MS,
-  STALL_MS,
-  STALL_ROUND_TRIPS,
-  TOO_SLOW_MEMORY_MS,
-  TRICKLE_COMMANDS,
-  TRICKLE_MS,
-} from './timing';
+import { type Millis, SLOW_STALL_MS, STALL_MS, STALL_ROUND_TRIPS, TOO_SLOW_MEMORY_MS, TRICKLE_COMMANDS, TRICKLE_MS } from './timing';
 
 /** A moment, as a reading of `Health.runningMs` and of `ProgressMonitor.committedCount`. */
 export interface Mark {
@@ -34,6 +25,8 @@ export class ProgressMonitor {
   private waitingSince: Millis | null = null;
   /** When the leader last reported that its majority is too slow. */
   private tooSlowAt: Millis = Number.NEGATIVE_INFINITY;
+  /** How long the log may go without a commit. */
+  private stallMs = STALL_MS;
   private commitIndex: Slot;
 
   constructor(
@@ -61,17 +54,17 @@ export class ProgressMonitor {
     const isTooSlow = leaderVoteMs > 0 && health.runningMs - this.tooSlowAt < TOO_SLOW_MEMORY_MS;
     // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time. The first of the two need
     // not commit anything.
-    const stallMs = Math.max(STALL_MS, 2 * leaderVoteMs + SLOW_VOTE_MARGIN_MS);
+    this.stallMs = canPropose && leaderVoteMs > 0 && leaderVoteMs <= STALL_MS ? SLOW_STALL_MS : STALL_MS;
     const isTrickling =
       oldestCommand !== null &&
       this.committedCount - oldestCommand.committedCount < TRICKLE_COMMANDS &&
-      this.exceeds(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, 2 * (leaderVoteMs + BATCH_WAIT_MS)));
-    this.isStalled = this.exceeds(this.waitMs, stallMs) || isTrickling || isTooSlow;
+      this.exceeds(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, this.stallMs));
+    this.isStalled = this.exceeds(this.waitMs, this.stallMs) || isTrickling || isTooSlow;
   }
 
   /** Whether the next slot has been waiting too long for its votes. */
   get isSlotOverdue(): boolean {
-    return this.exceeds(this.waitMs, STALL_MS) && this.awaitsSlot;
+    return this.exceeds(this.waitMs, this.stallMs) && this.awaitsSlot;
   }
 
   /**

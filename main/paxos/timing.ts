@@ -75,8 +75,8 @@ export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
  * and the one before it, so this is half of the 1.5 s within which a customer is served.
  */
 export const STALL_MS: Millis = 750;
-/** If the leader's majority needs a disk that is slow but within STALL_MS, the log may take two of its writes and this much more. */
-export const SLOW_VOTE_MARGIN_MS: Millis = 25;
+/** The limit while the leader's majority needs a disk that is slow but within STALL_MS. It leaves just enough time to serve offline. */
+export const SLOW_STALL_MS: Millis = 1_400;
 /** The log is also stalled if a node's own command has waited for TRICKLE_MS, and fewer than TRICKLE_COMMANDS were committed meanwhile. */
 export const TRICKLE_MS: Millis = 1_300;
 export const TRICKLE_COMMANDS = 64;

@@ -21,6 +21,11 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
   const commonFaults = ['fsync hangs', 'fsync takes 3 s', 'fsync takes 0.7 s', '30 % loss', '56 kbit/s', 'clock ten years behind'] as const;
   const partlyLinked: Cell = { members: 5, reserves: false, atLeader: true, faults: ['linked to half of the others', 'fsync hangs'] };
   it.each([1, 2, 3, 4])(`${describeCell(partlyLinked)}, seed %i`, (seed) => runGray(seed, partlyLinked));
+  // A lossy leader is slow only by chance, its hand-over may be late, and it may be the last to hear of its successor.
+  const lossyLeader: Cell = { members: 3, reserves: true, atLeader: true, faults: ['30 % loss'] };
+  it.each([19, 88, 91, 105, 170, 255])(`${describeCell(lossyLeader)}, seed %i`, (seed) => runGray(seed, lossyLeader));
+  const twoSlowDisks: Cell = { members: 3, reserves: false, atLeader: true, faults: ['fsync takes 3 s', 'fsync takes 0.7 s'] };
+  it(`${describeCell(twoSlowDisks)}, with a sale during the hand-over`, () => runGray(300735, twoSlowDisks));
   it.each(commonFaults.flatMap(withSecond).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) => runGray(1, cell));
 
   const seeds = Array.from({ length: Math.ceil(CELLS.length / CELL_STRIDE) }, (_, index) => index * CELL_STRIDE);
