@@ -23,6 +23,7 @@ import {
   type Millis,
   type Ready,
   Replica,
+  type RoundTripEstimate,
 } from '../paxos';
 import { createOpenShift, type Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './automatic';
@@ -221,9 +222,8 @@ export class Engine {
     return this.replica.tickMs;
   }
 
-  /** Returns a conservative estimate of the round-trip time to a peer, or 0 if it is unknown. */
-  responseMs(kiosk: KioskId): Millis {
-    return this.replica.estimateRoundTripMs(kiosk);
+  estimateRoundTrip(kiosk: KioskId): RoundTripEstimate {
+    return this.replica.estimateRoundTrip(kiosk);
   }
 
   isSilent(kiosk: KioskId): boolean {

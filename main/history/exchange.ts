@@ -27,7 +27,7 @@ export class HistoryExchange {
     this.reportFirstSlot();
     const { request } = this;
     if (request !== null) {
-      if (!this.sizer.isLate(this.driver.now() - request.at, this.driver.engine.responseMs(request.kiosk))) return;
+      if (!this.sizer.isLate(this.driver.now() - request.at, this.driver.engine.estimateRoundTrip(request.kiosk))) return;
       this.sizer.onTimeout();
     }
     this.requestPage();
@@ -71,7 +71,7 @@ export class HistoryExchange {
 
   private async receivePage(message: Extract<Message, { t: 'history-page' }>): Promise<void> {
     const { kiosk, at: requestedAt } = this.request!;
-    this.sizer.onArrival(this.driver.now() - requestedAt, this.driver.engine.responseMs(kiosk));
+    this.sizer.onArrival(this.driver.now() - requestedAt, this.driver.engine.estimateRoundTrip(kiosk));
     try {
       if (!(await this.history.storePage(message))) return;
     } catch (error) {

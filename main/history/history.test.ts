@@ -40,7 +40,7 @@ class TestKiosk {
   ) {
     const driver = {
       now: () => this.now,
-      engine: { responseMs: () => 0 },
+      engine: { estimateRoundTrip: () => ({ baseMs: 0, timeoutMs: 0 }) },
       view: () => ({ peers: [{ kiosk: 2, firstSlot: 1, applied: 1 }] }),
       dispatch: ({ firstSlot }: { firstSlot: number }) => Object.assign(this, { firstSlot }),
       fail: (error: Error) => this.faults.push(error),

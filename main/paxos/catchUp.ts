@@ -32,7 +32,7 @@ export class CatchUp {
     const { request, core } = this;
     if (this.snapshots.isBusy) return;
     if (request !== null) {
-      if (!this.chunkSizer.isLate(core.now - request.at, this.election.estimateRoundTripMs(request.kiosk))) return;
+      if (!this.chunkSizer.isLate(core.now - request.at, this.election.estimateRoundTrip(request.kiosk))) return;
       this.chunkSizer.onTimeout();
     }
     const from = core.log.commitIndex + 1;
@@ -78,7 +78,7 @@ export class CatchUp {
     const { core } = this;
     if (core.installing || !this.belongsToLocalLog(message)) return;
     if (this.request?.kiosk === from.kiosk)
-      this.chunkSizer.onArrival(core.now - this.request.at, this.election.estimateRoundTripMs(from.kiosk));
+      this.chunkSizer.onArrival(core.now - this.request.at, this.election.estimateRoundTrip(from.kiosk));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
       // If this peer's snapshot is not wanted, leave the request unanswered, so that another peer is asked next.
       if (this.snapshots.start(from.kiosk)) this.request = null;

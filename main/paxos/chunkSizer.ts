@@ -1,3 +1,4 @@
+import type { RoundTripEstimate } from './roundTrip';
 import { CHUNK_BYTES_MIN, CHUNK_TARGET_MS, type Millis } from './timing';
 
 /**
@@ -14,21 +15,18 @@ export class ChunkSizer {
     return this.size;
   }
 
-  /**
-   * Adjusts the chunk size to the latest response time.
-   * @param ms how long the response took
-   * @param usualMs the expected time for a small response on this link
-   */
-  onArrival(ms: Millis, usualMs: Millis): void {
+  /** Adjusts the chunk size to the latest response, which took `ms`. */
+  onArrival(ms: Millis, { baseMs, timeoutMs }: RoundTripEstimate): void {
     this.timeoutCount = 0;
-    const transferMs = ms - usualMs;
+    // The chunks themselves delay the heartbeats and so raise `timeoutMs`. That must not make room for even larger chunks.
+    const transferMs = ms - Math.min(timeoutMs, 2 * baseMs);
     if (transferMs < CHUNK_TARGET_MS / 2) this.size = Math.min(this.maxBytes, 2 * this.size);
     else if (transferMs > CHUNK_TARGET_MS) this.size = Math.max(CHUNK_BYTES_MIN, this.size / 2);
   }
 
   /** Reports whether a request that was sent `ms` ago is overdue. The limit doubles with each consecutive timeout. */
-  isLate(ms: Millis, usualMs: Millis): boolean {
-    return ms >= usualMs + 2 * CHUNK_TARGET_MS * 2 ** this.timeoutCount;
+  isLate(ms: Millis, { timeoutMs }: RoundTripEstimate): boolean {
+    return ms >= timeoutMs + 2 * CHUNK_TARGET_MS * 2 ** this.timeoutCount;
   }
 
   /** Records a timeout, and falls back to the smallest size. */

@@ -5,7 +5,7 @@ import type { Core } from './core';
 import { compareFitness, type Fitness } from './fitness';
 import type { Peer } from './io';
 import type { PeerStatus } from './messages';
-import { RoundTrip } from './roundTrip';
+import { RoundTrip, type RoundTripEstimate } from './roundTrip';
 import {
   ALPHA,
   CAMPAIGN_BACKOFF_MAX_MS,
@@ -236,9 +236,8 @@ export class Election {
     return 2 * neighbour.roundTrip.timeoutMs + REACHABILITY_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
-  /** Returns an estimated upper bound on a peer's response time, or 0 if there is no estimate. */
-  estimateRoundTripMs(kiosk: KioskId): Millis {
-    return this.neighbours.get(kiosk)?.roundTrip.timeoutMs ?? 0;
+  estimateRoundTrip(kiosk: KioskId): RoundTripEstimate {
+    return this.neighbours.get(kiosk)?.roundTrip ?? { baseMs: 0, timeoutMs: 0 };
   }
 
   /** Returns an estimated upper bound on the time in which a majority responds with votes. A slow minority does not raise it. */
@@ -274,7 +273,10 @@ export class Election {
 
   /** Returns how long a link's responses often take, or the time for which a response has been due if that is longer. */
   private measureLinkMs(neighbour: Neighbour): Millis {
-    return Math.max(neighbour.roundTrip.slowResponseMs, this.core.now - neighbour.reachedAt - this.heartbeatIntervalMs(neighbour) - this.tickMs);
+    return Math.max(
+      neighbour.roundTrip.slowResponseMs,
+      this.core.now - neighbour.reachedAt - this.heartbeatIntervalMs(neighbour) - this.tickMs,
+    );
   }
 
   private reachableMembers(): readonly Neighbour[] {

@@ -12,6 +12,7 @@ export type { Envelope, Input, Lsn, Peer, Ready } from './io';
 export { createRecordSchema, type JournalRecord, type PersistedState } from './journal';
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
 export { Replica } from './replica';
+export type { RoundTripEstimate } from './roundTrip';
 export { RULES, type Rules } from './rules';
 export { ALPHA, HASH_INTERVAL_SLOTS, IDLE_AFTER_MS, type Millis, TICK_MS } from './timing';
 export {

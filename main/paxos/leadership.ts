@@ -301,7 +301,7 @@ export class Leadership {
     const { successor, core } = this;
     if (successor === null) return;
     if (successor.askedAt !== null) {
-      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.election.estimateRoundTripMs(successor.kiosk))
+      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.election.estimateRoundTrip(successor.kiosk).timeoutMs)
         this.successor = null;
       return;
     }

@@ -244,18 +244,26 @@ describe('pages', () => {
 });
 
 describe('the pace of a transfer', () => {
+  const steadyLink = (ms: number) => ({ baseMs: ms, timeoutMs: ms });
+
+  it('does not grow on a narrow link, where its own chunks delay the heartbeats', () => {
+    const sizer = new ChunkSizer(5 * CHUNK_BYTES_MIN);
+    sizer.onArrival(CHUNK_TARGET_MS, { baseMs: 5, timeoutMs: 2 * CHUNK_TARGET_MS });
+    expect(sizer.bytes).toBe(CHUNK_BYTES_MIN);
+  });
+
   it('grows on a fast network; after lost answers it starts small again and waits longer', () => {
     const sizer = new ChunkSizer(5 * CHUNK_BYTES_MIN);
     const sizes = [1, 2, 3].map(() => {
-      sizer.onArrival(CHUNK_TARGET_MS, CHUNK_TARGET_MS);
+      sizer.onArrival(CHUNK_TARGET_MS, steadyLink(CHUNK_TARGET_MS));
       return sizer.bytes / CHUNK_BYTES_MIN;
     });
     expect(sizes).toEqual([2, 4, 5]);
-    const isOverdue = () => sizer.isLate(2 * CHUNK_TARGET_MS, 0);
+    const isOverdue = () => sizer.isLate(2 * CHUNK_TARGET_MS, steadyLink(0));
     expect(isOverdue()).toBe(true);
     sizer.onTimeout();
     expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES_MIN, false]);
-    sizer.onArrival(CHUNK_TARGET_MS, 0);
+    sizer.onArrival(CHUNK_TARGET_MS, steadyLink(0));
     expect([sizer.bytes, isOverdue()]).toEqual([CHUNK_BYTES_MIN, true]);
   });
 });

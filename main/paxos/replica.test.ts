@@ -68,7 +68,7 @@ describe('a replica', () => {
     const [ping] = node.sentMessages('ping');
     node.tick(10_000);
     node.receive(2, { ...ping!, t: 'pong', status: IDLE_STATUS });
-    expect(node.replica.estimateRoundTripMs(2)).toBe(0);
+    expect(node.replica.estimateRoundTrip(2).timeoutMs).toBe(0);
   });
 
   it('expects responses to be as slow as the slow ones, even if every other one is fast', () => {
@@ -82,7 +82,7 @@ describe('a replica', () => {
       wait(round % 2 === 0 ? 25 : 300);
       node.receive(2, { ...ping, t: 'pong', status: IDLE_STATUS });
     }
-    expect(node.replica.estimateRoundTripMs(2)).toBeGreaterThan(300);
+    expect(node.replica.estimateRoundTrip(2).timeoutMs).toBeGreaterThan(300);
   });
 
   it('sends long entries in pages, and marks a promise that continues', () => {

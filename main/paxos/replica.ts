@@ -15,6 +15,7 @@ import type { Message, MessageOf, PeerStatus } from './messages';
 import { ProgressMonitor } from './progress';
 import { forceRecovery, recordUnacknowledged } from './recovery';
 import { replayJournal } from './replay';
+import type { RoundTripEstimate } from './roundTrip';
 import { Routing, WorkQueue } from './routing';
 import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
@@ -144,9 +145,8 @@ export class Replica<A extends App = App> {
     return this.election.tickMs;
   }
 
-  /** Returns an estimated upper bound on the round-trip time of a small message to a peer, or 0 if there is no estimate yet. */
-  estimateRoundTripMs(kiosk: KioskId): Millis {
-    return this.election.estimateRoundTripMs(kiosk);
+  estimateRoundTrip(kiosk: KioskId): RoundTripEstimate {
+    return this.election.estimateRoundTrip(kiosk);
   }
 
   /** Reports whether a connected peer has stopped responding. The transport may then try to replace the connection. */

@@ -15,6 +15,9 @@ interface Estimate {
   readonly deviationMs: Millis;
 }
 
+/** How long a small message and its response take on a link, at best and at worst. Both are 0 if there is no estimate. */
+export type RoundTripEstimate = Readonly<Pick<RoundTrip, 'baseMs' | 'timeoutMs'>>;
+
 /**
  * Estimates the round-trip time to one peer.
  *

@@ -104,7 +104,7 @@ export class SnapshotExchange {
     if (digest !== download.digest) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
-    this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.election.estimateRoundTripMs(from.kiosk));
+    this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.election.estimateRoundTrip(from.kiosk));
     download.chunks.push(bytes);
     if (totalLength(download.chunks) >= size) download.parts.push({ kind, bytes: concat(download.chunks.splice(0)) });
     if (download.parts.length < download.partCount) {
@@ -132,7 +132,7 @@ export class SnapshotExchange {
     if (
       download === null ||
       download.from === null ||
-      !this.chunkSizer.isLate(now - download.requestedAt, this.election.estimateRoundTripMs(download.from))
+      !this.chunkSizer.isLate(now - download.requestedAt, this.election.estimateRoundTrip(download.from))
     )
       return;
     this.chunkSizer.onTimeout();
