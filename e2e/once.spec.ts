@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { ShowResponse } from '../shared/api/responses';
+import type { KioskView } from '../shared/api/service';
 import type { BuyResponse } from '../shared/commands/buy';
 import { CHANGE_TIMEOUT_MS } from '../shared/commands/fields';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
@@ -38,6 +39,10 @@ const checkingDialog = (page: Page) => page.getByRole('dialog', { name: 'Checkin
  * stalled too, because the gate would otherwise decide a scan offline at once.
  */
 async function stallNextChange(cluster: Cluster): Promise<void> {
+  // To kiosk 1, the previous stall looked like slow links. If it has won the election since, it is about to hand over, and a change that
+  // met that election would be refused instead of sent.
+  const isAboutToHandOver = ({ role, kiosks }: KioskView) => role !== 'follower' && kiosks.some(({ fault }) => fault === 'link');
+  await expect.poll(async () => isAboutToHandOver(await call(cluster.page(1), 'view'))).toBe(false);
   await expect.poll(() => call(cluster.page(1), 'freshness')).toMatchObject({ confirmed: true });
   await cluster.stallAtNextAction(1, [2, 3]);
   await runInKioskThread(cluster.kiosk(1).app, () => {
