@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises';
+import { opendir, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { Drive } from '../../shared/api/backups';
@@ -6,6 +6,11 @@ import { withTimeout } from '../timeout';
 
 /** The time limit for one operation on a drive. A network drive can hang forever if its server is down. */
 const DRIVE_TIMEOUT_MS = 3_000;
+/** How many entries of a folder are read, and how many in one piece. A drive may have millions. */
+export const FOLDER_ENTRIES_MAX = 10_000;
+const ENTRIES_PER_READ = 256;
+/** How many entries of a media folder may be mount points. The folder itself may be a drive. */
+const MOUNT_POINTS_MAX = 64;
 
 /** Returns the folders in which the system mounts drives. */
 export function mediaFolders(): readonly string[] {
@@ -20,7 +25,8 @@ export function mediaFolders(): readonly string[] {
  * no drive mounted.
  */
 export async function listMountPoints(folders: readonly string[]): Promise<readonly string[]> {
-  const children = await Promise.all(folders.map(async (folder) => (await listFolder(folder)).map((name) => path.join(folder, name))));
+  const listChildren = async (folder: string) => (await listFolder(folder, MOUNT_POINTS_MAX)).map((name) => path.join(folder, name));
+  const children = await Promise.all(folders.map(listChildren));
   const letters = process.platform === 'win32' ? [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`) : [];
   return [...new Set([...children.flat(), ...folders, ...letters])];
 }
@@ -49,9 +55,14 @@ async function isMounted(folder: string): Promise<boolean> {
   return stats[0].isDirectory() && (parent === folder || stats[0].dev !== stats[1].dev);
 }
 
-/** Returns the names in a folder, or an empty list if reading it fails or times out. */
-export async function listFolder(folder: string): Promise<readonly string[]> {
-  return (await withDriveTimeout(readdir(folder))) ?? [];
+/** Returns at most `countMax` of the names in a folder, sorted, or an empty list if reading it fails or times out. */
+export async function listFolder(folder: string, countMax = FOLDER_ENTRIES_MAX): Promise<readonly string[]> {
+  const readNames = async () => {
+    const names: string[] = [];
+    for await (const { name } of await opendir(folder, { bufferSize: ENTRIES_PER_READ })) if (names.push(name) === countMax) break;
+    return names.sort();
+  };
+  return (await withDriveTimeout(readNames())) ?? [];
 }
 
 /** Returns the result of an operation on a drive, or null if it fails or takes too long. */

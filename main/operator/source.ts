@@ -13,6 +13,7 @@ import { readOfflineSales } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
 export const RESTORE_MARKER_FILE = 'journal.restoring';
+const MARKER_BYTES_MAX = 65_536;
 
 /** A history to verify, read from either a backup or a kiosk's data folder. The folder may belong to a running kiosk. */
 export interface HistorySource {
@@ -69,7 +70,10 @@ export function checkFolderFormat(data: string): Promise<Failure | null> {
 
 /** Returns the site and kiosk that own a data folder, or null if the path is not a data folder. */
 export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
-  const text = await readFile(path.join(data, MARKER_FILE), 'utf8').catch(() => '');
+  const file = path.join(data, MARKER_FILE);
+  // On a drive, the file may be huge, or a pipe that never ends.
+  const stats = await stat(file).catch(() => null);
+  const text = stats?.isFile() && stats.size <= MARKER_BYTES_MAX ? await readFile(file, 'utf8').catch(() => '') : '';
   return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
 }
 

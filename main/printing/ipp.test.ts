@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
+import { Budget } from '../budget';
 import { CupsSpooler } from './cups';
 import { sendRequest } from './ipp';
 
@@ -54,6 +55,21 @@ it('refuses a response whose length field points backwards', async () => {
   await expect(query()).rejects.toThrow('EBADMSG');
 });
 
+it('refuses a huge response, and leaves a spooler alone for a while after a response that was slow to parse', async () => {
+  const respond = (body: Buffer) => {
+    const head = Buffer.from(`HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\n\r\n`);
+    server.once('connection', (socket) => socket.once('data', () => socket.end(Buffer.concat([head, body]))));
+  };
+  respond(Buffer.alloc(1_000_001));
+  await expect(query()).rejects.toThrow('EMSGSIZE');
+  const spend = vi.spyOn(Budget.prototype, 'spend');
+  respond(Buffer.alloc(1));
+  await expect(query()).rejects.toThrow('EBADMSG');
+  expect(spend).toHaveBeenCalledOnce();
+  vi.spyOn(Budget.prototype, 'balance').mockReturnValue(-1);
+  await expect(query()).rejects.toMatchObject({ message: 'EBUSY', sent: false });
+});
+
 it('times out if the spooler switches protocols, which ends the request without a response or an error', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const connected = once(server, 'connection');
@@ -66,7 +82,7 @@ it('times out if the spooler switches protocols, which ends the request without 
 });
 
 /** A chunk that is too large for a socket's buffer. Writing it can finish only after the kiosk has started reading the response. */
-const LARGE_CHUNK = 'X'.repeat(1_000_000);
+const LARGE_CHUNK = 'X'.repeat(450_000);
 
 describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs into the timeout', (fault) => {
   const spooler = new CupsSpooler();

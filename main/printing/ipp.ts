@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import http from 'node:http';
 import os from 'node:os';
 import type { Group, Response } from '@sealsystems/ipp';
+import { Budget, measureMs } from '../budget';
 import { withTimeout } from '../timeout';
 
 /**
@@ -13,7 +14,11 @@ const RESPONSE_TIMEOUT_MS = 5_000;
 const SUBMIT_TIMEOUT_MS = 10_000;
 const IPP_PORT = 631;
 const SOCKET_PATHS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var/run/cupsd'];
-const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
+/** The longest response that is asked for lists 500 jobs, each with a message of at most 1 KB. */
+const RESPONSE_BYTES_MAX = 1_000_000;
+/** The processor time for parsing responses, in ms. While it is used up, nothing is sent. An ordinary response takes less than 1 ms. */
+const parseBudget = new Budget(50, 500);
+const SPOOLER = 'spooler';
 
 /** Loads the IPP library on first use, because it is as large as the kiosk's own code. */
 async function loadLibrary() {
@@ -55,6 +60,7 @@ export async function sendRequest(
   operationAttributes: Group,
   options: { readonly job?: Group; readonly data?: Uint8Array } = {},
 ): Promise<Response> {
+  if (parseBudget.balance(SPOOLER) < 0) throw new NoResponseError('EBUSY', false);
   const ipp = await loadLibrary();
   const body = ipp.serialize({
     operation,
@@ -82,12 +88,18 @@ export async function sendRequest(
 }
 
 function parseResponse(ipp: Awaited<ReturnType<typeof loadLibrary>>, response: Buffer): Response {
-  try {
-    // Make the library read lengths as unsigned. A negative length would move its parser backwards, into an endless synchronous loop.
-    return ipp.parse(Object.assign(response, { readInt16BE: response.readUInt16BE }));
-  } catch {
-    throw new NoResponseError('EBADMSG', true);
-  }
+  let parsed: Response | undefined;
+  const parse = () => {
+    try {
+      // Make the library read lengths as unsigned. A negative length would move its parser backwards, into an endless synchronous loop.
+      parsed = ipp.parse(Object.assign(response, { readInt16BE: response.readUInt16BE }));
+    } catch {
+      // A response that can't be parsed is charged too.
+    }
+  };
+  parseBudget.spend(measureMs(parse), SPOOLER);
+  if (parsed === undefined) throw new NoResponseError('EBADMSG', true);
+  return parsed;
 }
 
 export function isSuccessful({ statusCode }: Response): boolean {

@@ -10,6 +10,8 @@ import { salvage, scan } from './line';
 import { QUARANTINE_FOLDER } from './quarantine';
 
 export const LEDGER_FILE = 'ledger.db';
+/** About how many lost records are listed. A forged file may number its last record in the billions. */
+const MISSING_LISTED_MAX = 10_000;
 const DAMAGED_FAULT = { reason: 'is damaged', discards: 'folder' } as const;
 
 /**
@@ -25,7 +27,9 @@ export async function readLedger(file: string) {
   const documents = intactPayloads.map((payload): Document => JSON.parse(payload));
   const ids = new Set(documents.map(({ _id }) => Number(_id)));
   const lastId = Number(documents.at(-1)?._id ?? 0);
-  const missingIds = Array.from({ length: lastId }, (_, index) => index + 1).filter((id) => !ids.has(id));
+  const missingIds = Array.from({ length: Math.min(lastId, ids.size + MISSING_LISTED_MAX) }, (_, index) => index + 1).filter(
+    (id) => !ids.has(id),
+  );
   const endsIntact = () => {
     const text = bytes.toString('latin1').trimEnd();
     return text.endsWith(intactPayloads.at(-1) ?? '\n');

@@ -31,6 +31,8 @@ const STALE_RESPONSES_MAX = 8;
  * kiosk.
  */
 const BYTES_PER_TICK_MAX = 4_096;
+/** A change of the printer's state counts as this many bytes, because each updates the print queue and the screen. */
+const STATE_CHANGE_BYTES = 512;
 /** The first band of a page is short, so that it is encoded quickly and the printer starts at once. */
 const FIRST_BAND_ROWS = 40;
 
@@ -115,7 +117,9 @@ export class Connection {
     link.on('data', (chunk: Buffer) => {
       this.bytesThisTick += chunk.length;
       if (this.bytesThisTick > BYTES_PER_TICK_MAX) return this.close();
+      const { state } = this;
       for (const response of this.reader.read(chunk)) this.onResponse(response);
+      if (this.state !== state) this.bytesThisTick += STATE_CHANGE_BYTES;
       onChange();
     });
     link.once('close', () => this.close());

@@ -148,6 +148,14 @@ describe('a receipt printer behind the print queue', () => {
     expect(station.link.destroyed).toBe(true);
   });
 
+  it('hangs up on a service that keeps changing its state', async () => {
+    const station = await PrintStation.start(1);
+    await station.waitForState('ready');
+    // These responses to a poll say "cover open" and "ready".
+    for (let count = 0; count < 10; count += 1) station.link.emit('data', Buffer.of(count % 2 === 0 ? 0x16 : 0x12));
+    expect(station.link.destroyed).toBe(true);
+  });
+
   it('opens the drawer before the tickets, also without paper, and never late', async () => {
     const station = await PrintStation.start(2);
     const { printer, spooler } = station;

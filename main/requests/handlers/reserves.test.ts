@@ -1,12 +1,14 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { DATA_FORMAT } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { tempPath } from '../../../shared/testing/folder';
 import { toLogEntryView } from '../../history/logEntryView';
 import { openStore, UID } from '../../operator/testing/sold';
 import { member } from '../../paxos/fixtures';
-import { LEDGER_FILE } from '../../storage/ledgerFile';
+import { LEDGER_FILE, readLedger } from '../../storage/ledgerFile';
+import { encodeLines } from '../../storage/line';
 import { recovery } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { Submitter } from '../outbox';
@@ -18,6 +20,16 @@ it('finds the ledgers at the top of the drives', async () => {
   for (const drive of ['stick', 'empty']) await mkdir(path.join(media, drive));
   await writeFile(path.join(media, 'stick', 'ledger.db'), '');
   expect(await findLedgers([media, path.join(media, 'missing')])).toEqual([path.join(media, 'stick', 'ledger.db')]);
+});
+
+it('reads neither a huge file, nor a list of billions of lost records', async () => {
+  const file = tempPath(LEDGER_FILE);
+  await writeFile(file, encodeLines([JSON.stringify({ _id: 4e9, version: DATA_FORMAT, record: { t: 'begun', uid: UID } })]));
+  expect((await readLedger(file)).missing).toHaveLength(10_001);
+  await truncate(file, 33_000_000);
+  const deps = { engine: new TestBoxOffice(), files: { site: { uid: UID } } } as unknown as HandlerDeps;
+  const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
+  expect(await handleImport({ op: 'import', file }, base, {} as Submitter, deps)).toMatchObject({ said: { code: 'no_ledger' } });
 });
 
 describe("a retired kiosk's ledger", () => {

@@ -7,7 +7,7 @@ import type { WriteOffRequest } from '../../../shared/commands/writeOff';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../../log/ledger';
-import { listFolder, listMountPoints, mediaFolders } from '../../operator/drives';
+import { listMountPoints, mediaFolders, withDriveTimeout } from '../../operator/drives';
 import { readLedger } from '../../storage';
 import { StorageError } from '../../storage/errors';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
@@ -122,12 +122,16 @@ async function isInvented({ sale, kiosk, items }: ReserveSale, { engine, history
 
 /** Returns the paths of the ledger files in the root folders of the connected drives. */
 export async function findLedgers(folders = mediaFolders()): Promise<readonly string[]> {
-  const drives = await listMountPoints(folders);
-  const contents = await Promise.all(drives.map(listFolder));
-  return drives.filter((_, index) => contents[index]!.includes(LEDGER_FILE)).map((drive) => path.join(drive, LEDGER_FILE));
+  const files = (await listMountPoints(folders)).map((drive) => path.join(drive, LEDGER_FILE));
+  const stats = await Promise.all(files.map((file) => withDriveTimeout(stat(file))));
+  return files.filter((_, index) => stats[index]?.isFile());
 }
 
-/** Reads a ledger only from a regular file, because reading a pipe or a device might never end. */
+/** A larger file is not imported. This is enough for tens of thousands of offline sales. */
+const LEDGER_BYTES_MAX = 32_000_000;
+
+/** Reads a ledger only from a regular file of limited size, because reading a pipe or a device might never end. */
 export async function readLedgerIfRegularFile(file: string) {
-  return path.isAbsolute(file) && (await stat(file)).isFile() ? readLedger(file) : null;
+  const stats = path.isAbsolute(file) ? await stat(file) : null;
+  return stats?.isFile() && stats.size <= LEDGER_BYTES_MAX ? readLedger(file) : null;
 }
