@@ -106,13 +106,14 @@ describe('the connection limiter', () => {
     limiter.setGroup('10.0.0.1', group);
     // A dual-stack socket reports an IPv4 address in this form.
     const kiosk = connect('::ffff:10.0.0.1');
+    for (let index = 0; index < 2 * UNAUTHENTICATED_MAX; index += 1) connect(`10.2.0.${index}`);
+    expect(limiter.size).toBe(UNAUTHENTICATED_MAX + 1);
     const flood = Array.from({ length: 1_000 }, (_, index) => {
       const socket = connect(`10.1.${index >> 8}.${index & 255}`);
       return socket.speak() && socket.work(1);
     });
-    for (let index = 0; index < 2 * UNAUTHENTICATED_MAX; index += 1) connect(`10.2.0.${index}`);
     expect(flood.filter(Boolean).length).toBeLessThan(2 * UNAUTHENTICATED_BURST_MS);
-    expect([kiosk.speak(), kiosk.destroyed, limiter.size]).toEqual([true, false, UNAUTHENTICATED_MAX + 1]);
+    expect([connect('10.3.0.1').destroyed, kiosk.speak(), kiosk.destroyed]).toEqual([true, true, false]);
   });
 
   it('lets an authenticated kiosk call again at once, any number of times, and work without limit', () => {

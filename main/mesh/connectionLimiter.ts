@@ -45,6 +45,12 @@ export class ConnectionLimiter {
     const key = connectionKey(socket);
     const address = peerAddress(socket);
     const group = this.groups.get(address) ?? 'unknown';
+    // Most connections of a flood end here, before anything is read.
+    if (this.budget.balance(address, group) <= 0) {
+      this.onFlood(address);
+      socket.destroy();
+      return;
+    }
     const pendingConnections = [...this.connections.values()];
     const sameAddress = pendingConnections.filter((other) => other.address === address);
     const sameGroup = pendingConnections.filter((other) => other.group === group);
