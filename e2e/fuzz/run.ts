@@ -130,6 +130,8 @@ async function makeTarget(site: Site, kiosk: number): Promise<Target> {
     recoveries: [],
     supports: 1,
     remembers: [],
+    applied: 0,
+    epochs: [],
   };
   return {
     port: file.kiosks.find(({ id }) => id === kiosk)!.port,

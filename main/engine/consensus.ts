@@ -6,6 +6,7 @@ import type { Role } from '../../shared/commands/status';
 import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { canonicalJson } from '../hash';
+import { mayStartEpoch } from '../log/epochs';
 import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaConfig, ReplicaView } from '../paxos';
 import { findCancelTarget } from '../tickets';
@@ -13,6 +14,7 @@ import { findCancelTarget } from '../tickets';
 /** Callbacks that tell the replica how to treat a command. They depend only on the command, not on the application's state. */
 export const COMMAND_TRAITS = {
   findCancelledRequest: findCancelTarget,
+  affectsPeers: mayStartEpoch,
   // When a buy is committed, only the kiosk that submitted it is notified at once. Any other command is announced to all kiosks
   // immediately, so that a client that retries a buy at another kiosk sees whether the sale has been cancelled or voided.
   notifiesOriginOnly: ({ op }) => op === 'buy',

@@ -1,17 +1,19 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
+import type { TrustLevel } from '../../shared/domain/enrolment';
 import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
 import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
+import type { EpochList } from '../log/epochs';
 import type { JournalRecord } from '../log/journal';
 import type { LedgerRecord } from '../log/ledger';
 import type { LogStatus, Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
-import type { Identity, Input, Millis, Replica, ReplicaConfig } from '../paxos';
+import type { Identity, Input, Millis, Peer, Replica, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
 import type { EngineRules } from './rules';
 
@@ -28,8 +30,13 @@ export interface EngineConfig
   readonly snapshotIntervalCommands: number;
   /** Creates the ticket state machine, either empty or from a snapshot. */
   readonly createApplication: (snapshot: Snapshot | null) => Tickets;
-  /** Returns the ids of the kiosks marked as stolen in the local keyring. Some of these thefts may not be in the log yet. */
-  readonly listStolen: () => readonly KioskId[];
+  /** What this kiosk knows of the others' keys. It is kept outside the data folder, and may know more than the log. */
+  readonly keyring: {
+    trustLevel(kiosk: KioskId): TrustLevel;
+    isRetired(kiosk: KioskId): boolean;
+    /** The thefts that a manager reported at this kiosk. */
+    readonly reportedThefts: readonly KioskId[];
+  };
   /** The path of the data folder. The engine uses it only in messages. */
   readonly dataFolder: string;
 }
@@ -55,7 +62,8 @@ export interface ReadEvent {
 type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' | 'read' | 'withdraw-read' | 'suspend';
 
 export type Event =
-  | Exclude<Input<Shop>, { readonly type: InternalInput | 'message' }>
+  | Exclude<Input<Shop>, { readonly type: InternalInput | 'message' | 'connected' }>
+  | { readonly type: 'connected'; readonly peer: Peer; readonly epochs: EpochList }
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
   | RequestEvent
   | ReadEvent
@@ -100,6 +108,10 @@ export type Effect =
   | { readonly type: 'response'; readonly handle: number; readonly outcome: Outcome }
   /** The response to a `read` event. If `confirmed` is true, this kiosk has applied every entry that was chosen before the read began. */
   | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
+  /** The log has news about who is enrolled, stolen or retired, which the keyring should learn. */
+  | { readonly type: 'standings' }
+  /** A peer has forwarded a command that it had no right to, or has a log that contradicts this kiosk's. */
+  | { readonly type: 'refused-message'; readonly kiosk: KioskId }
   | { readonly type: 'log'; readonly line: string }
   /** The engine has stopped itself and will send nothing more. Waiting clients get their responses when the `halt` event arrives. */
   | { readonly type: 'stop'; readonly why: StopReason };
@@ -129,6 +141,8 @@ export type StopReason =
   | { readonly kind: 'amnesia'; readonly why: LocalizedMessage }
   /** This kiosk's application state differs from the majority's, so its data must not be used again. */
   | { readonly kind: 'divergence'; readonly why: string }
+  /** A stolen or retired kiosk has given this one false entries. Its data must not be used again, and its keyring must forget these kiosks. */
+  | { readonly kind: 'deceived'; readonly falseEnrolments: readonly KioskId[]; readonly falseThefts: readonly KioskId[] }
   /** The log contains commands that require a newer version of the app. */
   | { readonly kind: 'too_old'; readonly version: number };
 
@@ -136,10 +150,8 @@ export type StopReason =
 export interface EngineDeps {
   readonly config: EngineConfig;
   readonly rules: EngineRules;
-  readonly replica: Pick<
-    Replica<Shop>,
-    'canPropose' | 'isOnline' | 'isStalled' | 'isElecting' | 'clusterTime' | 'view' | 'isPending' | 'findRemovalSlot'
-  >;
+  /** The components may only read the replica. */
+  readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
   readonly tickets: () => Tickets;
   readonly now: () => Millis;

@@ -10,14 +10,13 @@ import { appError, type LocalizedMessage, localized } from '../../shared/i18n/me
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { PersistedState } from '../log/journal';
-import type { Message } from '../log/messages';
+import { isPaxosMessage, type Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
 import {
   type Entry,
   type Envelope,
   HASH_INTERVAL_SLOTS,
-  type Identity,
   type Input,
   type Lsn,
   type Millis,
@@ -31,6 +30,7 @@ import { COMMAND_TRAITS, createBootstrapCompleter, type EngineView, toEngineView
 import type { Effect, EngineConfig, EngineDeps, Event, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
+import { Peers } from './peers';
 import { PendingRequests } from './pendingRequests';
 import { Reads } from './reads';
 import { Reconciler } from './reconciler';
@@ -59,6 +59,7 @@ export class Engine {
   readonly fences: Fences;
   readonly guard: SplitBrainGuard;
   readonly escrow: Escrow;
+  readonly peers: Peers;
   private readonly reconciler: Reconciler;
   private readonly replica: Replica<Shop>;
   private readonly inputs: Input<Shop>[] = [];
@@ -96,16 +97,15 @@ export class Engine {
       {
         ...config,
         ...COMMAND_TRAITS,
-        canRestore: (snapshot) => this.canRestore(snapshot),
+        canRestore: (snapshot, from) => this.canRestore(snapshot, from),
         completeBootstrap: createBootstrapCompleter(config.events, config.venueSettings, config.manager),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
         isLockedOut: (kiosk) => this.application.roster.isStolen(kiosk),
-        vetoAddition: (command) => {
-          const { roster } = this.application;
-          const { kiosk } = command.change;
-          if (!rules.mayAddKiosk(roster.isStolen(kiosk))) return 'not_allowed';
-          return isAutomatic(command) && !rules.mayAddItself(roster.isJoining(kiosk)) ? 'withdrawn' : null;
+        vetoAddition: ({ kiosk: issuer, change }) => {
+          if (this.application.roster.isStolen(change.kiosk)) return 'not_allowed';
+          // An addition may wait for a long time, during which its issuer may be stolen or retired.
+          return issuer === config.self.kiosk || this.peers.believes(issuer, 'forward') ? null : 'withdrawn';
         },
         mustJournalBeforeSending: (command) => rules.mustJournalBeforeSending(command),
         isAutomatic,
@@ -128,6 +128,7 @@ export class Engine {
       submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
+    this.peers = new Peers(deps);
     this.requests = new PendingRequests(deps, this);
     this.reads = new Reads(deps);
     this.fences = new Fences(deps, persisted.fences ?? {});
@@ -160,7 +161,7 @@ export class Engine {
     }
     const { effects } = this;
     this.effects = [];
-    return effects;
+    return this.peers.finishStep(effects, this.stopped);
   }
 
   /** Returns a sale from this kiosk's ledger or from the log, or null if neither has it. */
@@ -240,11 +241,6 @@ export class Engine {
     return this.replica.observedVotes(kiosk);
   }
 
-  /** Returns the slot at which a kiosk's removal from the site took effect, or null if it has not been removed. */
-  findRemovalSlot(identity: Identity): Slot | null {
-    return this.replica.findRemovalSlot(identity);
-  }
-
   /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */
   private handle(event: Event): void {
     if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.withLedgerFields(event.command) });
@@ -274,7 +270,14 @@ export class Engine {
         this.fences.onSaved(event.fences);
         this.guard.reevaluate();
         return;
+      case 'connected':
+        this.peers.onConnected(event.peer, event.epochs);
+        return;
+      case 'disconnected':
+        this.peers.onDisconnected(event.kiosk);
+        return;
       case 'handshake':
+        if (!this.peers.believes(event.from.kiosk, 'log-status')) return;
         if (event.linked) this.guard.onLinked(event.status);
         else this.guard.onPeerLogStatus(event.from, event.status);
         return;
@@ -282,10 +285,10 @@ export class Engine {
         this.guard.ownCommandAt ??= event.at;
         return;
       case 'message': {
-        const { type, from, message } = event;
+        const message = this.peers.receive(event.from, event.message);
+        if (message === null || !isPaxosMessage(message)) return;
         this.stopIfOutdated(message);
-        if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'report' && message.t !== 'addresses')
-          this.enqueueInput({ type, from, message });
+        this.enqueueInput({ ...event, message });
         return;
       }
       case 'slept':
@@ -308,6 +311,8 @@ export class Engine {
     this.replica.step(this.now, ...this.inputs.splice(0));
     this.drain(checkpoint);
     if (!this.stopped && this.escrow.isLedgerLost) this.stop({ kind: 'amnesia', why: localized('ledger_gone') });
+    const deception = this.stopped ? null : this.peers.update();
+    if (deception !== null) this.stop(deception);
     if (this.stopped) return;
     // The guard has the last word before the kiosk goes offline.
     if (this.replica.isStalled && !this.wasStalled) this.guard.reevaluate();
@@ -370,10 +375,9 @@ export class Engine {
   }
 
   /** Parses a snapshot from another kiosk. This must succeed before it is saved, because saving it deletes the previous one. */
-  private canRestore(snapshot: Snapshot): boolean {
+  private canRestore(snapshot: Snapshot, from: KioskId): boolean {
     try {
-      this.config.createApplication(snapshot);
-      return true;
+      return this.peers.acceptsSnapshot(this.config.createApplication(snapshot), from);
     } catch (error) {
       this.effects.push({ type: 'log', line: `another kiosk's snapshot of slot ${snapshot.slot} is ignored: ${(error as Error).message}` });
       return false;

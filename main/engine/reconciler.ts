@@ -16,7 +16,7 @@ interface Attempt {
 
 /**
  * Proposes the commands that must follow an enrolment or a theft. There are three independent kinds of steps:
- * - If the keyring lists a kiosk as stolen but the log does not, record the theft in the log.
+ * - If a theft was reported at this kiosk but the log lacks it, record it in the log.
  * - If a member is stolen, remove it.
  * - If this kiosk is enrolled but is not a member yet, add it.
  *
@@ -53,7 +53,7 @@ export class Reconciler {
     const { roster, members } = tickets;
     if (!replica.canPropose || roster.isStolen(self)) return [];
     const steps: CommandBody[] = [];
-    const kiosks = config.listStolen().filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
+    const kiosks = config.keyring.reportedThefts.filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
     if (kiosks.length > 0 && checkTheftReport(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
     if (roster.isJoining(self) && members.length < MEMBERS_MAX)
       steps.push({ op: 'change', change: { kind: 'add', kiosk: self, host, port } });

@@ -33,10 +33,6 @@ export interface EngineRules extends Rules {
    * whose state differs from this kiosk's.
    */
   isDisputed(by: readonly KioskId[]): boolean;
-  /** The leader may add or readmit a kiosk only if that kiosk is not marked as stolen. */
-  mayAddKiosk(isStolen: boolean): boolean;
-  /** A kiosk may add itself to the members only while it is joining. Otherwise a delayed request could undo its removal. */
-  mayAddItself(isJoining: boolean): boolean;
 }
 
 export const ENGINE_RULES: EngineRules = {
@@ -54,6 +50,4 @@ export const ENGINE_RULES: EngineRules = {
   mustJournalBeforeSending: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
   mayRefuse: (isInFlight) => !isInFlight,
   isDisputed: (by) => by.length > 0,
-  mayAddKiosk: (isStolen) => !isStolen,
-  mayAddItself: (isJoining) => isJoining,
 };

@@ -127,14 +127,10 @@ export class SplitBrainGuard {
     if (soldMs !== null) this.peerCommandAt = findLatest(this.peerCommandAt, now() - soldMs);
   }
 
-  /**
-   * Records a peer's log status from a handshake, if its log has diverged from ours. Removed peers are ignored, except those that were
-   * dropped by a recovery.
-   */
+  /** Records a peer's log status from a handshake, if its log has diverged from ours. */
   onPeerLogStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
-    const wasDropped = this.buildLocalLog(now).recoveries.some(({ before: formerMembers }) => formerMembers.includes(from.kiosk));
-    if ((this.deps.replica.findRemovalSlot(from) !== null && !wasDropped) || !haveLogsDiverged(status, this.logStatus(now))) return;
+    if (!haveLogsDiverged(status, this.logStatus(now))) return;
     this.otherLogs.record(from.kiosk, status, now);
     this.reevaluate();
   }

@@ -1,4 +1,4 @@
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { Driver } from '../kiosk/driver';
 import type { Message } from '../log/messages';
@@ -33,14 +33,12 @@ export class HistoryExchange {
     this.requestPage();
   }
 
-  /** Handles a `history-request` or `history-page` message and returns true. Returns false for any other message. */
+  /** Handles a message about the archive and returns true. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
-    if (message.t === 'history-request') {
-      void this.sendPage(from, message);
-      return true;
-    }
-    if (message.t !== 'history-page') return false;
-    if (this.request?.kiosk === from && this.request.to === message.to) void this.receivePage(message);
+    if (message.t === 'history-request') void this.sendPage(from, () => this.history.readPage(message.to, message.bytes));
+    else if (message.t === 'archive-request') void this.sendPage(from, () => this.readLogPage(message.from));
+    else if (message.t !== 'history-page') return false;
+    else if (this.request?.kiosk === from && this.request.to === message.to) void this.receivePage(message);
     return true;
   }
 
@@ -55,15 +53,21 @@ export class HistoryExchange {
     this.links.send(kiosk, { t: 'history-request', to, bytes: this.sizer.bytes });
   }
 
-  private async sendPage(to: KioskId, { to: slot, bytes }: Extract<Message, { t: 'history-request' }>): Promise<void> {
+  private async readLogPage(from: Slot): Promise<Message | null> {
+    const entries = (await this.history.readForward(from)).map(({ slot, ballot, value }) => ({ slot, ballot, value }));
+    const { commitIndex: chosen, generation, recovery } = this.driver.view();
+    return entries.length === 0 ? null : { t: 'log-page', entries, chosen, generation, recovery };
+  }
+
+  private async sendPage(to: KioskId, read: () => Promise<Message | null>): Promise<void> {
     if (this.isSending) return;
     this.isSending = true;
     try {
-      const page = await this.history.readPage(slot, bytes);
+      const page = await read();
       if (page !== null) this.links.send(to, page);
     } catch (error) {
       // A read error must not stop this kiosk. The requester will ask again, or try another kiosk.
-      this.log(`can't read the history up to slot ${slot} for kiosk ${to}: ${(error as Error).message}`);
+      this.log(`can't read the history for kiosk ${to}: ${(error as Error).message}`);
     } finally {
       this.isSending = false;
     }

@@ -8,6 +8,7 @@ import { type Effect, Engine, type Event, type StopReason, TICK_MS } from '../en
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { ALPHA } from '../paxos';
+import { SimulatedKeyring } from '../simulator/keyring';
 import { Tickets } from '../tickets';
 import { Driver, type DriverListener } from './driver';
 
@@ -60,7 +61,7 @@ async function bootstrapDriver() {
       batchesInFlight: 2,
       snapshotIntervalSlots: 1_000,
       snapshotIntervalCommands: 1_000,
-      listStolen: () => [],
+      keyring: new SimulatedKeyring(),
       // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
       createApplication: (snapshot) => new Tickets(snapshot),

@@ -17,7 +17,7 @@ const BATCH_GROWTH_MIN = 2;
 const BATCH_MAX = 256;
 
 /** The effects that the driver does not execute itself, but passes to its listener. */
-export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'log' | 'stop' }>;
+export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'standings' | 'refused-message' | 'log' | 'stop' }>;
 
 export interface DriverListener {
   readonly links: { send(to: KioskId, message: Message): void };

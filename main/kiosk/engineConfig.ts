@@ -38,7 +38,7 @@ export function createEngineConfig(
     clock: Date.now,
     supports: COMMANDS_VERSION,
     bootstrapVersion: COMMANDS_VERSION,
-    listStolen: () => files.keyring.serialize().stolen,
+    keyring: files.keyring,
     dataFolder,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,

@@ -12,7 +12,6 @@ import { appError, describeError, type LocalizedMessage, localized, toEnglish } 
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type StopReason } from '../engine';
 import { History } from '../history/history';
-import { commandsIn, type Value } from '../log/values';
 import { Links } from '../mesh/links';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
 import { RetiredKiosksNote } from '../operator/retiredKiosks';
@@ -342,17 +341,21 @@ class Kiosk implements DriverListener {
       case 'applied':
         this.history.add(effect.entry);
         this.links.onApplied(effect.entry.value);
-        if (mayChangeStandings(effect.entry.value)) this.syncRoster();
         return;
       case 'installed': {
         const { slot, hash } = effect.snapshot;
         this.history.setSnapshotBase({ slot, hash });
         this.links.learnMemberAddresses();
-        this.syncRoster();
         this.options.log(`this kiosk was far behind and continues from the state of slot ${slot}; older history follows`);
         this.links.historyExchange.tick();
         return;
       }
+      case 'standings':
+        this.syncRoster();
+        return;
+      case 'refused-message':
+        this.links.onRefusedMessage(effect.kiosk);
+        return;
       case 'log':
         this.options.log(effect.line);
         return;
@@ -392,12 +395,18 @@ class Kiosk implements DriverListener {
         // End the process even if the disk fails.
         await store.retire(stop.why).catch(({ message }: Error) => this.options.log(message));
         return this.onFatal(new Error(stop.why));
+      case 'deceived': {
+        const why = `kiosk ${this.options.kiosk} was given false entries by a stolen or retired kiosk`;
+        // The keyring comes first. After a crash in between, the false log is still there, and is found out again.
+        await this.files.updateKeyring((keyring) => keyring.forget(stop.falseEnrolments, stop.falseThefts));
+        return this.onEngineStopped({ kind: 'divergence', why });
+      }
       case 'too_old':
         return driver.fail(appError('too_old', stop.version));
     }
   }
 
-  /** Updates the keyring with the log's enrolments and thefts, and adds the enrolled kiosks' addresses to the address book. */
+  /** Updates the keyring with the log's enrolments, thefts and retirements, and adds the enrolled kiosks' addresses to the address book. */
   private syncRoster(): void {
     void syncKeyringWithLog({ files: this.files, engine: this.engine });
     this.retiredKiosks.update(this.engine.tickets);
@@ -472,11 +481,6 @@ class Kiosk implements DriverListener {
     await Promise.all([driver.flushFences(), this.retiredKiosks.flush(), this.pins.flush(), this.incidents.flush()]);
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
-}
-
-/** Reports whether an entry may enrol, add, retire or lock out a kiosk. */
-function mayChangeStandings(value: Value): boolean {
-  return value.kind === 'recovery' || commandsIn(value).some(({ op }) => op === 'enrol' || op === 'stolen' || op === 'change');
 }
 
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {

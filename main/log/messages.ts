@@ -4,13 +4,21 @@ import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../.
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { portSchema } from '../../shared/domain/site';
 import { createMessageSchema } from '../paxos';
+import { epochListSchema } from './epochs';
 import { SHOP_SCHEMAS } from './values';
 
 const HISTORY_ENTRIES_MAX = 1_024;
 
+const paxosMessageSchema = createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES);
+const PAXOS_TYPES: ReadonlySet<string> = new Set(paxosMessageSchema.options.map((option) => option.shape.t.value));
+
 /** All messages between kiosks, including those of Paxos. They have no sender field, because the link identifies the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
-  ...createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES).options,
+  ...paxosMessageSchema.options,
+  /** The sender's epochs. They are sent when they change, and for as long as they differ from the receiver's. */
+  epochListSchema.extend({ t: z.literal('epochs'), wantsResponse: z.boolean() }),
+  /** Requests a `log-page` with compacted entries, starting at `from`. The peer reads them from its archive. */
+  z.object({ t: z.literal('archive-request'), from: z.int().min(1) }),
   /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. */
   z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
   /** The response to `history-request`: consecutive entries ending at slot `to`. `before` is the state hash before the first entry. */
@@ -29,6 +37,10 @@ export const messageSchema = z.discriminatedUnion('t', [
   }),
 ]);
 export type Message = z.infer<typeof messageSchema>;
+
+export function isPaxosMessage(message: Message): message is z.infer<typeof paxosMessageSchema> {
+  return PAXOS_TYPES.has(message.t);
+}
 
 /** The maximum length of a handshake's `recoveries` and `remembers` lists, which have one item per incarnation. */
 const INCARNATIONS_MAX = 1_000;
@@ -50,6 +62,7 @@ export type LogStatus = z.infer<typeof logStatusSchema>;
 
 /** The message that each side sends when a link opens. It carries no credentials, because TLS has already authenticated the kiosk. */
 export const helloSchema = logStatusSchema.extend({
+  ...epochListSchema.shape,
   site: z.string().max(64),
   uid: z.string().max(64),
   protocol: z.int(),

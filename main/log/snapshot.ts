@@ -8,6 +8,7 @@ import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, venueSettingsSchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
+import { epochSchema } from './epochs';
 import { memberSchema, type Shop, SNAPSHOT_PART_KINDS } from './values';
 
 export { getFirstGovernedSlot, type MembershipEntry, SNAPSHOT_PART_BYTES, toMembershipEntry } from '../paxos';
@@ -100,6 +101,10 @@ const rosterSchema = z.strictObject({
 });
 export type RosterState = z.infer<typeof rosterSchema>;
 
+/** An epoch, with the lengths that the roster's lists had when it started. */
+const epochRecordSchema = epochSchema.extend({ enrolledCount: z.int().min(0), stolenCount: z.int().min(0) });
+export type EpochRecord = z.infer<typeof epochRecordSchema>;
+
 /** Records that a ticket was replaced, which gives it a new QR code and invalidates the old one. */
 const replacementSchema = z.strictObject({
   /** The sale's row in the sales table. */
@@ -149,6 +154,7 @@ export const snapshotHeaderSchema = z.strictObject({
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
   /** The enrolled kiosks and the stolen kiosks. Omitted if there are none. */
   roster: rosterSchema.optional(),
+  epochs: z.array(epochRecordSchema).readonly(),
   /** The tickets that were replaced. Omitted if there are none. */
   replacements: z.array(replacementSchema).readonly().optional(),
   /** The number of the oldest row in each table. */

@@ -18,6 +18,8 @@ export const memberSchema = z.strictObject({
   host: hostSchema,
   port: portSchema,
   priority: z.int().min(0).max(255),
+  /** The member's enrolment. Initial members have none here, because theirs are in every site file. */
+  keys: z.unknown().optional(),
 });
 export type Member = paxos.Member;
 

@@ -8,18 +8,15 @@ import { sanitizeForLog } from './refusals';
 
 type RefusalResult = { readonly ok: false } & LinkRefusal;
 
-/**
- * The result of `checkKey`. If `ok` is true, `kiosk` is the owner of the key. If `refusal` is also set, that kiosk may not link, but the
- * handshake continues so that it can be told why.
- */
-export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId; readonly refusal: LinkRefusal | null } | RefusalResult;
+/** The result of `checkKey`. `kiosk` is the owner of the key. */
+export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId } | RefusalResult;
 
 export type Admission = { readonly ok: true; readonly hello: Hello } | RefusalResult;
 
-type KeyOptions = Pick<MeshOptions, 'keyring' | 'acceptsVouched' | 'onLostKioskHandshake'>;
+type KeyOptions = Pick<MeshOptions, 'keyring' | 'onLostKioskHandshake'>;
 
 /** Checks a peer's key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
-export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyOptions, peer: PeerKey | null): KeyCheck {
+export function checkKey({ keyring, onLostKioskHandshake }: KeyOptions, peer: PeerKey | null): KeyCheck {
   if (peer === null) return refuse('no-key', 'it is not a kiosk: it shows no key');
   const identity = keyring.identify(peer.link, peer.chain);
   if (identity === null) {
@@ -27,47 +24,28 @@ export function checkKey({ keyring, acceptsVouched, onLostKioskHandshake }: KeyO
       peer.chain.length === 0 ? 'no-key' : 'unknown-key',
       peer.chain.length === 0
         ? 'it is not a kiosk: its key has no enrolment'
-        : 'its key is not known here: it belongs to another site, or a stolen kiosk has enrolled it',
+        : 'its key is not known here: it belongs to another site, or a stolen or retired kiosk has enrolled it',
     );
   }
   keyring.markVouched(identity);
   const { kiosk } = identity;
-  const trust = keyring.trustLevel(kiosk);
-  if (trust === 'lost') {
+  if (keyring.trustLevel(kiosk) === 'lost') {
     onLostKioskHandshake(kiosk);
     return refuse(
       'before-restore',
       `it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`,
     );
   }
-  if (trust === 'stolen')
-    return {
-      ok: true,
-      kiosk,
-      refusal: { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, isStolen: true },
-    };
-  if (trust === 'pinned' || acceptsVouched(kiosk)) return { ok: true, kiosk, refusal: null };
-  const message = `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`;
-  return { ok: true, kiosk, refusal: { reason: 'unlisted', message } };
-}
-
-/** Returns why a peer with this key may not link now, or null if it may. */
-export function findKeyRefusal(check: KeyCheck): LinkRefusal | null {
-  return check.ok ? check.refusal : check;
+  return { ok: true, kiosk };
 }
 
 /**
- * Validates a peer's hello and decides whether to link with it. The peer must have the same protocol version and belong to the same site,
- * and its key must match the kiosk id that it claims. Membership is not checked here, but when votes are counted.
+ * Validates a peer's hello. The peer must have the same protocol version and belong to the same site,
+ * and its key must match the kiosk id that it claims. Its standing is checked afterwards, by `findLinkRefusal`.
  */
-export function admit(
-  { hello: self, onUnlistedKiosk }: Pick<MeshOptions, 'hello' | 'onUnlistedKiosk'>,
-  value: unknown,
-  check: KeyCheck,
-): Admission {
+export function admit({ hello: self }: Pick<MeshOptions, 'hello'>, value: unknown, check: KeyCheck): Admission {
   if (!check.ok) return check;
-  const { kiosk, refusal } = check;
-  if (refusal?.isStolen) return { ok: false, ...refusal };
+  const { kiosk } = check;
   // Check the protocol version before parsing, because another version's hello may have a different shape.
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
   if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION)
@@ -86,9 +64,17 @@ export function admit(
       `kiosk ${kiosk} belongs to site ${sanitizeForLog(hello.site)} (uid ${sanitizeForLog(hello.uid)}), kiosk ${self.kiosk} to site ${self.site} (uid ${self.uid}): give both the same site file`,
     );
   }
-  if (refusal === null) return { ok: true, hello };
-  onUnlistedKiosk(hello);
-  return { ok: false, ...refusal };
+  return { ok: true, hello };
+}
+
+/** Checks again a peer that was admitted earlier. Returns why it may not be linked now, or null if it may. */
+export function findRefusal(
+  options: KeyOptions & Pick<MeshOptions, 'findLinkRefusal'>,
+  key: PeerKey | null,
+  hello: Hello,
+): LinkRefusal | null {
+  const check = checkKey(options, key);
+  return check.ok ? options.findLinkRefusal(hello) : { reason: check.reason, message: check.message };
 }
 
 function refuse(reason: LinkReason, message: string): RefusalResult {

@@ -4,7 +4,7 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { Budget } from '../budget';
 import type { PeerKey } from '../site/peerKey';
 import { formatAddress } from './addresses';
-import { admit, checkKey, findKeyRefusal } from './admission';
+import { admit, checkKey } from './admission';
 import type { HostResolver } from './hostResolver';
 import { type AddressGroup, Meter } from './meter';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
@@ -207,8 +207,8 @@ export class Dialer {
       if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
       if (socket.active) return this.logAndFail(this.describeFailure(error));
-      // The refusal may claim that this kiosk was removed or stolen. Act on it only if the peer's own key is trusted.
-      if (findKeyRefusal(checkKey(options, key)) === null) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
+      // Check the key again, because the log may have given its number to another key since the handshake.
+      if (checkKey(options, key).ok) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       this.logAndFail(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });
     socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, key, address));

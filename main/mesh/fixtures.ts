@@ -10,7 +10,7 @@ import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, type PrivateKeys, signEnrolment } from '../site/keys';
 import { Mesh } from './mesh';
-import type { LinkRefusal, PairingHandler, PeerAddress } from './options';
+import type { LinkRefusal, PairingHandler, PeerAddress, RefusalNotice } from './options';
 import type { LinkKeys } from './tls';
 
 export const UID = 'uid00000';
@@ -67,6 +67,8 @@ export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello 
     recoveries: [],
     supports: 1,
     remembers: [],
+    applied: 0,
+    epochs: [],
     ...overrides,
   };
 }
@@ -83,10 +85,8 @@ export class TestMesh {
   readonly messages: Message[] = [];
   readonly refusals: string[] = [];
   readonly incidents: MeshIncident[] = [];
-  /** The slots at which other kiosks have reported that this one was removed. */
-  readonly removed: number[] = [];
-  /** The peers that have reported a different log. "2 of 3" means that kiosk 2 has a log of generation 3. */
-  readonly otherLogs: string[] = [];
+  /** What other kiosks have told this one when they refused a link. */
+  readonly notices: RefusalNotice[] = [];
   /** The kiosks from before a restore that have proved their keys. */
   readonly lostKeys: number[] = [];
   private readonly waiters = new Set<() => void>();
@@ -143,7 +143,6 @@ export class TestNetwork {
       host?: string;
       findLinkRefusal?: (hello: Hello) => LinkRefusal | null;
       keyring?: Keyring;
-      acceptsVouched?: () => boolean;
       onPairing?: PairingHandler;
     } = {},
   ): Promise<TestMesh> {
@@ -152,14 +151,9 @@ export class TestNetwork {
       hello: makeHello(kiosk, options.hello),
       buildDynamicHello: () => makeHello(kiosk, options.hello),
       findLinkRefusal: options.findLinkRefusal ?? (() => null),
-      acceptsVouched: options.acceptsVouched ?? (() => true),
-      onUnlistedKiosk: (hello) => node.record(node.refusals, `unlisted at port ${hello.port}`),
       onLostKioskHandshake: (other) => node.record(node.lostKeys, other),
       onPairing: options.onPairing ?? ((socket) => socket.destroy()),
-      onReportedStolen: () => node.record(node.refusals, 'told that it is stolen'),
-      onDuplicateId: () => undefined,
-      onRemoved: (slot) => node.record(node.removed, slot),
-      onOtherLog: (other, { generation }) => node.record(node.otherLogs, `${other} of ${generation}`),
+      onRefusedBy: (_other, notice) => node.record(node.notices, notice),
       listen: { host: options.host ?? HOST, port: options.port ?? 0 },
       keys,
       keyring: options.keyring ?? new Keyring(keys.uid, keys.pins),

@@ -1,4 +1,4 @@
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { MeshIncident } from '../../shared/domain/incidents';
@@ -18,7 +18,7 @@ import { APP_VERSION } from '../version';
 import { AddressBook, chooseListenHost } from './addresses';
 import type { Discovery } from './discovery';
 import { Mesh } from './mesh';
-import type { LinkRefusal, MeshOptions, PairingHandler, PeerAddress } from './options';
+import type { DynamicHello, LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from './options';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
@@ -29,6 +29,8 @@ const PEER_SILENCE_TIMEOUT_MS = 3_000;
  * running kiosk redials every few seconds, so this leaves a wide margin.
  */
 const LOST_KIOSK_TTL_MS = 15_000;
+
+const NO_LOG: LogStatus = { generation: 0, recovery: '', openMs: null, soldMs: null, recoveries: [] };
 
 export interface LinksDeps {
   readonly self: KioskSpec;
@@ -52,8 +54,6 @@ export class Links {
   private discovery: Discovery | null = null;
   private discoveryTimer: NodeJS.Timeout | undefined;
   private closePromise: Promise<void> | null = null;
-  /** Kiosks that are being added to the site. They may link even if they were removed earlier, or if their key is not in the log yet. */
-  private readonly joiningKiosks = new Set<KioskId>();
   /** When each disconnected kiosk was last heard from, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The hello and the IP address of each linked kiosk. */
@@ -109,42 +109,24 @@ export class Links {
   }
 
   private async startMesh(): Promise<void> {
-    const { self, files, engine, driver, feed, log } = this.deps;
+    const { self, files, driver, log } = this.deps;
     this.mesh = await Mesh.start({
       hello: this.buildHello(),
-      buildDynamicHello: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.observedVotes(to)] }),
-      findLinkRefusal: (hello) => {
-        const removedFrom = this.joiningKiosks.has(hello.kiosk) ? null : engine.findRemovalSlot(hello);
-        this.reportPeerLogStatus(hello, hello);
-        return findLinkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.refuseDuplicate(hello);
-      },
-      acceptsVouched: (kiosk) => this.acceptsVouched(kiosk),
-      onUnlistedKiosk: (hello) => this.addresses.learn([hello]),
+      buildDynamicHello: (to) => this.buildDynamicHello(to),
+      findLinkRefusal: (hello) => this.findLinkRefusal(hello),
       onLostKioskHandshake: (kiosk) => {
         this.lostSeenAt.set(kiosk, performance.now());
         this.deps.onLostKiosk();
       },
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
-      onRemoved: (removedFrom) => driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
-      onReportedStolen: () => this.onReportedStolen(),
-      onDuplicateId: () => {
-        this.hasDuplicateId = true;
-        feed.scheduleUpdate();
-      },
-      onOtherLog: (kiosk, status) => this.reportPeerLogStatus({ kiosk, incarnation: '' }, status),
+      onRefusedBy: (kiosk, notice) => this.onRefusedBy(kiosk, notice),
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
       keys: files.keys,
       keyring: files.keyring,
       peers: this.addresses.peers(),
       onConnected: (hello, address) => this.onConnected(hello, address),
       onDisconnected: (kiosk) => this.onDisconnected(kiosk),
-      onMessage: (from, message) => {
-        // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
-        if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (message.t === 'addresses') return this.addresses.learnFromPeer(message.addresses);
-        if (this.reports.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
-        driver.dispatch({ type: 'message', from, message });
-      },
+      onMessage: (from, message) => this.onMessage(from, message),
       // The message might say that this kiosk has stopped selling, so log it only after that state is saved in the fence file.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
       onIncident: this.deps.onIncident,
@@ -177,7 +159,7 @@ export class Links {
   }
 
   send(to: KioskId, message: Message): void {
-    this.mesh?.send(to, message);
+    if (this.deps.engine.peers.mayTell(to, message.t)) this.mesh?.send(to, message);
   }
 
   relink(): void {
@@ -191,6 +173,15 @@ export class Links {
     this.mesh?.closeDisallowedLinks();
   }
 
+  onRefusedMessage(kiosk: KioskId): void {
+    this.mesh?.logRefusal(
+      this.deps.engine.peers.standing(kiosk) === 'diverged'
+        ? `kiosk ${kiosk} has a log that contradicts this one, and is ignored: a stolen or retired kiosk has deceived one of the two`
+        : `ignored commands from kiosk ${kiosk}: they name another kiosk, or one that may not send any`,
+    );
+    this.deps.onIncident({ kind: 'refused-message', reason: 'not-allowed', kiosk });
+  }
+
   learnSiteAddresses(site: SiteFile): void {
     this.addresses.learnFromSite(site);
   }
@@ -198,7 +189,6 @@ export class Links {
   /** Learns the membership and the addresses from a log entry that was just applied. */
   onApplied(value: Value): void {
     if (value.kind === 'founding' || value.kind === 'configuration') this.addresses.learn(value.members);
-    if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joiningKiosks.delete(kiosk);
   }
 
   /** Learns the members' addresses from the application's state. This is needed because `onApplied` never sees entries in a snapshot. */
@@ -217,7 +207,6 @@ export class Links {
     if (command.op !== 'change') return;
     const { change } = command;
     const { kind, kiosk } = change;
-    if (kind === 'add' || kind === 'readmit') this.joiningKiosks.add(kiosk);
     // Ignore an address change while the kiosk is still linked. Otherwise use the new address at once, because the site may need that kiosk
     // for a majority.
     if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
@@ -230,15 +219,62 @@ export class Links {
     return this.closePromise;
   }
 
-  /**
-   * Reports whether a vouched peer may link. Another kiosk vouches for such a peer's key, but the key is not in the site file or the log.
-   *
-   * Normally the peer must be a member or about to become one. While no leader is reachable, any vouched peer is accepted, because this
-   * kiosk might have missed its enrolment and might need it for a majority.
-   */
-  private acceptsVouched(kiosk: KioskId): boolean {
+  private onMessage(from: Identity, message: Message): void {
     const { engine, driver } = this.deps;
-    return !engine.canPropose || this.joiningKiosks.has(kiosk) || driver.view().members.some((member) => member.kiosk === kiosk);
+    if (!engine.peers.believes(from.kiosk, message.t)) return;
+    // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
+    if (message.t === 'forward' && engine.peers.isOriginProved(from.kiosk, message))
+      for (const command of message.commands) this.learnAddress(command);
+    if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
+    else if (!this.reports.onMessage(from.kiosk, message) && !this.historyExchange.onMessage(from.kiosk, message))
+      driver.dispatch({ type: 'message', from, message });
+  }
+
+  /** A kiosk that dials sends its hello before it knows whether the peer may link, so each part is left out unless the peer may be told. */
+  private buildDynamicHello(to: KioskId): DynamicHello {
+    const { peers, guard } = this.deps.engine;
+    return {
+      ...(peers.mayTell(to, 'log-status') ? guard.logStatus(this.deps.driver.now()) : NO_LOG),
+      ...(peers.mayTell(to, 'epochs') ? peers.epochs : { applied: 0, epochs: [] }),
+      remembers: peers.mayTell(to, 'remembered-votes') ? [...this.deps.engine.observedVotes(to)] : [],
+    };
+  }
+
+  private findLinkRefusal(hello: Hello): LinkRefusal | null {
+    const { self, engine, driver } = this.deps;
+    const { kiosk } = hello;
+    const logStatus = engine.guard.logStatus(driver.now());
+    this.reportPeerLogStatus(hello, hello);
+    if (haveLogsDiverged(hello, logStatus) && engine.peers.mayTell(kiosk, 'log-status')) {
+      const message = `since a recovery kiosk ${kiosk} (generation ${hello.generation}) and kiosk ${self.id} (generation ${logStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`;
+      return { reason: 'other-log', message, logStatus };
+    }
+    const bar = engine.peers.findBar(hello, hello);
+    if (bar === null) return this.refuseDuplicate(hello);
+    const { standing, notice } = bar;
+    if (standing === 'stolen')
+      return { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, ...notice };
+    if (standing !== 'vouched')
+      return { reason: 'retired', message: `kiosk ${kiosk} was removed from the site; add it again with add_kiosk ${kiosk}`, ...notice };
+    // Note the address, so that the operator can see that kiosk and add it.
+    this.addresses.learn([hello]);
+    return {
+      reason: 'unlisted',
+      message: `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`,
+    };
+  }
+
+  private onRefusedBy(kiosk: KioskId, { removedFrom, isStolen, isDouble, logStatus }: RefusalNotice): void {
+    const { engine, driver, feed } = this.deps;
+    if (engine.peers.believes(kiosk, 'you-are-barred')) {
+      if (removedFrom !== undefined) driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom } });
+      if (isStolen) this.onReportedStolen();
+    }
+    if (isDouble && engine.peers.believes(kiosk, 'you-run-twice')) {
+      this.hasDuplicateId = true;
+      feed.scheduleUpdate();
+    }
+    if (logStatus !== undefined) this.reportPeerLogStatus({ kiosk, incarnation: '' }, logStatus);
   }
 
   private onReportedStolen(): void {
@@ -270,13 +306,13 @@ export class Links {
   }
 
   private onConnected(hello: Hello, address: string): void {
-    const { self, engine, driver } = this.deps;
+    const { self, files, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
     this.addresses.learn([hello]);
     driver.dispatch({ type: 'handshake', from: hello, status: hello, linked: true });
     const observedVote = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
-    driver.dispatch({ type: 'connected', peer: { ...hello, observedVote } });
+    driver.dispatch({ type: 'connected', peer: { ...hello, keys: files.keyring.get(hello.kiosk), observedVote }, epochs: hello });
     this.reports.onConnected(hello.kiosk);
     this.linkedPeers.set(hello.kiosk, { hello, address });
     this.shareAddresses();
@@ -320,25 +356,4 @@ export class Links {
     const versions = { protocol: PROTOCOL_VERSION, version: APP_VERSION, supports: COMMANDS_VERSION };
     return { site, uid, kiosk, incarnation, name, host, port, priority, ...versions };
   }
-}
-
-/**
- * Returns the refusal for a peer that has a different log or was removed from the site, or null if the peer may link.
- * @param ownStatus the status of this kiosk's log
- * @param removedFrom the slot at which the peer was removed, or null
- */
-function findLinkRefusal(hello: Hello, self: KioskId, ownStatus: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
-  if (haveLogsDiverged(hello, ownStatus)) {
-    return {
-      reason: 'other-log',
-      message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${ownStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
-      standing: ownStatus,
-    };
-  }
-  if (removedFrom === null) return null;
-  return {
-    reason: 'retired',
-    message: `kiosk ${hello.kiosk} was removed from the site at slot ${removedFrom}; add it again with add_kiosk ${hello.kiosk}`,
-    removedFrom,
-  };
 }

@@ -6,7 +6,7 @@ import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../log/messages';
 import { readPeerKey } from '../site/peerKey';
-import { admit, checkKey, findKeyRefusal } from './admission';
+import { admit, checkKey, findRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
 import { type AddressGroup, type Meter, startMeteredTls } from './meter';
 import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
@@ -210,14 +210,9 @@ export class Listener {
     const key = readPeerKey(tlsSocket);
     // A peer can leave this connection pending for a while before choosing it as the link, and may be marked as stolen meanwhile. The mesh
     // does not close pending connections, so check the key again before acting on anything that the peer sends.
-    const ifStillTrusted = (act: (value: unknown) => void) => (value?: unknown) => {
-      if (findKeyRefusal(checkKey(this.options, key)) === null) act(value);
-      else socket.disconnect(true);
-    };
-    socket.on(
-      LINK_REFUSED_EVENT,
-      ifStillTrusted((refusal) => this.callbacks.onRefusedBy(hello.kiosk, refusal)),
-    );
+    socket.once(LINK_REFUSED_EVENT, (refusal) => {
+      if (checkKey(this.options, key).ok) this.callbacks.onRefusedBy(hello.kiosk, refusal);
+    });
     socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
       this.limiter.markAuthenticated(tlsSocket);
@@ -225,7 +220,7 @@ export class Listener {
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };
     if (isDecider) link();
-    else socket.once(SELECT_LINK_EVENT, ifStillTrusted(link));
+    else socket.once(SELECT_LINK_EVENT, () => (findRefusal(this.options, key, hello) === null ? link() : socket.disconnect(true)));
   }
 }
 

@@ -2,14 +2,14 @@ import type { KioskId } from '../../shared/ballot';
 import { describeIssue } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { type Hello, logStatusSchema, type Message, messageSchema } from '../log/messages';
+import { type Hello, type Message, messageSchema } from '../log/messages';
 import type { PeerKey } from '../site/peerKey';
-import { checkKey, findKeyRefusal } from './admission';
+import { findRefusal } from './admission';
 import { Dialer } from './dialer';
 import { HostResolver } from './hostResolver';
 import { Listener } from './listener';
 import { createWorkBudget } from './meter';
-import type { LinkCallbacks, LinkRefusal, LinkSocket, MeshOptions, PeerAddress } from './options';
+import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
 import { RefusalLog, sanitizeForLog } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
 
@@ -136,23 +136,27 @@ export class Mesh {
     }
   }
 
+  /** Logs a line, unless it was logged within the last minute. */
+  logRefusal(message: string): void {
+    this.refusals.add(message);
+  }
+
   /** Drops all links so that they are redialled. Call it when a new handshake is needed, as after a recovery. */
   relink(): void {
     for (const [kiosk, { socket }] of [...this.links]) this.dropLink(kiosk, socket);
   }
 
   /**
-   * Closes the links that are no longer allowed: at once if the peer's key is refused, and after `REMOVED_GRACE_MS` if the peer was
-   * removed. Call it regularly, and whenever the keyring changes.
+   * Closes the links that are no longer allowed: after `REMOVED_GRACE_MS` if the peer was retired, and otherwise at
+   * once. Call it regularly, and whenever the keyring changes.
    */
   closeDisallowedLinks(): void {
     const now = performance.now();
     for (const [kiosk, { socket, hello, key }] of [...this.links]) {
-      const keyRefusal = findKeyRefusal(checkKey(this.options, key));
-      const refusal = keyRefusal ?? this.options.findLinkRefusal(hello);
+      const refusal = findRefusal(this.options, key, hello);
       const since = this.disallowedSince.get(socket) ?? now;
       if (refusal === null) this.disallowedSince.delete(socket);
-      else if (keyRefusal === null && now - since < REMOVED_GRACE_MS) this.disallowedSince.set(socket, since);
+      else if (refusal.reason === 'retired' && now - since < REMOVED_GRACE_MS) this.disallowedSince.set(socket, since);
       else {
         this.refusals.add(`ended a link: ${refusal.message}`);
         socket.emit(LINK_REFUSED_EVENT, refusal);
@@ -163,12 +167,8 @@ export class Mesh {
 
   private onRefusedBy(kiosk: KioskId, value: unknown): void {
     if (this.closed) return;
-    const { removedFrom, isStolen, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
-    if (typeof removedFrom === 'number' && Number.isSafeInteger(removedFrom)) this.options.onRemoved(removedFrom);
-    if (isStolen === true) this.options.onReportedStolen();
-    if (isDouble === true) this.options.onDuplicateId();
-    const parsed = logStatusSchema.safeParse(standing);
-    if (parsed.success) this.options.onOtherLog(kiosk, parsed.data);
+    const notice = refusalNoticeSchema.safeParse(value);
+    if (notice.success) this.options.onRefusedBy(kiosk, notice.data);
   }
 
   /** Closes all links without calling `onDisconnected`. The peers see closed sockets. */

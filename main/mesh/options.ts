@@ -1,7 +1,9 @@
 import type { TLSSocket } from 'node:tls';
-import type { KioskId, Slot } from '../../shared/ballot';
+import { z } from 'zod';
+import { type KioskId, slotSchema } from '../../shared/ballot';
 import type { LinkReason, MeshIncident } from '../../shared/domain/incidents';
-import type { Hello, LogStatus, Message } from '../log/messages';
+import type { EpochList } from '../log/epochs';
+import { type Hello, type LogStatus, logStatusSchema, type Message } from '../log/messages';
 import type { Keyring } from '../site/keyring';
 import type { PeerKey } from '../site/peerKey';
 import type { AddressGroup } from './meter';
@@ -25,43 +27,40 @@ export interface PeerAddress extends Address {
  */
 export type PairingHandler = (socket: TLSSocket, peer: PeerKey, onAuthenticated: () => void) => void;
 
-/** The reason for refusing a link, as it is sent to the refused kiosk. The field names are part of the wire format. */
-export interface LinkRefusal {
+/** What a refusal can tell the refused kiosk about itself. */
+export const refusalNoticeSchema = z.object({
+  /** If the refused kiosk has been removed from the site, the slot at which its membership ended. */
+  removedFrom: slotSchema.optional(),
+  /** True if the refused kiosk has been reported as stolen. */
+  isStolen: z.boolean().optional(),
+  /** True if another machine is already linked under the refused kiosk's id. */
+  isDouble: z.boolean().optional(),
+  /** The status of the refusing kiosk's log. Present only if the link was refused because the two kiosks have different logs. */
+  logStatus: logStatusSchema.optional(),
+});
+export type RefusalNotice = z.infer<typeof refusalNoticeSchema>;
+
+/** The reason for refusing a link, as it is sent to the refused kiosk. */
+export interface LinkRefusal extends RefusalNotice {
   readonly reason: LinkReason;
   readonly message: string;
-  /** If the refused kiosk has been removed from the site, the slot at which its membership ended. */
-  readonly removedFrom?: Slot;
-  /** True if the refused kiosk has been reported as stolen. */
-  readonly isStolen?: boolean;
-  /** True if another machine is already linked under the refused kiosk's id. */
-  readonly isDouble?: boolean;
-  /** The status of the refusing kiosk's log. Present only if the link was refused because the two kiosks have different logs. */
-  readonly standing?: LogStatus;
 }
+
+export type DynamicHello = LogStatus & EpochList & Pick<Hello, 'remembers'>;
 
 /** Options and callbacks of a mesh. No callback is called after `close`, and none may throw. */
 export interface MeshOptions {
   /** The fields of this kiosk's handshake message (`Hello`) that never change. */
-  readonly hello: Omit<Hello, keyof LogStatus | 'remembers'>;
+  readonly hello: Omit<Hello, keyof DynamicHello>;
   /** Returns the remaining fields of the handshake message, which change over time or depend on the peer. */
-  buildDynamicHello(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
+  buildDynamicHello(to: KioskId): DynamicHello;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   findLinkRefusal(hello: Hello): LinkRefusal | null;
-  /** Reports whether to accept a kiosk whose key is vouched for but is not yet in the site file or the log (trust level `vouched`). */
-  acceptsVouched(kiosk: KioskId): boolean;
-  /** Called when `acceptsVouched` refuses a kiosk. This lets the operator see that kiosk and add it. */
-  onUnlistedKiosk(hello: Hello): void;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   onLostKioskHandshake(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;
-  /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
-  onRemoved(slot: Slot): void;
-  /** Called when a peer says that this kiosk has been reported as stolen. */
-  onReportedStolen(): void;
-  /** Called when a peer reports that another machine is using this kiosk's id. */
-  onDuplicateId(): void;
-  /** Called when a peer refuses a link because it has a different log. That peer may no longer be a member. */
-  onOtherLog(kiosk: KioskId, status: LogStatus): void;
+  /** Called when a peer refuses a link. Its key is known, but it may have any standing. */
+  onRefusedBy(kiosk: KioskId, notice: RefusalNotice): void;
   /** The address to listen on. Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
   readonly listen: { readonly host: string | undefined; readonly port: number };
   readonly keys: LinkKeys;

@@ -102,14 +102,10 @@ describe('strangers (S15)', () => {
   });
 
   it('the key identifies the sender; another protocol version is refused before its hello is read', () => {
-    const keyOf = (kiosk: number) => ({ ok: true, kiosk, refusal: null }) as const;
-    const self = { hello: makeHello(2), onUnlistedKiosk: () => undefined };
+    const keyOf = (kiosk: number) => ({ ok: true, kiosk }) as const;
+    const self = { hello: makeHello(2) };
     expect(admit(self, makeHello(1), keyOf(1))).toEqual({ ok: true, hello: makeHello(1) });
-    for (const check of [
-      keyOf(3),
-      { ...keyOf(1), refusal: { reason: 'stolen', message: 'stolen', isStolen: true } } as const,
-      { ok: false, reason: 'unknown-key', message: 'unknown' } as const,
-    ])
+    for (const check of [keyOf(3), { ok: false, reason: 'unknown-key', message: 'unknown' } as const])
       expect(admit(self, makeHello(1), check)).toMatchObject({ ok: false });
     for (const value of [null, undefined, 7, 'hello', [], { ...makeHello(1), kiosk: '1' }])
       expect(admit(self, value, keyOf(1))).toEqual({

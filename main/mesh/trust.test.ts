@@ -7,6 +7,7 @@ import { io, Manager } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
+import type { Hello } from '../log/messages';
 import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
@@ -17,7 +18,6 @@ import {
   CONNECT_TIMEOUT_MS,
   FIRST_BYTE_TIMEOUT_MS,
   HELLO_EVENT,
-  LINK_REFUSED_EVENT,
   REMOVED_GRACE_MS,
   SELECT_LINK_EVENT,
   UNAUTHENTICATED_PER_ADDRESS_MAX,
@@ -32,22 +32,29 @@ function makeKeyring({ stolen = [], lost = [] }: { stolen?: number[]; lost?: num
   return new Keyring(UID, keys1.pins, { enrolments: [], stolen, lost });
 }
 
-describe('a stolen kiosk', () => {
-  it('is refused by either side, and told why', async () => {
-    const listener = await network.startMesh(2, keys2, { keyring: makeKeyring({ stolen: [1] }) });
+/** Refuses the kiosks that the keyring lists as stolen, as `Links` does. */
+function refuseStolen(keyring: Keyring) {
+  const findLinkRefusal = ({ kiosk }: Hello): LinkRefusal | null =>
+    keyring.trustLevel(kiosk) === 'stolen' ? { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen`, isStolen: true } : null;
+  return { keyring, findLinkRefusal };
+}
+
+describe('a refused kiosk', () => {
+  it('is told why, whichever side dials', async () => {
+    const listener = await network.startMesh(2, keys2, refuseStolen(makeKeyring({ stolen: [1] })));
     const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
     await listener.waitForRefusal(/kiosk 1 was marked as stolen/);
     expect([listener.links, dialer.links]).toEqual([[], []]);
     const stolenNode = await network.startMesh(2, keys2);
-    const caller = await network.startMesh(1, keys1, { peers: [at(2, stolenNode)], keyring: makeKeyring({ stolen: [2] }) });
+    const caller = await network.startMesh(1, keys1, { peers: [at(2, stolenNode)], ...refuseStolen(makeKeyring({ stolen: [2] })) });
     await caller.waitForRefusal(/kiosk 2 was marked as stolen/);
-    for (const node of [dialer, stolenNode]) await node.waitForRefusal(/told that it is stolen/);
+    for (const node of [dialer, stolenNode]) await node.until(() => node.notices.some(({ isStolen }) => isStolen));
     expect(caller.links).toEqual([]);
   });
 
   it('loses its open link at once, and so does a kiosk that it has enrolled', async () => {
     const keyring = makeKeyring();
-    const one = await network.startMesh(1, keys1, { keyring });
+    const one = await network.startMesh(1, keys1, refuseStolen(keyring));
     const two = await network.startMesh(2, keys2);
     const four = await network.startMesh(4, await enrol(4, keys2));
     one.mesh.setPeers([at(2, two), at(4, four)]);
@@ -55,47 +62,37 @@ describe('a stolen kiosk', () => {
     keyring.markStolen([2]);
     one.mesh.closeDisallowedLinks();
     expect(one.mesh.linkedKiosks()).toEqual([]);
-    await two.waitForRefusal(/told that it is stolen/);
-    await one.waitForRefusal(/no link with kiosk 4 .*a stolen kiosk has enrolled it/);
+    await two.until(() => two.notices.some(({ isStolen }) => isStolen));
+    await one.waitForRefusal(/no link with kiosk 4 .*a stolen or retired kiosk has enrolled it/);
   });
 
-  it.each([SELECT_LINK_EVENT, LINK_REFUSED_EVENT])('cannot send "%s" on a connection that it opened before the theft', async (event) => {
+  it('cannot choose as the link a connection that it opened earlier', async () => {
     const keyring = makeKeyring();
-    const two = await network.startMesh(2, keys2, { keyring });
+    const two = await network.startMesh(2, keys2, refuseStolen(keyring));
     const options = { ...tlsOptions(keys1), transports: ['websocket'], forceNew: true, reconnection: false, auth: makeHello(1) };
     const thief = io(`https://127.0.0.1:${two.mesh.port}`, options);
     network.onCleanup(() => thief.disconnect());
     await new Promise((resolve) => thief.once(HELLO_EVENT, resolve));
     keyring.markStolen([1]);
-    await new Promise((resolve) => thief.emit(event, { isStolen: true, removedFrom: 9 }).once('disconnect', resolve));
-    expect([two.links, two.removed, two.refusals]).toEqual([[], [], []]);
+    await new Promise((resolve) => thief.emit(SELECT_LINK_EVENT).once('disconnect', resolve));
+    expect(two.links).toEqual([]);
   });
 });
 
 describe('a vouched kiosk', () => {
   it('links with one that has never seen its key, only for as long as that one accepts it', async () => {
-    let isAccepted = true;
-    const two = await network.startMesh(2, keys2, { acceptsVouched: () => isAccepted });
+    let refusal: LinkRefusal | null = null;
+    const two = await network.startMesh(2, keys2, { findLinkRefusal: () => refusal });
     const five = await network.startMesh(5, await enrol(5, await enrol(4, keys1)), { peers: [at(2, two)] });
     await Promise.all([two.waitForLinks('+5'), five.waitForLinks('+2')]);
-    isAccepted = false;
+    refusal = { reason: 'unlisted', message: 'kiosk 5 is not in the log' };
     two.mesh.closeDisallowedLinks();
-    await five.waitForRefusal(/it refused: kiosk 5 is neither in the site file nor in the log/);
-    expect(two.refusals).toContain('unlisted at port 7405');
+    await five.waitForRefusal(/it refused: kiosk 5 is not in the log/);
     expect(two.links).toEqual(['+5', '-5']);
     expect(two.incidents.slice(0, 2)).toEqual([
       { kind: 'vouched-link', kiosk: 5, address: '127.0.0.1' },
       { kind: 'refused-link', reason: 'unlisted', kiosk: 5, address: '127.0.0.1' },
     ]);
-  });
-
-  it('is not believed unless it is accepted', async () => {
-    const four = await network.startMesh(4, await enrol(4, keys1), {
-      findLinkRefusal: () => ({ reason: 'retired', message: 'go away', removedFrom: 9 }),
-    });
-    const two = await network.startMesh(2, keys2, { acceptsVouched: () => false, peers: [at(4, four)] });
-    await two.waitForRefusal(/it refused: go away/);
-    expect(two.removed).toEqual([]);
   });
 
   it('shows at most 16 enrolments, so it links only with a kiosk that pins the signer of one of them', async () => {
@@ -188,35 +185,6 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
   expect([authenticated.destroyed, peers[0]!.link]).toEqual([false, derivePublicKeys(keys).link]);
 });
 
-describe('another log of the site', () => {
-  const newerLogRefusal: LinkRefusal = {
-    reason: 'other-log',
-    message: 'kiosk 2 is of generation 2 of the site',
-    standing: { generation: 2, recovery: '9.2:b', openMs: null, soldMs: null, recoveries: [{ incarnation: 'incarnation2', ms: 5 }] },
-  };
-
-  it('is named to the refused kiosk, whichever side dials', async () => {
-    const listener = await network.startMesh(2, keys2, { findLinkRefusal: () => newerLogRefusal });
-    const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
-    await dialer.until(() => dialer.otherLogs.includes('2 of 2'));
-    const caller = await network.startMesh(1, keys1, { findLinkRefusal: () => newerLogRefusal });
-    const callee = await network.startMesh(2, keys2);
-    caller.mesh.setPeers([at(2, callee)]);
-    await callee.until(() => callee.otherLogs.includes('1 of 2'));
-  });
-
-  it('is ignored if the kiosk is stolen', async () => {
-    const stolenNode = await network.startMesh(2, keys2, { findLinkRefusal: () => ({ ...newerLogRefusal, removedFrom: 9 }) });
-    const caller = await network.startMesh(1, keys1, {
-      peers: [at(2, stolenNode)],
-      keyring: makeKeyring({ stolen: [2] }),
-    });
-    await caller.waitForRefusal(/it refused: kiosk 2 is of generation 2/);
-    await stolenNode.waitForRefusal(/refused a link: kiosk 2 is of generation 2/);
-    expect([caller.otherLogs, caller.removed]).toEqual([[], []]);
-  });
-});
-
 describe('a stranger', () => {
   it('cannot take the place of a kiosk, however many silent connections it opens', { timeout: 60_000 }, async () => {
     const listener = await network.startMesh(2, keys2);
@@ -278,7 +246,7 @@ describe.concurrent('after a time limit', () => {
     refusal.now = { reason: 'retired', message: 'it was removed from the site at slot 9', removedFrom: 9 };
     const startedAt = performance.now();
     const timer = setInterval(() => remover.mesh.closeDisallowedLinks(), 50);
-    await removedNode.until(() => removedNode.removed.includes(9));
+    await removedNode.until(() => removedNode.notices.some(({ removedFrom }) => removedFrom === 9));
     clearInterval(timer);
     expect(performance.now() - startedAt).toBeGreaterThan(REMOVED_GRACE_MS - 100);
     expect(remover.refusals.some((message) => message.includes('it was removed from the site at slot 9'))).toBe(true);

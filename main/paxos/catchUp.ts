@@ -89,12 +89,15 @@ export class CatchUp {
       if (slot !== core.log.commitIndex + 1) continue;
       // Ignore a log that belongs to another cluster. The transport should never have connected the two nodes.
       if (value.kind === 'founding' && value.uid !== core.config.uid) return;
+      // A recovery is learned only by a node that has followed that generation from the start.
+      if (value.kind === 'recovery' && value.generation > core.targetLogId.generation) break;
       const stored = core.log.get(slot);
       if (stored === undefined || !isSameBallot(stored.ballot, ballot)) {
         core.log.put(slot, ballot, value);
         core.write({ t: 'learn', slot, ballot, value });
       }
       core.log.markChosen(slot);
+      if (slot > 1 && core.affectsPeers(slot)) break;
     }
     // A duplicate or late page must not trigger another request, because one is already in flight.
     if (core.log.commitIndex === previousCommitIndex) return;

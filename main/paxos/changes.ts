@@ -111,8 +111,8 @@ function findReadyNode(core: Core, election: Election, kioskId: KioskId): Member
   // A node whose software is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < core.config.logVersion()) return null;
   if (neighbour.status.chosen + JOIN_LAG_SLOTS_MAX < core.log.commitIndex || neighbour.status.chosen === 0) return null;
-  const { kiosk, incarnation, name, host, port, priority } = neighbour.peer;
-  return { kiosk, incarnation, name, host, port, priority };
+  const { kiosk, incarnation, name, host, port, priority, keys } = neighbour.peer;
+  return { kiosk, incarnation, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
 }
 
 /**

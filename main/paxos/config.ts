@@ -90,8 +90,10 @@ export interface ReplicaConfig<A extends App = App> {
    * a surviving majority may have chosen other values for their slots.
    */
   readonly shouldDiscardOnRecovery?: (command: A['command']) => boolean;
-  /** Reports whether the application can be restored from a peer's snapshot. If not, the snapshot is dropped. The default is true. */
-  readonly canRestore?: (snapshot: Snapshot<A>) => boolean;
+  /** Reports whether the application can be restored from this peer's snapshot. If not, the snapshot is dropped. The default is true. */
+  readonly canRestore?: (snapshot: Snapshot<A>, from: KioskId) => boolean;
+  /** Reports whether a command may change which peers the transport believes; see `Core.affectsPeers`. The default is false. */
+  readonly affectsPeers?: (command: A['command']) => boolean;
 }
 
 export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
@@ -118,6 +120,7 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     notifiesOriginOnly: () => false,
     shouldDiscardOnRecovery: () => false,
     canRestore: () => true,
+    affectsPeers: () => false,
     ...config,
   };
 }

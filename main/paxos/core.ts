@@ -10,7 +10,17 @@ import type { Message } from './messages';
 import { ObservedVotes } from './observedVotes';
 import type { Rules } from './rules';
 import type { Millis } from './timing';
-import { type Bootstrap, type Command, type Entry, isSameValue, type Member, type RequestId, type Snapshot, type Value } from './values';
+import {
+  type Bootstrap,
+  type Command,
+  commandsIn,
+  type Entry,
+  isSameValue,
+  type Member,
+  type RequestId,
+  type Snapshot,
+  type Value,
+} from './values';
 
 /** The part of a replica's state that survives a restart. `Core` describes the fields. */
 export interface DurableState {
@@ -69,7 +79,8 @@ export class Core {
   /** The highest slot in which this node has voted since startup. */
   lastVotedSlot: Slot = 0;
   private highestPromise: Ballot;
-  private highestRound: number;
+  /** The highest round that this node has seen in any ballot. */
+  highestRound: number;
 
   constructor(
     readonly config: Required<ReplicaConfig>,
@@ -160,6 +171,14 @@ export class Core {
 
   get isVoter(): boolean {
     return isMember(this.voters, this.config.self);
+  }
+
+  /**
+   * Reports whether a committed slot may change which peers are believed, for example because it removes one. A message commits nothing
+   * beyond such a slot, so that the transport can judge the sender anew before it takes any more on that sender's word.
+   */
+  affectsPeers(slot: Slot): boolean {
+    return slot === this.log.configurations.newest?.from || commandsIn(this.log.get(slot)!.value).some(this.config.affectsPeers);
   }
 
   /** Reports whether a command can be dropped from `pending`, because the application has its result or will propose it again by itself. */

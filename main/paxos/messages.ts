@@ -132,8 +132,8 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
       at: z.int().min(0),
       bytes: z.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length <= SNAPSHOT_PART_BYTES),
     }),
-    /** Commands on their way to the leader. `applied` is their origin's last applied slot, and `hops` counts the relays. */
-    z.object({ t: z.literal('forward'), commands: z.array(app.command).min(1), applied: slotSchema, hops: z.int().min(0).max(2) }),
+    /** Commands on their way to the leader. `applied` is their origin's last applied slot. A relay sets `origin` to their sender. */
+    z.object({ t: z.literal('forward'), commands: z.array(app.command).min(1), applied: slotSchema, origin: kioskIdSchema.optional() }),
     /** Asks the leader for a read index. */
     z.object({ t: z.literal('read'), id: app.requestId, hops: z.int().min(0).max(2) }),
     /** The read may be served from the local state as soon as slot `index` is applied. */

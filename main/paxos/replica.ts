@@ -179,6 +179,36 @@ export class Replica<A extends App = App> {
     return this.isReady && !this.routing.reachesLeader && this.election.reachesMajority();
   }
 
+  /** Whether the members that this node knows can't help it: it reaches no leader, and can't expect them to elect one. */
+  get isCutOff(): boolean {
+    return !this.routing.reachesLeader && (this.isStalled || !this.election.reachesMajority());
+  }
+
+  get highestRound(): number {
+    return this.core.highestRound;
+  }
+
+  /** Reports whether any incarnation of a node decides an uncommitted slot, or has yet to see its removal take effect. */
+  isMember(kiosk: KioskId): boolean {
+    const { configurations, commitIndex } = this.core.log;
+    if (commitIndex === 0) return this.core.config.initialMembers.includes(kiosk);
+    const includes = (member: Identity) => member.kiosk === kiosk;
+    return configurations.newest!.members.some(includes) || configurations.findForSlot(commitIndex)!.members.some(includes);
+  }
+
+  /** Returns the uncommitted commands that would add or readmit a node: this node's own and, at the leader, everybody's. */
+  listAdditions(kiosk: KioskId): readonly A['command'][] {
+    return this.routing.listAdditions(kiosk);
+  }
+
+  /** Whether this node has accepted an entry that a node proposed for a slot after its own removal. No correct node does that. */
+  get holdsProposalOfRemovedNode(): boolean {
+    const { log } = this.core;
+    return [...log.range(log.commitIndex + 1, log.last)].some(
+      ({ slot, ballot }) => slot >= (log.configurations.findRemovalSlot(ballot.kiosk) ?? Number.POSITIVE_INFINITY),
+    );
+  }
+
   private get isReady(): boolean {
     return this.core.isBootstrapped && !this.core.isSuspended && this.catchUp.lag === 0;
   }
@@ -314,7 +344,7 @@ export class Replica<A extends App = App> {
         if (this.core.installing && this.leadership?.isServing) this.stepDown();
         return;
       case 'forward':
-        this.routing.onForward(message);
+        this.routing.onForward(from, message);
         return;
       case 'read':
         this.routing.onRead(from, message);
@@ -438,6 +468,7 @@ export class Replica<A extends App = App> {
       const next = log.get(log.commitIndex + 1);
       if (next === undefined || !rules.mayCommit(next.ballot, ballot)) break;
       log.markChosen(log.commitIndex + 1);
+      if (this.core.affectsPeers(log.commitIndex)) break;
     }
     if (log.commitIndex < commitIndex) this.catchUp.requestPage(from.kiosk);
   }

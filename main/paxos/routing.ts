@@ -10,6 +10,7 @@ import type { Leadership, WorkSource } from './leadership';
 import type { MessageOf } from './messages';
 import type { Mark, ProgressMonitor } from './progress';
 import {
+  ALPHA,
   BATCH_BYTES_MAX,
   BATCH_COMMANDS_MAX,
   FORWARD_COMMANDS_MAX,
@@ -32,7 +33,7 @@ import {
 
 // A command or a read passes through two queues: `Routing` at the node where it was submitted, and `WorkQueue` at the leader.
 
-/** How many nodes may relay a command or a read on its way to the leader. */
+/** How many nodes may relay a read on its way to the leader. */
 const HOPS_MAX = 1;
 /** How many relayed reads a node remembers. Forgetting one is harmless, because its origin sends it again. */
 const RELAYED_READS_MAX = 1_000;
@@ -90,7 +91,9 @@ export class Routing {
       }
     }
     for (const { value } of log.range(log.commitIndex + 1, log.last)) {
-      for (const command of commandsIn(value)) if (command.kiosk === config.self.kiosk) pending.set(command.requestId, command);
+      // A proposer could name this node in a command of its own, so only this node's own records may make it resend a command.
+      for (const command of commandsIn(value))
+        if (command.kiosk === config.self.kiosk && !this.resumesAfterRestart(command)) pending.set(command.requestId, command);
     }
     for (const [id, command] of pending) if (decidedIds.has(id) || this.core.isSettled(command)) pending.delete(id);
   }
@@ -110,6 +113,13 @@ export class Routing {
 
   isPending(id: RequestId): boolean {
     return this.commands.has(id);
+  }
+
+  /** Returns the uncommitted commands that would add or readmit a node: this node's own and, at the leader, everybody's. */
+  listAdditions(kiosk: KioskId): readonly Command[] {
+    return [...[...this.commands.values()].map(({ command }) => command), ...this.work.listChanges()].filter(
+      (command) => isMembershipChange(command) && command.change.kiosk === kiosk && ['add', 'readmit'].includes(command.change.kind),
+    );
   }
 
   withdraw(id: RequestId): void {
@@ -164,14 +174,13 @@ export class Routing {
     return null;
   }
 
-  onForward(message: MessageOf<'forward'>): void {
+  onForward(from: Identity, message: MessageOf<'forward'>): void {
     if (this.work.isAccepting) {
       for (const command of message.commands) this.work.enqueue(command, message.applied);
       return;
     }
     const leader = this.servingLeader();
-    if (leader === null || message.hops >= HOPS_MAX) return;
-    this.core.out.send(leader, { ...message, hops: message.hops + 1 });
+    if (leader !== null && message.origin === undefined) this.core.out.send(leader, { ...message, origin: from.kiosk });
   }
 
   onRead(from: Identity, message: MessageOf<'read'>): void {
@@ -258,7 +267,7 @@ export class Routing {
     for (const queued of dueCommands) this.markInFlight(queued);
     for (let offset = 0; offset < dueCommands.length; offset += FORWARD_COMMANDS_MAX) {
       const commands = dueCommands.slice(offset, offset + FORWARD_COMMANDS_MAX).map(({ command }) => command);
-      this.core.out.send(target, { t: 'forward', commands, applied: this.core.applied, hops: 0 });
+      this.core.out.send(target, { t: 'forward', commands, applied: this.core.applied });
     }
   }
 
@@ -416,6 +425,13 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     });
     if (confirmedReads.length > 0) this.reads = this.reads.filter((queued) => !confirmedReads.some(({ id }) => id === queued.id));
     return confirmedReads;
+  }
+
+  /** Returns the membership changes that this leader has queued or proposed. */
+  listChanges(): readonly Command[] {
+    const { log } = this.core;
+    const proposed = this.leadership === null ? [] : [...log.range(log.commitIndex + 1, log.commitIndex + ALPHA)];
+    return [...this.changes.values(), ...proposed.flatMap(({ value }) => (value.kind === 'configuration' ? [value.command] : []))];
   }
 
   pendingAdditions(kiosk: KioskId): readonly ChangeCommand[] {

@@ -113,7 +113,7 @@ export class SnapshotExchange {
     }
     this.download = null;
     const snapshot = { slot: download.slot, hash: download.hash, parts: download.parts };
-    if (computeDigest(snapshot) !== digest || !this.core.config.canRestore(snapshot)) {
+    if (computeDigest(snapshot) !== digest || !this.core.config.canRestore(snapshot, from.kiosk)) {
       this.rejectedAt.set(from.kiosk, this.core.now);
       return;
     }

@@ -11,6 +11,7 @@ import type { Snapshot } from '../log/snapshot';
 import type { Member } from '../log/values';
 import type { Identity } from '../paxos';
 import { Tickets } from '../tickets';
+import { SimulatedKeyring } from './keyring';
 import type { Random } from './random';
 import type { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
@@ -100,9 +101,15 @@ const FENCE_WRITE_MS = 10;
 /** Every record that a kiosk writes is validated, so the schema is compiled for speed. */
 const compiledRecordSchema = z.compile(journalRecordSchema);
 
+export type SimulatedConfig = Omit<
+  EngineConfig,
+  'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'createApplication' | 'keyring'
+>;
+
 /** A simulated kiosk. It runs the production engine on a simulated disk, which may lose unsynced writes in a crash. */
 export class SimulatedKiosk {
   engine: Engine | null = null;
+  readonly keyring = new SimulatedKeyring();
   disk: Disk = { ...EMPTY_DISK, records: [] };
   /** The high-water mark: the number of journal records, as stored outside the data folder. */
   private highWaterMark = 0;
@@ -113,6 +120,8 @@ export class SimulatedKiosk {
   member: Member;
   /** Why the kiosk stopped by itself (its disk lost data, or its software is too old for the log), or null if it did not. */
   stopped: string | null = null;
+  /** Whether an attacker may deceive this kiosk. What it applies is then not checked, and it may stop. */
+  isExposed = false;
   applied: Slot = 0;
   /** When the kiosk last began to write to its disk, in simulated ms. */
   wroteAt = 0;
@@ -137,7 +146,7 @@ export class SimulatedKiosk {
   constructor(
     readonly id: KioskId,
     member: Member,
-    private readonly config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'createApplication'>,
+    private readonly config: SimulatedConfig,
     private readonly rules: EngineRules,
     private readonly variant: InjectedBugs,
     private readonly site: World,
@@ -207,6 +216,7 @@ export class SimulatedKiosk {
       {
         ...this.config,
         self: this.member,
+        keyring: this.keyring,
         mayBootstrap: this.mayBootstrap,
         firstRound: this.epoch * 1_000_000,
         random: () => this.random.next(),
@@ -352,14 +362,14 @@ export class SimulatedKiosk {
         return;
       case 'applied':
         this.applied = effect.entry.slot;
-        this.site.checker.onApplied(this, effect.entry);
+        if (!this.isExposed) this.site.checker.onApplied(this, effect.entry);
         this.site.onApplied(this.id, effect.entry);
         this.site.log(this.id, () => `applies ${formatForTrace(effect.entry)}`);
         return;
       case 'installed':
         this.applied = effect.snapshot.slot;
         this.site.log(this.id, `continues from the snapshot of slot ${effect.snapshot.slot}`);
-        this.site.checker.onSnapshotInstalled(this, effect.snapshot);
+        if (!this.isExposed) this.site.checker.onSnapshotInstalled(this, effect.snapshot);
         this.later(0, () => this.fetchHistory());
         return;
       case 'response':
@@ -367,6 +377,12 @@ export class SimulatedKiosk {
         return;
       case 'read-response':
         this.site.onRead(this, effect.id, effect.confirmed);
+        return;
+      case 'standings':
+        this.learnStandings();
+        return;
+      case 'refused-message':
+        this.site.log(this.id, `does not believe kiosk ${effect.kiosk}`);
         return;
       case 'log':
         this.site.log(this.id, effect.line);
@@ -377,11 +393,20 @@ export class SimulatedKiosk {
     }
   }
 
+  private learnStandings(): void {
+    const { keyring, tickets } = this;
+    const pinned = [...tickets.members, ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
+    for (const { kiosk } of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
+    for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
+    keyring.retired = this.engine!.peers.listRetired() ?? keyring.retired;
+  }
+
   private stop(why: StopReason): void {
     if (why.kind === 'divergence') throw new Error(why.why);
-    this.stopped = why.kind === 'amnesia' ? toEnglish(why.why) : 'update this kiosk';
+    if (why.kind === 'deceived') for (const kiosk of why.falseThefts) this.keyring.levels.delete(kiosk);
+    this.stopped = why.kind === 'amnesia' ? toEnglish(why.why) : why.kind === 'deceived' ? 'it was deceived' : 'update this kiosk';
     this.site.crash(this.id, `stops: ${this.stopped}`);
-    this.site.checker.onStopped(this);
+    if (!this.isExposed) this.site.checker.onStopped(this);
   }
 
   private append({ records, checkpoint }: Extract<Effect, { type: 'append' }>): void {
@@ -501,6 +526,7 @@ export class SimulatedKiosk {
 
 function crashPointBefore(effect: Effect): CrashPoint | null {
   if (effect.type === 'stop' || effect.type === 'log' || effect.type === 'save-fences') return null;
+  if (effect.type === 'standings' || effect.type === 'refused-message') return null;
   if (effect.type === 'read-response') return 'response';
   const isFromLedger = effect.type === 'response' && effect.outcome.kind === 'applied' && effect.outcome.fromLedger;
   return isFromLedger ? 'ledger response' : effect.type;

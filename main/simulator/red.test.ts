@@ -8,7 +8,6 @@ import type { Tickets } from '../tickets';
 import { type RunOptions, runRandomSimulation } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
-import { addStolenKiosk, delayOwnAddition } from './scenarios/roster';
 import { jumpAndReturn, YEAR_MS } from './scenarios/wrongClocks';
 
 /** The maximum number of seeds that are tried for each red variant. A red variant is a deliberate bug that the simulator must catch. */
@@ -498,16 +497,6 @@ describe('red variants', () => {
   ])('%s: caught by the scenario', (_name, change) => {
     expect(jumpAndReturn(1, { variant: onSetBack(() => {}) }, 3, YEAR_MS)).toBe(true);
     expect(() => jumpAndReturn(1, { variant: onSetBack(change) }, 3, YEAR_MS)).toThrow(/after the clocks were corrected/);
-  });
-
-  it('adds a stolen kiosk: caught by the scenario', () => {
-    expect(addStolenKiosk(1)).toMatchObject({ ok: false });
-    expect(addStolenKiosk(1, { rules: { mayAddKiosk: () => true } })).toMatchObject({ ok: true });
-  });
-
-  it('lets a removed kiosk add itself: caught by the scenario', () => {
-    expect(delayOwnAddition(1)).toEqual([1, 2, 3]);
-    expect(delayOwnAddition(1, { rules: { mayAddItself: () => true } })).toEqual([1, 2, 3, 4]);
   });
 
   it('has a split-brain guard that ignores a dispute: caught by the scenario', () => {

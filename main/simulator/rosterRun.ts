@@ -70,7 +70,9 @@ function restoreAll(site: Site): void {
 /** Describes a step of an enrolment or a theft that is still missing from the log, or returns null. `ids` are the original members. */
 function findUndoneStep(site: Site, ids: readonly KioskId[]): string | null {
   const { members, model } = site.checker;
-  const unentered = ids.flatMap((id) => (model.stolen.has(id) ? [] : site.listLockedOut(id))).find((kiosk) => !model.stolen.has(kiosk));
+  const unentered = ids
+    .flatMap((id) => (model.stolen.has(id) ? [] : site.kiosk(id).keyring.reportedThefts))
+    .find((kiosk) => !model.stolen.has(kiosk));
   if (unentered !== undefined) return `the theft of kiosk ${unentered} is not in the log`;
   const stolenMember = members.find(({ kiosk }) => model.stolen.has(kiosk));
   if (stolenMember !== undefined) return `the stolen kiosk ${stolenMember.kiosk} is still a member`;

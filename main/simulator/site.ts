@@ -6,7 +6,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
 import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import { type CommandBody, ENGINE_RULES, type EngineConfig, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
+import { type CommandBody, ENGINE_RULES, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
 import { ALPHA, type Peer } from '../paxos';
@@ -14,7 +14,15 @@ import { member } from '../paxos/fixtures';
 import { fakeEnrolment } from '../tickets/fixtures';
 import { Checker } from './checker';
 import { type Faults, NO_FAULTS } from './faults';
-import { CRASH_POINTS, type CrashPoint, type InjectedBugs, LEDGER_CRASH_POINTS, SimulatedKiosk, type World } from './kiosk';
+import {
+  CRASH_POINTS,
+  type CrashPoint,
+  type InjectedBugs,
+  LEDGER_CRASH_POINTS,
+  type SimulatedConfig,
+  SimulatedKiosk,
+  type World,
+} from './kiosk';
 import { Lines } from './lines';
 import { Random } from './random';
 import { Scheduler } from './schedule';
@@ -92,9 +100,9 @@ export class Site implements World {
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
-  /** If false, links to a kiosk that the log lists as stolen stay open. This simulates the short time before real kiosks close them. */
-  closesLinks = true;
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
+  /** Sees every message that a kiosk sends, whether or not it has a link. */
+  onSent: (from: KioskId, to: KioskId, message: Message) => void = () => {};
   /** Returns the timeout of a new client. With a timeout, the client makes one attempt. With null, it retries until it has a result. */
   drawTimeout: () => number | null = () => null;
   /** The kiosk whose state hash is altered in all messages to and from it, as if its state differed. */
@@ -108,8 +116,6 @@ export class Site implements World {
   readonly schedule = new Scheduler();
   /** Directed pairs of kiosks whose messages are dropped. */
   private readonly cuts = new Set<LinkKey>();
-  /** The kiosks that each kiosk's keyring lists as stolen. A keyring survives crashes and the loss of the data folder. */
-  private readonly lockedOut = new Map<KioskId, readonly KioskId[]>();
   /** Directed pairs of kiosks of which the first believes that it has a link with the second. */
   private readonly links = new Set<LinkKey>();
   /** The requests that wait for a response, by handle. */
@@ -290,19 +296,12 @@ export class Site implements World {
   heal(): void {
     this.log(0, 'all links are restored');
     this.cuts.clear();
-    for (const [id, kiosks] of this.lockedOut) for (const kiosk of kiosks) this.cut(id, kiosk, true);
     for (const a of this.kiosks.keys()) for (const b of this.kiosks.keys()) if (a < b) this.relink(a, b);
   }
 
-  /** Marks a kiosk as stolen in the keyring of kiosk `id`, which ends their link for good. */
+  /** Marks a kiosk as stolen in the keyring of kiosk `id`. */
   lockOut(id: KioskId, stolen: KioskId): void {
-    if (id === stolen || this.listLockedOut(id).includes(stolen)) return;
-    this.lockedOut.set(id, [...this.listLockedOut(id), stolen]);
-    this.cut(id, stolen, true);
-  }
-
-  listLockedOut(id: KioskId): readonly KioskId[] {
-    return this.lockedOut.get(id) ?? [];
+    if (id !== stolen) this.kiosk(id).keyring.reportStolen(stolen);
   }
 
   /** Starts a new machine, which is not a member, and returns its number. */
@@ -477,13 +476,12 @@ export class Site implements World {
     const { options } = this;
     const { keep } = options;
     const capacity = options.mismatched?.kiosk === id ? options.mismatched.capacity : (options.capacity ?? 1_000);
-    const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'createApplication'> = {
+    const config: SimulatedConfig = {
       uid: 'uid00000',
       // Swiss francs exercise cash rounding.
       venueSettings: { ...VENUE_SETTINGS, currency: 'CHF' },
       supports,
       bootstrapVersion: COMMANDS_VERSION,
-      listStolen: () => this.listLockedOut(id),
       dataFolder: `data${id}`,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,
@@ -524,7 +522,6 @@ export class Site implements World {
     const { engine } = kiosk;
     this.schedule.after(TICK_MS, () => {
       if (kiosk.engine !== engine) return;
-      if (this.closesLinks) for (const stolen of kiosk.tickets.roster.stolenKiosks) this.lockOut(kiosk.id, stolen);
       kiosk.input({ type: 'tick' });
       this.tick(kiosk);
     });
@@ -544,6 +541,7 @@ export class Site implements World {
 
   send(from: SimulatedKiosk, to: KioskId, message: Message): void {
     this.checker.onSend(from, message);
+    this.onSent(from.id, to, message);
     this.messageCounts.set(message.t, (this.messageCounts.get(message.t) ?? 0) + 1);
     // Without a link the message is dropped, not queued for later.
     if (!this.links.has(linkKey(from.id, to))) return;
@@ -589,18 +587,30 @@ export class Site implements World {
 
   /** Connects two kiosks after a short delay, provided that both are running and neither direction is cut. */
   private relink(a: KioskId, b: KioskId): void {
-    for (const [self, other] of bothDirections(a, b)) {
-      this.schedule.after(this.random.int(LINK_DETECTION_MS.min, LINK_DETECTION_MS.max), () => {
-        if (this.isCut(a, b) || !this.kiosk(a).isAlive || !this.kiosk(b).isAlive || this.links.has(linkKey(self, other))) return;
-        const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
-        const linked = !haveLogsDiverged(ownStatus, status);
-        this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
-        if (!linked && self === a) this.schedule.after(REDIAL_MS, () => this.relink(a, b));
-        if (!linked || !this.kiosk(self).isAlive) return;
-        this.links.add(linkKey(self, other));
-        this.kiosk(self).input({ type: 'connected', peer: this.describePeer(other, self) });
-      });
-    }
+    for (const [self, other] of bothDirections(a, b))
+      this.schedule.after(this.random.int(LINK_DETECTION_MS.min, LINK_DETECTION_MS.max), () => this.connect(self, other));
+  }
+
+  /** Opens one end of a link, or tries again later if either kiosk refuses it. */
+  private connect(self: KioskId, other: KioskId): void {
+    if (this.isCut(self, other) || !this.kiosk(self).isAlive || !this.kiosk(other).isAlive || this.links.has(linkKey(self, other))) return;
+    const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
+    const [ownBar, bar] = [this.findBar(self, other), this.findBar(other, self)];
+    const isSameLog = !haveLogsDiverged(ownStatus, status);
+    const linked = isSameLog && ownBar === null && bar === null;
+    const { epochs } = this.kiosk(other).engine!.peers;
+    const peer = this.describePeer(other, self);
+    const removedFrom = isSameLog && this.kiosk(self).engine!.peers.believes(other, 'you-are-barred') ? bar?.notice.removedFrom : undefined;
+    this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
+    if (removedFrom !== undefined) this.kiosk(self).input({ type: 'fence', kind: 'removed', cause: { removedFrom } });
+    if (!linked) this.schedule.after(REDIAL_MS, () => this.connect(self, other));
+    if (!linked || !this.kiosk(self).isAlive) return;
+    this.links.add(linkKey(self, other));
+    this.kiosk(self).input({ type: 'connected', peer, epochs });
+  }
+
+  private findBar(self: KioskId, other: KioskId) {
+    return this.kiosk(self).engine!.peers.findBar(this.kiosk(other).identity, this.kiosk(other).engine!.peers.epochs);
   }
 
   private logStatus(id: KioskId) {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
-import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
+import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { verifyEnrolment } from './keys';
 
@@ -12,6 +12,10 @@ import { verifyEnrolment } from './keys';
 export const savedKeyringSchema = z.strictObject({
   enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
+  /** Those of the stolen kiosks that a manager reported at this kiosk. Only these are proposed to a log that lacks them. */
+  reported: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** The kiosks that were removed or withdrawn. They vouch for nobody. */
+  retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /**
    * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
    */
@@ -20,17 +24,6 @@ export const savedKeyringSchema = z.strictObject({
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 
 export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
-
-/**
- * The level of trust in a kiosk's keys:
- * - `pinned`: the keys are in the site file or the log.
- * - `vouched`: the keys are not pinned, but a chain of enrolments leads from them to a pinned kiosk. No kiosk in the chain is stolen or
- *   lost.
- * - `stolen`: the kiosk was reported as stolen.
- * - `lost`: the keys date from before the site was restored on a new machine.
- * - `unknown`: none of the above.
- */
-export type TrustLevel = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';
 
 /** The kiosk to which a peer's key belongs. */
 export interface Identity {
@@ -50,6 +43,8 @@ export class Keyring {
   private readonly vouched = new Map<KioskId, Enrolment>();
   private readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
+  private reported: readonly KioskId[];
+  private retired: readonly KioskId[];
 
   constructor(
     readonly uid: string,
@@ -60,6 +55,17 @@ export class Keyring {
     this.logPins = indexByKiosk(saved.enrolments);
     this.stolen = new Set(saved.stolen);
     this.lost = new Set(saved.lost);
+    this.reported = saved.reported ?? [];
+    this.retired = saved.retired ?? [];
+  }
+
+  /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
+  get reportedThefts(): readonly KioskId[] {
+    return this.reported.filter((kiosk) => this.stolen.has(kiosk));
+  }
+
+  isRetired(kiosk: KioskId): boolean {
+    return this.retired.includes(kiosk);
   }
 
   /** Returns a kiosk's enrolment, whether or not it is still trusted. */
@@ -74,7 +80,7 @@ export class Keyring {
     if (this.getPinned(kiosk) !== undefined) return 'pinned';
     const chain = this.chain(kiosk).map((enrolment) => enrolment.kiosk);
     const anchorIndex = chain.findIndex((signer) => this.getPinned(signer) !== undefined);
-    const breaksChain = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer);
+    const breaksChain = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer) || this.isRetired(signer);
     return anchorIndex < 0 || chain.slice(0, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
   }
 
@@ -110,7 +116,7 @@ export class Keyring {
     if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinnedChain: [] };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
-    if (repeatsNumber || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
+    if (repeatsNumber || this.isRetired(pinnedSigner) || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
     return { kiosk: own.kiosk, unpinnedChain: unpinned };
   }
 
@@ -146,6 +152,27 @@ export class Keyring {
     return hasChanged;
   }
 
+  /** Pins the keys with which members were added, unless their numbers are pinned already. */
+  pinMembers(enrolments: readonly Enrolment[]): void {
+    for (const enrolment of enrolments) if (this.getPinned(enrolment.kiosk) === undefined) this.logPins.set(enrolment.kiosk, enrolment);
+  }
+
+  setRetired(kiosks: readonly KioskId[]): void {
+    this.retired = kiosks;
+  }
+
+  /** Marks kiosks as stolen on the word of a manager at this kiosk. */
+  reportStolen(kiosks: readonly KioskId[]): void {
+    this.markStolen(kiosks);
+    this.reported = [...new Set([...this.reported, ...kiosks])];
+  }
+
+  /** Forgets enrolments and thefts that came from a false log. A theft that was reported at this kiosk stays. */
+  forget(enrolments: readonly KioskId[], thefts: readonly KioskId[]): void {
+    for (const kiosk of enrolments) this.logPins.delete(kiosk);
+    for (const kiosk of thefts) if (!this.reported.includes(kiosk)) this.stolen.delete(kiosk);
+  }
+
   /** Marks kiosks as stolen, so that their keys are refused from now on. Returns false if all of them were already marked. */
   markStolen(kiosks: readonly KioskId[]): boolean {
     const previousCount = this.stolen.size;
@@ -155,7 +182,14 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    return { enrolments: [...this.logPins.values()], stolen: [...this.stolen], lost: [...this.lost] };
+    const { reportedThefts, retired } = this;
+    return {
+      enrolments: [...this.logPins.values()],
+      stolen: [...this.stolen],
+      lost: [...this.lost],
+      ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
+      ...(retired.length === 0 ? {} : { retired: [...retired] }),
+    };
   }
 
   /** Like `serialize`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
@@ -201,6 +235,8 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     enrolments: saved.flatMap(({ enrolments }) => enrolments),
     stolen: saved.flatMap(({ stolen }) => stolen),
     lost: saved.flatMap(({ lost }) => lost),
+    reported: saved.flatMap(({ reported = [] }) => reported),
+    retired: saved.flatMap(({ retired = [] }) => retired),
   });
 }
 

@@ -1,7 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { KioskId } from '../../shared/ballot';
-import type { Enrolment } from '../../shared/domain/enrolment';
 import { type KioskSpec, listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { withTimeout } from '../timeout';
 import { type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
@@ -29,7 +29,7 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
 }
 
 export interface SiteFilesDeps {
-  /** Called when the keyring has new pins or new stolen kiosks. */
+  /** Called when the keyring has changed. */
   readonly onKeyringChange: () => void;
   readonly onSiteChange: (site: SiteFile) => void;
   readonly log: (line: string) => void;
@@ -64,12 +64,14 @@ export class SiteFiles {
   }
 
   /**
-   * Immediately adds enrolments and stolen kiosks to the keyring, and resolves when the keyring is saved. A failed write is reported but
-   * not thrown, because the same facts can be learned again from the replicated log.
+   * Changes the keyring at once, and resolves when it is saved. A failed write is reported but not thrown, because the same facts can be
+   * learned again from the replicated log.
    */
-  addToKeyring(enrolments: readonly Enrolment[], stolen: readonly KioskId[]): Promise<void> {
+  updateKeyring(change: (keyring: Keyring) => void): Promise<void> {
     const { keyring, self } = this.files;
-    if (![keyring.learnFromLog(enrolments), keyring.markStolen(stolen)].includes(true)) return this.pendingKeyringWrite;
+    const previous = keyring.serialize();
+    change(keyring);
+    if (isDeepStrictEqual(keyring.serialize(), previous)) return this.pendingKeyringWrite;
     this.deps.onKeyringChange();
     this.pendingKeyringWrite = this.pendingKeyringWrite
       .then(() => writeKeyring(path.dirname(this.sitePath), self.id, keyring.serialize()))

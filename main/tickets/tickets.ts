@@ -12,9 +12,17 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { VenueSettings } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { canonicalJson } from '../hash';
-import { getFirstGovernedSlot, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
-import type { Bootstrap, ConfigurationEntry, Member, Value } from '../log/values';
+import { canonicalJson, hashText } from '../hash';
+import { mayStartEpoch } from '../log/epochs';
+import {
+  type EpochRecord,
+  getFirstGovernedSlot,
+  type MembershipEntry,
+  type Snapshot,
+  type SnapshotPart,
+  toMembershipEntry,
+} from '../log/snapshot';
+import { type Bootstrap, type ConfigurationEntry, commandsIn, type Member, type Value } from '../log/values';
 import { Admissions } from './admissions';
 import { admit } from './commands/admit';
 import { buy } from './commands/buy';
@@ -98,6 +106,9 @@ interface RequestedItem {
   readonly category?: string | undefined;
 }
 
+/** In hexadecimal digits. Every hello carries all epochs, so their hashes are cut to 128 bits. */
+const EPOCH_HASH_LENGTH = 32;
+
 export type ResolvedItems =
   { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };
 
@@ -116,6 +127,8 @@ export class Tickets implements State {
   readonly inventory: Inventory;
   readonly reserves: Reserves;
   readonly roster: Roster;
+  /** Oldest first; see `epochs.ts`. */
+  epochs: readonly EpochRecord[];
   /** The results that never expire: those of successful membership changes and of commands that were executed offline. */
   private readonly permanentResults: ResultTable;
   /** The results that are neither permanent nor recorded in `sales`. Each is kept for RESULTS_KEPT_SLOTS slots. */
@@ -151,6 +164,7 @@ export class Tickets implements State {
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince));
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
+    this.epochs = header.epochs;
     this.sales = new Sales(this.inventory.pools, () => this.settings!.currency, this.tables.sales, header.replacements);
     this.reversals = new Reversals(this.tables.undone);
     for (const row of this.reversals.listCancelledAfterClose()) {
@@ -182,6 +196,7 @@ export class Tickets implements State {
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
       ...(roster === null ? {} : { roster }),
+      epochs: this.epochs,
       ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
       firstRows: mapTables((kind) => this.tables[kind].first),
     };
@@ -271,7 +286,20 @@ export class Tickets implements State {
     else if (value.kind === 'batch' || value.kind === 'recovery') this.setTime(Math.max(this.time, value.at));
     const results = this.execute(slot, value);
     this.chain.add(slot, value, results);
+    const isInForce = slot > 1 && slot === getFirstGovernedSlot(this.membership.at(-1)!);
+    const hasSucceeded = (command: Command, index: number) => mayStartEpoch(command) && results[index]!.ok;
+    if (isInForce || value.kind === 'configuration' || value.kind === 'recovery' || commandsIn(value).some(hasSucceeded)) this.startEpoch();
     return results;
+  }
+
+  /** The hash covers part of the state as well as the log, because a false snapshot could come with the hash of the true log. */
+  private startEpoch(): void {
+    const { slot, roster } = this;
+    const hash = hashText(canonicalJson([this.hash, roster.state(), this.membership, [...this.clerks.values()]])).slice(
+      0,
+      EPOCH_HASH_LENGTH,
+    );
+    this.epochs = [...this.epochs, { slot, hash, enrolledCount: roster.enrolledKiosks.length, stolenCount: roster.stolenKiosks.length }];
   }
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */
@@ -504,6 +532,7 @@ const EMPTY_HEADER: SnapshotHeader = {
   locality: null,
   pools: [],
   membership: [],
+  epochs: [],
   clerks: [],
   openShifts: [],
   lastShift: 0,

@@ -20,3 +20,14 @@ export const enrolmentSchema = z.strictObject({
   signature: z.string().regex(/^[\w-]{86}$/, 'must be a signature of 86 characters'),
 });
 export type Enrolment = z.infer<typeof enrolmentSchema>;
+
+/**
+ * The level of trust in a kiosk's keys:
+ * - `pinned`: the keys are in the site file or the log.
+ * - `vouched`: the keys are not pinned, but a chain of enrolments leads from them to a pinned kiosk. No kiosk in the chain is stolen,
+ *   retired or lost.
+ * - `stolen`: the kiosk was reported as stolen.
+ * - `lost`: the keys date from before the site was restored on a new machine.
+ * - `unknown`: none of the above.
+ */
+export type TrustLevel = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';

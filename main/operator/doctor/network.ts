@@ -11,7 +11,7 @@ import { checkPrinter } from '../../../shared/readiness/checks';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
 import { chooseListenHost, isLoopback, probePort } from '../../mesh/addresses';
-import { checkKey, findKeyRefusal } from '../../mesh/admission';
+import { checkKey } from '../../mesh/admission';
 import { connectTls, createAgent } from '../../mesh/tls';
 import { CupsSpooler, type Spooler } from '../../printing';
 import { isInstalled, toolCommand } from '../../site/remedies';
@@ -171,9 +171,10 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
   const timer = setTimeout(() => controller.abort(), PEER_TIMEOUT_MS);
   try {
     const { socket, peer } = await connectTls({ host, port, keys, signal });
-    const key = checkKey({ keyring, acceptsVouched: () => true, onLostKioskHandshake: () => undefined }, peer);
-    const why = findKeyRefusal(key)?.message ?? (key.ok && key.kiosk !== id ? `kiosk ${key.kiosk} answers` : null);
-    if (why !== null) return { kind: 'wrong-peer', why };
+    const key = checkKey({ keyring, onLostKioskHandshake: () => undefined }, peer);
+    if (!key.ok) return { kind: 'wrong-peer', why: key.message };
+    if (keyring.trustLevel(key.kiosk) === 'stolen') return { kind: 'wrong-peer', why: `kiosk ${key.kiosk} was marked as stolen` };
+    if (key.kiosk !== id) return { kind: 'wrong-peer', why: `kiosk ${key.kiosk} answers` };
     const request = https.get({ host, port, agent: createAgent(socket) }).on('error', () => undefined);
     const [response] = (await once(request, 'response', { signal })) as [IncomingMessage];
     response.destroy();

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { requestSchema } from '../../../shared/api/requests';
 import type { Command } from '../../../shared/commands';
-import type { Enrolment } from '../../../shared/domain/enrolment';
 import type { Outcome } from '../../engine';
 import { AddressBook } from '../../mesh/addresses';
 import { Keyring } from '../../site/keyring';
@@ -34,11 +33,12 @@ function openKiosk() {
       site,
       keyring,
       keys: KEYS[0],
-      addToKeyring: async (enrolments: Enrolment[], stolen: number[]) => [keyring.learnFromLog(enrolments), keyring.markStolen(stolen)],
+      updateKeyring: async (change: (keyring: Keyring) => void) => change(keyring),
     },
     engine: {
       problem: null,
       siteTime: 0,
+      peers: { listRetired: () => null },
       get tickets() {
         return office.tickets;
       },

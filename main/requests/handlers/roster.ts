@@ -5,7 +5,7 @@ import type { EnrolCommand } from '../../../shared/commands/enrol';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { StolenCommand } from '../../../shared/commands/stolen';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
-import type { Enrolment } from '../../../shared/domain/enrolment';
+import { type Enrolment, enrolmentSchema } from '../../../shared/domain/enrolment';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
@@ -67,13 +67,16 @@ export async function enrolKiosk(
   }
 }
 
-/** Copies the enrolled and the stolen kiosks from the log into the keyring immediately, and resolves once the keyring is saved. */
+/** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
-  const { enrolledKiosks, stolenKiosks } = engine.tickets.roster;
-  return files.addToKeyring(
-    enrolledKiosks.map(({ enrolment }) => enrolment),
-    stolenKiosks,
-  );
+  const { roster, memberships } = engine.tickets;
+  const retired = engine.peers.listRetired();
+  return files.updateKeyring((keyring) => {
+    keyring.learnFromLog(roster.enrolledKiosks.map(({ enrolment }) => enrolment));
+    keyring.pinMembers(memberships.flatMap(({ members }) => members).flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []));
+    keyring.markStolen(roster.stolenKiosks);
+    if (retired !== null) keyring.setRetired(retired);
+  });
 }
 
 /**
@@ -90,7 +93,7 @@ export async function handleStolen(command: StolenCommand, submitter: Submitter,
   const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);
   if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
 
-  await files.addToKeyring([], kiosks);
+  await files.updateKeyring((keyring) => keyring.reportStolen(kiosks));
   const outcome = await submitter.submitForOutcome(command, timeoutMs);
   if ('ok' in outcome)
     return outcome.reason === 'no_majority' ? refuse(outcome.reason, messageFields('stolen_only_here', kiosks.join(', '))) : outcome;

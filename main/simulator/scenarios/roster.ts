@@ -1,15 +1,14 @@
 import { expect } from 'vitest';
-import type { Site, SiteOptions } from '../site';
+import type { Site } from '../site';
 import { awaitResult, openSite } from './harness';
 
 export function listMembers(site: Site): readonly number[] {
   return site.checker.members.map(({ kiosk }) => kiosk);
 }
 
-/** Asks to add a kiosk that the log lists as stolen, but whose links are not closed yet. Returns the result. */
-export function addStolenKiosk(seed: number, options: Partial<SiteOptions> = {}) {
-  const site = openSite(seed, { kiosks: 4, ...options });
-  site.closesLinks = false;
+/** Asks to add a kiosk that the log lists as stolen. Returns the result. */
+export function addStolenKiosk(seed: number) {
+  const site = openSite(seed, { kiosks: 4 });
   awaitResult(site, site.submit(1, { op: 'stolen', kiosks: [4] }));
   return awaitResult(site, site.changeMembership(2, 'add', 4));
 }
@@ -18,8 +17,8 @@ export function addStolenKiosk(seed: number, options: Partial<SiteOptions> = {})
  * Removes a joining kiosk, and then delivers that kiosk's own request to be added, as if the network had delayed it. Returns the members
  * afterwards.
  */
-export function delayOwnAddition(seed: number, options: Partial<SiteOptions> = {}): readonly number[] {
-  const site = openSite(seed, options);
+export function delayOwnAddition(seed: number): readonly number[] {
+  const site = openSite(seed);
   const newcomer = site.addMachine();
   site.crash(newcomer);
   awaitResult(site, site.enrol(1, newcomer));

@@ -1,0 +1,368 @@
+import { type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
+import type { Message } from '../log/messages';
+import { ALPHA, getFirstGovernedSlot, type Identity, type Millis, type Peer, type PeerStatus } from '../paxos';
+import type { Tickets } from '../tickets';
+import type { Effect, EngineDeps, StopReason } from './effects';
+import { RIGHTS, type Standing, type Statement } from './rights';
+
+/** While a peer's epochs differ from this kiosk's, it is asked for them at this interval, because a message may have been lost. */
+const ASK_INTERVAL_MS: Millis = 250;
+/** No site holds this many elections in its life. A ballot that jumps further is meant to use up the rounds. */
+const ROUND_JUMP_MAX = 2 ** 20;
+
+/** How much the replica hears of a peer, from least to most. A `source` is a non-member whose commit index is believed. */
+const HEARING = ['nothing', 'progress', 'source', 'everything'] as const;
+type Hearing = (typeof HEARING)[number];
+
+export interface Bar {
+  readonly standing: Standing;
+  readonly notice: { readonly isStolen?: true; readonly removedFrom?: Slot };
+}
+
+interface Link {
+  readonly peer: Peer;
+  epochs: EpochList;
+  relation: Relation;
+  hearing: Hearing;
+  /** Whether the replica has heard from the peer over this link. */
+  wasHeard: boolean;
+  /** Whether the peer has a leader whose ballot is implausibly far below this kiosk's. */
+  isOutbid: boolean;
+  askedAt: Millis;
+}
+
+/**
+ * Stands between the links and the replica. It knows each peer's standing, lets through only what `RIGHTS` allows, and finds out if this
+ * kiosk has been deceived. A standing changes when an entry is applied, so each message must be handled in a step of its own.
+ */
+export class Peers {
+  private readonly links = new Map<KioskId, Link>();
+  private epochCount = 0;
+  /** Whether this kiosk's log is new enough to say who is retired. Until then it is replaying history, and goes by its keyring. */
+  private isLogCurrent = false;
+
+  constructor(private readonly deps: EngineDeps) {}
+
+  get epochs(): EpochList {
+    const { applied, epochs } = this.deps.tickets();
+    return { applied, epochs: epochs.map(({ slot, hash }) => ({ slot, hash })) };
+  }
+
+  /** @param epochs what the peer has said in a hello or a refusal. If they are omitted, the peer is judged by its link */
+  standing(kiosk: KioskId, epochs?: EpochList): Standing {
+    const standing = this.findKeyStanding(kiosk);
+    const link = epochs === undefined ? this.links.get(kiosk) : undefined;
+    const relation = this.findRelation(kiosk, epochs);
+    if (standing === 'retired' && link?.wasHeard) return 'leaving';
+    if (relation === 'diverged' && RIGHTS.hello.from.includes(standing)) return 'diverged';
+    return standing === 'member' && relation === 'behind' ? 'behind' : standing;
+  }
+
+  /** Reports whether this kiosk believes a statement of a peer. */
+  believes(kiosk: KioskId, statement: Statement, epochs?: EpochList): boolean {
+    const standing = this.standing(kiosk, epochs);
+    const { from, fromIfCutOff } = RIGHTS[statement];
+    if (from.includes(standing)) return true;
+    if (fromIfCutOff?.includes(standing) !== true || !this.deps.replica.isCutOff) return false;
+    const relation = this.findRelation(kiosk, epochs);
+    return relation !== 'behind' && relation !== 'diverged';
+  }
+
+  mayTell(kiosk: KioskId, statement: Statement, epochs?: EpochList): boolean {
+    return RIGHTS[statement].to.includes(this.standing(kiosk, epochs));
+  }
+
+  /**
+   * Reports whether forwarded commands come from the kiosk that they name. The link proves that. A relay, which must be a member, names the
+   * link on which it got them, and this kiosk then judges that origin for itself.
+   */
+  isOriginProved(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): boolean {
+    if (origin === this.deps.config.self.kiosk || commands.some(({ kiosk }) => kiosk !== origin)) return false;
+    return this.believes(origin, 'forward') && (origin === from || this.findKeyStanding(from) === 'member');
+  }
+
+  /**
+   * Returns why a peer may not link, or null if it may. `notice` is what it is told. A peer whose log contradicts this kiosk's is told
+   * nothing, because this kiosk may be the one that was deceived.
+   */
+  findBar(peer: Identity, epochs: EpochList): Bar | null {
+    const { kiosk } = peer;
+    const standing = this.standing(kiosk, epochs);
+    // An incarnation that was replaced has the keys of a member, but must not come back with its old votes.
+    const removedFrom = this.isLogCurrent && !this.isInvited(kiosk) ? this.deps.replica.findRemovalSlot(peer) : null;
+    if (removedFrom === null && this.believes(kiosk, 'hello', epochs)) return null;
+    if (!this.mayTell(kiosk, 'you-are-barred', epochs) || this.findRelation(kiosk, epochs) === 'diverged') return { standing, notice: {} };
+    return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
+  }
+
+  /** Returns the kiosks that the keyring should list as retired, or null while this kiosk's log is too old to say. */
+  listRetired(): readonly KioskId[] | null {
+    if (!this.isLogCurrent) return null;
+    const { memberships, roster } = this.deps.tickets();
+    const kiosks = [...memberships.flatMap(({ members }) => members), ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
+    return [...new Set(kiosks.map(({ kiosk }) => kiosk))].filter((kiosk) => !this.deps.replica.isMember(kiosk) && this.hasLeft(kiosk));
+  }
+
+  /**
+   * Reports whether the state in a peer's snapshot may replace this kiosk's. It must continue this kiosk's log, and must not say that its
+   * own sender was stolen or retired meanwhile: nothing that follows such an entry can be taken on that kiosk's word.
+   */
+  acceptsSnapshot(state: Tickets, from: KioskId): boolean {
+    const { applied, memberships } = this.deps.tickets();
+    const { generation } = this.deps.replica.view(this.deps.now());
+    if (compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
+    if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
+    if (!this.isLogCurrent || this.isInvited(from)) return true;
+    const wasMember = (index: number) => state.memberships[index]?.members.some(({ kiosk }) => kiosk === from) === true;
+    return !state.memberships.some((entry, index) => {
+      const removedFrom = getFirstGovernedSlot(entry);
+      return removedFrom > applied && removedFrom <= state.applied && wasMember(index - 1) && !wasMember(index);
+    });
+  }
+
+  onConnected(peer: Peer, epochs: EpochList): void {
+    const { kiosk } = peer;
+    const relation = compareEpochs(this.epochs, epochs);
+    const link: Link = {
+      peer: { ...peer, observedVote: null },
+      epochs,
+      relation,
+      hearing: 'nothing',
+      wasHeard: false, isOutbid: false,
+      askedAt: this.deps.now(),
+    };
+    this.onDisconnected(kiosk);
+    this.links.set(kiosk, link);
+    link.hearing = this.findHearing(kiosk);
+    link.wasHeard = link.hearing !== 'nothing';
+    if (link.wasHeard) this.deps.enqueueInput({ type: 'connected', peer: this.believes(kiosk, 'remembered-votes') ? peer : link.peer });
+    if (relation.kind === 'diverged') this.deps.emit({ type: 'refused-message', kiosk });
+    // This kiosk may have applied an entry since it made its hello.
+    if (this.epochCount > 0) this.ask(link);
+  }
+
+  onDisconnected(kiosk: KioskId): void {
+    if (this.links.delete(kiosk)) this.deps.enqueueInput({ type: 'disconnected', kiosk });
+  }
+
+  /** Returns as much of a peer's message as is believed, or null. */
+  receive({ kiosk, incarnation }: Identity, message: Message): Message | null {
+    const link = this.links.get(kiosk);
+    if (link?.peer.incarnation !== incarnation || !this.believes(kiosk, message.t)) return null;
+    switch (message.t) {
+      case 'epochs':
+        if (message.applied >= link.epochs.applied) this.setEpochs(link, message);
+        if (message.wantsResponse) this.send(kiosk, { t: 'epochs', ...this.epochs, wantsResponse: false });
+        return null;
+      case 'ping':
+      case 'pong': {
+        if (message.status === undefined) return message;
+        const status = link.hearing === 'everything' ? this.checkStatus(link, message.status) : this.reduceStatus(link, message.status);
+        return status && { ...message, status };
+      }
+      case 'prepare':
+        return this.isRoundPlausible(message.ballot) ? message : null;
+      case 'reject':
+        return this.isRoundPlausible(message.promised) ? message : null;
+      case 'accept': {
+        // Vote only within a window of the first epoch that this kiosk lacks; `findDeception` relies on that. Nobody proposes slot 1 or a recovery.
+        const lastSlot = link.relation.slot + ALPHA;
+        return message.entries.every(({ slot, value }) => slot <= lastSlot && value.kind !== 'founding' && value.kind !== 'recovery')
+          ? message
+          : null;
+      }
+      case 'log-page':
+        if (message.base === undefined || this.believes(kiosk, 'snapshot-page')) return message;
+        this.send(kiosk, { t: 'archive-request', from: this.deps.tickets().applied + 1 });
+        return null;
+      case 'forward':
+        if (this.isOriginProved(kiosk, message)) return message;
+        this.deps.emit({ type: 'refused-message', kiosk });
+        return null;
+      default:
+        return message;
+    }
+  }
+
+  /**
+   * Ends a step. It returns the step's effects without the messages that their receivers may not be told. If an epoch has started, its
+   * announcement goes first, so that no peer takes this kiosk to be behind.
+   */
+  finishStep(effects: readonly Effect[], hasStopped: boolean): readonly Effect[] {
+    const allowed: Effect[] = [];
+    for (const link of this.links.values()) {
+      if (hasStopped || link.askedAt !== Number.NEGATIVE_INFINITY) continue;
+      link.askedAt = this.deps.now();
+      if (this.mayTell(link.peer.kiosk, 'epochs'))
+        allowed.push({ type: 'send', to: link.peer.kiosk, message: { t: 'epochs', ...this.epochs, wantsResponse: true } });
+    }
+    for (const effect of effects) {
+      if (effect.type !== 'send') allowed.push(effect);
+      else {
+        const message = this.limit(effect.to, effect.message);
+        if (message !== null) allowed.push(message === effect.message ? effect : { ...effect, message });
+      }
+    }
+    return allowed;
+  }
+
+  /** Brings the standings up to date with the log. Returns why this kiosk must stop if it has been deceived, and otherwise null. */
+  update(): StopReason | null {
+    const { config, replica, enqueueInput, emit, now } = this.deps;
+    const { epochs, memberships, applied } = this.deps.tickets();
+    const hasNewEpoch = epochs.length !== this.epochCount;
+    const wasLogCurrent = this.isLogCurrent;
+    this.epochCount = epochs.length;
+    this.isLogCurrent ||=
+      replica.canPropose || memberships.some(({ members }) => members.some(({ incarnation }) => incarnation === config.self.incarnation));
+    if (hasNewEpoch || this.isLogCurrent !== wasLogCurrent) emit({ type: 'standings' });
+    for (const [kiosk, link] of this.links) {
+      if (hasNewEpoch || (link.relation.kind === 'ahead' && applied >= link.relation.slot)) {
+        this.setEpochs(link, link.epochs);
+        this.ask(link);
+      } else if (link.relation.kind !== 'equal' && now() - link.askedAt >= ASK_INTERVAL_MS) this.ask(link);
+      // If the replica is to hear less of a peer, it must also forget what it has heard.
+      const hearing = this.findHearing(kiosk);
+      const hearsLess = HEARING.indexOf(hearing) < HEARING.indexOf(link.hearing);
+      if (hearsLess) enqueueInput({ type: 'disconnected', kiosk });
+      if (hearing !== 'nothing' && (hearsLess || link.hearing === 'nothing')) enqueueInput({ type: 'connected', peer: link.peer });
+      link.hearing = hearing;
+      link.wasHeard ||= hearing !== 'nothing';
+    }
+    return this.findDeception(hasNewEpoch);
+  }
+
+  /**
+   * This kiosk has been deceived in two cases:
+   * - It has accepted an entry that a removed kiosk proposed for a slot after its removal. The entry must not come back in a promise.
+   * - Half of the members, and at least two, contradict this kiosk's log or ballot. They are counted in every configuration from the last
+   *   common epoch on, because the later ones may be false. No such half can be deceived itself: a part of it helped to choose the next epoch.
+   */
+  private findDeception(hasNewEpoch: boolean): StopReason | null {
+    const { epochs, memberships } = this.deps.tickets();
+    if (hasNewEpoch && this.deps.replica.holdsProposalOfRemovedNode) return this.describeDeception(epochs.length);
+    const dissenters: Link[] = [];
+    for (const [kiosk, link] of this.links)
+      if ((link.isOutbid || link.relation.kind === 'diverged') && this.believes(kiosk, 'hello')) dissenters.push(link);
+    if (dissenters.length < 2) return null;
+    const common = Math.max(...dissenters.map((link) => countCommonEpochs(this.epochs, link.epochs)));
+    const commonSlot = epochs[common - 1]?.slot ?? 1;
+    const first = memberships.findLastIndex((entry) => getFirstGovernedSlot(entry) <= commonSlot);
+    const isOutvoted = memberships.slice(first).some(({ members }) => {
+      const count = members.filter((member) =>
+        dissenters.some(({ peer }) => peer.incarnation === member.incarnation && peer.kiosk === member.kiosk),
+      );
+      return count.length >= Math.max(2, members.length / 2);
+    });
+    return isOutvoted ? this.describeDeception(common) : null;
+  }
+
+  private describeDeception(trueEpochCount: number): StopReason {
+    const { epochs, roster } = this.deps.tickets();
+    const { enrolledCount = 0, stolenCount = 0 } = epochs[trueEpochCount - 1] ?? {};
+    const slot = epochs[trueEpochCount - 1]?.slot ?? 1;
+    const falseMembers = this.deps.tickets().memberships.flatMap((entry) => (entry.slot > slot ? entry.members : []));
+    const trueMembers = this.deps.tickets().memberships.flatMap((entry) => (entry.slot > slot ? [] : entry.members));
+    const enrolled = [...roster.enrolledKiosks.slice(enrolledCount).map(({ enrolment }) => enrolment), ...falseMembers];
+    return {
+      kind: 'deceived',
+      falseEnrolments: enrolled.map(({ kiosk }) => kiosk).filter((kiosk) => !trueMembers.some((member) => member.kiosk === kiosk)),
+      falseThefts: roster.stolenKiosks.slice(stolenCount),
+    };
+  }
+
+  private findKeyStanding(kiosk: KioskId): Standing {
+    const { config, replica, tickets } = this.deps;
+    const trust = tickets().roster.isStolen(kiosk) ? 'stolen' : config.keyring.trustLevel(kiosk);
+    if (trust === 'stolen' || trust === 'lost' || trust === 'unknown') return trust;
+    const isMember = replica.isMember(kiosk);
+    const isRetired = this.isLogCurrent ? !isMember && this.hasLeft(kiosk) : config.keyring.isRetired(kiosk);
+    if (trust === 'pinned' && !isRetired) return isMember ? 'member' : 'learner';
+    if (this.isInvited(kiosk)) return 'invited';
+    if (!isRetired) return 'vouched';
+    const removedFrom = replica.findRemovalSlot({ kiosk, incarnation: '' });
+    return tickets().memberships.some(({ kind, slot }) => kind === 'recovery' && slot + 1 === removedFrom) ? 'dropped' : 'retired';
+  }
+
+  /** Reports whether a kiosk that is no member once was one, or was joining. */
+  private hasLeft(kiosk: KioskId): boolean {
+    const tickets = this.deps.tickets();
+    return tickets.wasEverMember(kiosk) || (tickets.roster.get(kiosk) !== undefined && !tickets.roster.isJoining(kiosk));
+  }
+
+  private isInvited(kiosk: KioskId): boolean {
+    const { replica, config, tickets } = this.deps;
+    const isBelieved = (issuer: KioskId) =>
+      replica.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
+    return replica.listAdditions(kiosk).some((command) => isBelieved(command.kiosk));
+  }
+
+  private findRelation(kiosk: KioskId, epochs: EpochList | undefined): Relation['kind'] | undefined {
+    return (epochs === undefined ? this.links.get(kiosk)?.relation : compareEpochs(this.epochs, epochs))?.kind;
+  }
+
+  private findHearing(kiosk: KioskId): Hearing {
+    if (this.believes(kiosk, 'accepted')) return 'everything';
+    if (!this.believes(kiosk, 'ping')) return 'nothing';
+    return this.believes(kiosk, 'log-page') ? 'source' : 'progress';
+  }
+
+  private setEpochs(link: Link, { applied, epochs }: EpochList): void {
+    const wasDiverged = link.relation.kind === 'diverged';
+    link.epochs = { applied, epochs };
+    link.relation = compareEpochs(this.epochs, link.epochs);
+    if (link.relation.kind === 'diverged' && !wasDiverged) this.deps.emit({ type: 'refused-message', kiosk: link.peer.kiosk });
+  }
+
+  /** Makes `finishStep` send this kiosk's epochs to the peer, and ask for the peer's. */
+  private ask(link: Link): void {
+    link.askedAt = Number.NEGATIVE_INFINITY;
+  }
+
+  private send(to: KioskId, message: Message): void {
+    this.deps.emit({ type: 'send', to, message });
+  }
+
+  /** Returns a member's status, or null if it can't be true. */
+  private checkStatus(link: Link, status: PeerStatus): PeerStatus | null {
+    const { kind, slot } = link.relation;
+    link.isOutbid = status.serves && this.deps.replica.highestRound > status.promised.round + ROUND_JUMP_MAX;
+    if (kind === 'behind' && status.chosen >= slot) return null;
+    // A leader that serves has the promises of a majority, so its ballot is real.
+    return (kind !== 'behind' && status.claims && status.serves) || this.isRoundPlausible(status.promised) ? status : null;
+  }
+
+  /** Returns the status of a peer that is no member, without everything that could sway this kiosk. */
+  private reduceStatus({ hearing }: Link, { chosen, applied, quietMs, clock, reaches }: PeerStatus): PeerStatus {
+    const limit = hearing === 'source' ? chosen : this.deps.tickets().applied;
+    return { ...NO_CLAIMS, chosen: Math.min(chosen, limit), applied: Math.min(applied, limit), quietMs, clock, reaches };
+  }
+
+  private isRoundPlausible({ round }: { readonly round: number }): boolean {
+    return round <= this.deps.replica.highestRound + ROUND_JUMP_MAX;
+  }
+
+  /** Returns as much of a message as the peer may be told, or null. */
+  private limit(to: KioskId, message: Message): Message | null {
+    const standing = this.standing(to);
+    if (!RIGHTS[message.t].to.includes(standing)) return null;
+    if (standing !== 'leaving' || message.t !== 'log-page') return message;
+    const lastSlot: Slot = this.deps.replica.findRemovalSlot({ kiosk: to, incarnation: '' }) ?? 0;
+    const entries = message.entries.filter(({ slot }) => slot <= lastSlot);
+    return entries.length === 0 ? null : { ...message, entries, chosen: Math.min(message.chosen, lastSlot) };
+  }
+}
+
+const NO_CLAIMS = {
+  promised: ZERO_BALLOT,
+  claims: false,
+  serves: false,
+  connected: false,
+  content: false,
+  version: 0,
+  firstSlot: 0,
+  behind: false,
+  majorityMs: 0,
+  wrongClock: false,
+} as const;

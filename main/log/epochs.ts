@@ -1,0 +1,48 @@
+/**
+ * An epoch starts at each entry that changes who is believed: an enrolment, a theft, a change of members, and the slot at which new members
+ * take over. Kiosks compare their epochs to find out whether one of them has missed such an entry, or was given a false one.
+ */
+import { z } from 'zod';
+import type { Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
+
+/** A site needs about four epochs for each kiosk that it ever has, and two for each change of an address. */
+const EPOCHS_MAX = 10_000;
+
+export const epochSchema = z.strictObject({
+  slot: z.int().min(1),
+  /** A digest of the log up to that slot, and of the kiosks and clerks that the state then had. */
+  hash: z.string().max(64),
+});
+export type Epoch = z.infer<typeof epochSchema>;
+
+/** A kiosk's epochs, oldest first, and its last applied slot. */
+export const epochListSchema = z.object({ applied: z.int().min(0), epochs: z.array(epochSchema).max(EPOCHS_MAX).readonly() });
+export type EpochList = z.infer<typeof epochListSchema>;
+
+/** Reports whether a command may start an epoch. It does if it succeeds. */
+export function mayStartEpoch(command: Command): boolean {
+  return command.op === 'enrol' || command.op === 'stolen' || (command.op === 'change' && command.change.kind !== 'leader');
+}
+
+/** How another kiosk's log relates to this one's. If one is behind the other, `slot` starts the first epoch that it lacks. */
+export interface Relation {
+  readonly kind: 'equal' | 'behind' | 'ahead' | 'diverged';
+  readonly slot: Slot;
+}
+
+export function countCommonEpochs(ours: EpochList, theirs: EpochList): number {
+  const index = ours.epochs.findIndex(({ slot, hash }, at) => slot !== theirs.epochs[at]?.slot || hash !== theirs.epochs[at].hash);
+  return index === -1 ? ours.epochs.length : index;
+}
+
+/** Two logs have diverged if one has an epoch in a slot that the other has applied without it. */
+export function compareEpochs(ours: EpochList, theirs: EpochList): Relation {
+  const common = countCommonEpochs(ours, theirs);
+  const ourNext = ours.epochs[common]?.slot ?? Number.POSITIVE_INFINITY;
+  const theirNext = theirs.epochs[common]?.slot ?? Number.POSITIVE_INFINITY;
+  const slot = Math.min(ourNext, theirNext);
+  if (ourNext <= theirs.applied || theirNext <= ours.applied) return { kind: 'diverged', slot };
+  if (common < ours.epochs.length) return { kind: 'behind', slot };
+  return { kind: common < theirs.epochs.length ? 'ahead' : 'equal', slot };
+}
