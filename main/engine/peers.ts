@@ -1,4 +1,5 @@
 import { type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
 import { ALPHA, getFirstGovernedSlot, type Identity, type Millis, type Peer, type PeerStatus } from '../paxos';
@@ -78,7 +79,7 @@ export class Peers {
    * link on which it got them, and this kiosk then judges that origin for itself.
    */
   isOriginProved(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): boolean {
-    if (origin === this.deps.config.self.kiosk || commands.some(({ kiosk }) => kiosk !== origin)) return false;
+    if (origin === this.deps.config.self.kiosk || commands.some((command) => findSubmitter(command) !== origin)) return false;
     return this.believes(origin, 'forward') && (origin === from || this.findKeyStanding(from) === 'member');
   }
 
@@ -129,7 +130,8 @@ export class Peers {
       epochs,
       relation,
       hearing: 'nothing',
-      wasHeard: false, isOutbid: false,
+      wasHeard: false,
+      isOutbid: false,
       askedAt: this.deps.now(),
     };
     this.onDisconnected(kiosk);
@@ -352,6 +354,10 @@ export class Peers {
     const entries = message.entries.filter(({ slot }) => slot <= lastSlot);
     return entries.length === 0 ? null : { ...message, entries, chosen: Math.min(message.chosen, lastSlot) };
   }
+}
+
+function findSubmitter(command: Command): KioskId {
+  return ('offline' in command ? command.importedBy : undefined) ?? command.kiosk;
 }
 
 const NO_CLAIMS = {

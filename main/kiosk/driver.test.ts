@@ -1,10 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { SAMPLES } from '../../e2e/fuzz/messages';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import { type Effect, Engine, type Event, type StopReason, TICK_MS } from '../engine';
+import { type Effect, Engine, type Event, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { ALPHA } from '../paxos';
@@ -42,7 +41,6 @@ async function settle(): Promise<void> {
 async function bootstrapDriver() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const appliedEntries: AppliedEntry[] = [];
-  const stops: StopReason[] = [];
   const faults: Error[] = [];
   const engine = new Engine(
     {
@@ -72,7 +70,6 @@ async function bootstrapDriver() {
     links: { send: () => {} },
     onEffect: (effect) => {
       if (effect.type === 'applied') appliedEntries.push(effect.entry);
-      if (effect.type === 'stop') stops.push(effect.why);
     },
     onStep: () => {},
     onFault: (error) => faults.push(error),
@@ -91,7 +88,7 @@ async function bootstrapDriver() {
   /** Returns the request ids in each slot applied after the bootstrap. */
   const requestIdsBySlot = () =>
     appliedEntries.slice(bootstrapEntryCount).map(({ value }) => commandsIn(value).map(({ requestId }) => requestId));
-  return { driver: newDriver, slots: requestIdsBySlot, stops, faults };
+  return { driver: newDriver, slots: requestIdsBySlot, faults };
 }
 
 describe('commands', () => {
@@ -139,17 +136,6 @@ it('a fence that cannot be written fails the kiosk', async () => {
   await driver.flushFences();
   expect(faults).toHaveLength(1);
   expect([driver.engine.fences.isFenced, driver.engine.fences.removedFrom]).toEqual([true, null]);
-});
-
-it('a kiosk stops once a peer says that its log has commands of a newer version', async () => {
-  const { driver, stops } = await bootstrapDriver();
-  const [status] = SAMPLES.flatMap((message) => (message.t === 'ping' ? [message.status] : []));
-  const receivePing = (version: number) =>
-    driver.dispatch({ type: 'message', from: { ...MEMBER, kiosk: 2 }, message: { t: 'ping', round: 1, status: { ...status!, version } } });
-  receivePing(COMMANDS_VERSION);
-  expect(stops).toEqual([]);
-  receivePing(COMMANDS_VERSION + 1);
-  expect(stops).toEqual([{ kind: 'too_old', version: COMMANDS_VERSION + 1 }]);
 });
 
 /** Creates a driver with a fake engine that returns `effects` at the first tick and nothing afterwards. */

@@ -5,6 +5,7 @@ import { LiveSite } from '../../e2e/harness/liveSite';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
+import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** Tests which machines can link with a running site, and what other local users can read. */
 
@@ -25,7 +26,7 @@ describe('a kiosk that has left the site', () => {
     await site.start(3);
     await expect
       .poll(() => site.stderr(1) + site.stderr(2))
-      .toMatch(/kiosk 3 was removed from the site at slot \d+; add it again with add_kiosk 3/);
+      .toMatch(/kiosk 3 was removed from the site; add it again with add_kiosk 3/);
     await site.expectStatus(3, { role: 'removed', connected: [], applied: 0 });
     expect(appliedSlot).toBeGreaterThan(0);
     expect(await site.buy(3, 'wiped', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'no_majority' });
@@ -48,7 +49,7 @@ describe('a kiosk that has left the site', () => {
 });
 
 describe('kiosks that are missing from the site file', () => {
-  it('link only once they are added, and form a majority with a kiosk that was off meanwhile', async () => {
+  it('link only once they are added, and form a majority with a kiosk that was off meanwhile, even after their signer is retired', async () => {
     const site = await LiveSite.create();
     const oldFile = path.join(site.siteFolder, 'old.json');
     const file = await site.readSite();
@@ -64,9 +65,20 @@ describe('kiosks that are missing from the site file', () => {
       await expect.poll(() => site.stderr(1)).toContain(`kiosk ${kiosk} is neither in the site file nor in the log`);
       expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ ok: true });
     }
+    expect(await site.changeMembership(2, 'remove', 1)).toMatchObject({ ok: true });
+    // Kiosk 3 falls behind a snapshot, which it must not take from a kiosk that it does not know.
+    await site.sell(2, KEPT_SLOTS);
+    await site.sellUpTo(2, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
+    await site.kill(4);
+    await site.start(4);
+    await site.sellWithRetry(4);
     await site.killKiosks([1, 2]);
     await site.start(3, withOldFile);
     for (const kiosk of [3, 4]) await site.sellWithRetry(kiosk);
+    // The log has pinned their keys, so they no longer depend on their signer.
+    await site.kill(3);
+    await site.start(3, withOldFile);
+    await site.sellWithRetry(3);
   });
 });
 

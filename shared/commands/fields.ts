@@ -63,6 +63,8 @@ export const offlineFields = {
    * `requestId` of its own. In such a command, `at` is the time of the offline action.
    */
   offline: requestIdSchema.optional(),
+  /** The kiosk that took this command from the ledger of the lost kiosk that made it. */
+  importedBy: kioskIdSchema.optional(),
 };
 
 /**

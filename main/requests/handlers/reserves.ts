@@ -48,7 +48,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
     ledger,
     () => ledger.unreportedSales(),
     () => submitter.buildBaseFields({ clerk }, approver),
-    (command) => submitter.submit(command, timeoutMs),
+    (command) => submitter.submit(command.op === 'import' ? command : { ...command, importedBy: deps.self.id }, timeoutMs),
     engine,
   );
   if (refusal !== null) return { ...refusal, op, requestId };

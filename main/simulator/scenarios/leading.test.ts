@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SAMPLES } from '../../../e2e/fuzz/messages';
 import { COMMANDS_VERSION } from '../../../shared/constants';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
@@ -133,5 +134,18 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     waitUntil(site, () => site.kiosk(4).stopped !== null, 5_000);
     expect(site.kiosk(4).stopped).toBe('update this kiosk');
     awaitResult(site, site.buy(2, 1));
+  });
+
+  it('a kiosk stops once a member says that its log has commands of a newer version', () => {
+    const site = openSite(seed);
+    const kiosk = site.kiosk(1);
+    const [status] = SAMPLES.flatMap((message) => (message.t === 'ping' ? [message.status!] : []));
+    const receivePing = (version: number) =>
+      kiosk.input({ type: 'message', from: site.kiosk(2).identity, message: { t: 'ping', round: 1, status: { ...status!, version } } });
+    kiosk.isExposed = true;
+    receivePing(COMMANDS_VERSION);
+    expect(kiosk.stopped).toBeNull();
+    receivePing(COMMANDS_VERSION + 1);
+    expect(kiosk.stopped).toBe('update this kiosk');
   });
 });

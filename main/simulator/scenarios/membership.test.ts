@@ -139,7 +139,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     awaitResult(site, site.changeMembership(follower, 'remove', offlineKiosk));
     waitUntil(site, () => site.view(follower).areMembersEffective, 10_000);
     site.start(offlineKiosk);
-    waitUntil(site, () => site.view(offlineKiosk).role === 'removed', 5_000);
+    waitUntil(site, () => site.kiosk(offlineKiosk).engine!.fences.removedFrom !== null, 5_000);
     expect(site.leader()).toBe(leader);
   });
 
