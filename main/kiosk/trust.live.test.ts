@@ -24,9 +24,7 @@ describe('a kiosk that has left the site', () => {
     await site.kill(3);
     await rm(site.dataFolder(3), { recursive: true });
     await site.start(3);
-    await expect
-      .poll(() => site.stderr(1) + site.stderr(2))
-      .toMatch(/kiosk 3 was removed from the site; add it again with add_kiosk 3/);
+    await expect.poll(() => site.stderr(1) + site.stderr(2)).toMatch(/kiosk 3 was removed from the site; add it again with add_kiosk 3/);
     await site.expectStatus(3, { role: 'removed', connected: [], applied: 0 });
     expect(appliedSlot).toBeGreaterThan(0);
     expect(await site.buy(3, 'wiped', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'no_majority' });
@@ -67,7 +65,7 @@ describe('kiosks that are missing from the site file', () => {
     }
     expect(await site.changeMembership(2, 'remove', 1)).toMatchObject({ ok: true });
     // Kiosk 3 falls behind a snapshot, which it must not take from a kiosk that it does not know.
-    await site.sell(2, KEPT_SLOTS);
+    await site.sellUpTo(2, KEPT_SLOTS, 1);
     await site.sellUpTo(2, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
     await site.kill(4);
     await site.start(4);

@@ -77,11 +77,11 @@ export class ConnectionLimiter {
   }
 
   /** Lifts all limits from a connection, and refunds its cost. `socket` may be the TCP or the TLS socket. */
-  markAuthenticated(socket: Socket): void {
+  markAuthenticated(socket: Socket, isThrottled?: () => boolean): void {
     const key = connectionKey(socket);
     const connection = this.connections.get(key);
     clearTimeout(connection?.timer);
-    connection?.meter?.onAuthenticated();
+    connection?.meter?.onAuthenticated(isThrottled);
     this.connections.delete(key);
   }
 

@@ -81,7 +81,7 @@ export class Dialer {
   /** Stops dialling once there is a link. If the link uses this dialer's socket, the socket stays open and the mesh takes it over. */
   onLinked(socket: LinkSocket): void {
     if (this.activeSocket === socket) {
-      this.meter?.onAuthenticated();
+      this.meter?.onAuthenticated(() => !this.options.believes(this.peer.kiosk, 'history-request'));
       this.activeSocket = null;
       this.attempt = null;
     }

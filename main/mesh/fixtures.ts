@@ -151,6 +151,7 @@ export class TestNetwork {
       hello: makeHello(kiosk, options.hello),
       buildDynamicHello: () => makeHello(kiosk, options.hello),
       findLinkRefusal: options.findLinkRefusal ?? (() => null),
+      believes: () => true,
       onLostKioskHandshake: (other) => node.record(node.lostKeys, other),
       onPairing: options.onPairing ?? ((socket) => socket.destroy()),
       onRefusedBy: (_other, notice) => node.record(node.notices, notice),

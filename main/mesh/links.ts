@@ -109,11 +109,12 @@ export class Links {
   }
 
   private async startMesh(): Promise<void> {
-    const { self, files, driver, log } = this.deps;
+    const { self, files, engine, driver, log } = this.deps;
     this.mesh = await Mesh.start({
       hello: this.buildHello(),
       buildDynamicHello: (to) => this.buildDynamicHello(to),
       findLinkRefusal: (hello) => this.findLinkRefusal(hello),
+      believes: (kiosk, type) => engine.peers.believes(kiosk, type),
       onLostKioskHandshake: (kiosk) => {
         this.lostSeenAt.set(kiosk, performance.now());
         this.deps.onLostKiosk();
@@ -221,7 +222,6 @@ export class Links {
 
   private onMessage(from: Identity, message: Message): void {
     const { engine, driver } = this.deps;
-    if (!engine.peers.believes(from.kiosk, message.t)) return;
     // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
     if (message.t === 'forward' && engine.peers.isOriginProved(from.kiosk, message))
       for (const command of message.commands) this.learnAddress(command);

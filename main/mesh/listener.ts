@@ -215,7 +215,7 @@ export class Listener {
     });
     socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
-      this.limiter.markAuthenticated(tlsSocket);
+      this.limiter.markAuthenticated(tlsSocket, () => !this.options.believes(hello.kiosk, 'history-request'));
       this.limiter.setGroup(peerAddress(tlsSocket), `kiosk ${hello.kiosk}`);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };

@@ -227,14 +227,15 @@ export class Mesh {
   private receive(kiosk: KioskId, socket: LinkSocket, value: unknown): void {
     const link = this.links.get(kiosk);
     if (this.closed || link?.socket !== socket) return;
+    const type = messageType(value);
+    if (isKnownType(type) && !this.options.believes(kiosk, type)) return;
     const parsed = messageSchema.safeParse(value);
     if (parsed.success) {
       this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, parsed.data);
       return;
     }
     this.options.onIncident({ kind: 'refused-message', reason: 'unreadable', kiosk });
-    const type = messageType(value);
-    if (KNOWN_TYPES.has(type)) {
+    if (isKnownType(type)) {
       const [issue] = parsed.error.issues;
       const detail = issue === undefined ? '' : `: ${sanitizeForLog(describeIssue(issue))}`;
       this.refusals.add(`ignored a malformed "${type}" message of kiosk ${kiosk}${detail}`, `malformed ${type} ${kiosk}`);
@@ -245,6 +246,10 @@ export class Mesh {
       );
     }
   }
+}
+
+function isKnownType(type: string): type is Message['t'] {
+  return KNOWN_TYPES.has(type);
 }
 
 /** Returns the type of an unvalidated message, for logging. It avoids `String()`, which a crafted object can cause to throw. */

@@ -5,6 +5,8 @@ import { Budget, measureMs } from '../budget';
 import {
   CONNECTION_COST_MS,
   HANDSHAKE_BYTES_MAX,
+  THROTTLE_FACTOR,
+  THROTTLE_PAUSE_MAX_MS,
   UNAUTHENTICATED_BURST_MS,
   UNAUTHENTICATED_MS_PER_SECOND,
   UNAUTHENTICATED_OVERDRAFT_MS,
@@ -32,6 +34,8 @@ export function createWorkBudget(): Budget {
 export class Meter {
   /** Null once the peer is authenticated. */
   private spentMs: number | null = 0;
+  /** Whether an authenticated peer gets only a small share of the thread's time. */
+  isThrottled: () => boolean = () => false;
 
   private constructor(
     private readonly budget: Budget,
@@ -59,7 +63,8 @@ export class Meter {
   }
 
   /** Refunds what the connection has cost, and charges nothing from now on. */
-  onAuthenticated(): void {
+  onAuthenticated(isThrottled = this.isThrottled): void {
+    this.isThrottled = isThrottled;
     this.charge(-(this.spentMs ?? 0));
     this.spentMs = null;
   }
@@ -92,6 +97,8 @@ class MeteredStream extends Duplex {
   private received: Buffer = Buffer.alloc(0);
   private isWanted = true;
   private isDeliveryQueued = false;
+  /** How long delivery has to pause, to make up for the time that a throttled peer has taken. */
+  private pauseMs = 0;
 
   constructor(
     private readonly socket: Socket,
@@ -138,12 +145,20 @@ class MeteredStream extends Duplex {
   private queueDelivery(): void {
     if (this.isDeliveryQueued) return;
     this.isDeliveryQueued = true;
+    const queuedAt = performance.now();
     const deliver = () => {
       this.isDeliveryQueued = false;
       this.deliverRecord();
     };
+    const deliverOrPause = () => {
+      if (this.meter?.isThrottled()) this.pauseMs += THROTTLE_FACTOR * (performance.now() - queuedAt);
+      if (this.pauseMs < 1) return deliver();
+      this.socket.pause();
+      setTimeout(deliver, Math.min(this.pauseMs, THROTTLE_PAUSE_MAX_MS)).unref();
+      this.pauseMs = 0;
+    };
     // A microtask that a tick has queued runs after all ticks, including those that they queue.
-    process.nextTick(queueMicrotask, deliver);
+    process.nextTick(queueMicrotask, deliverOrPause);
   }
 
   override _read(): void {

@@ -56,6 +56,8 @@ export interface MeshOptions {
   buildDynamicHello(to: KioskId): DynamicHello;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   findLinkRefusal(hello: Hello): LinkRefusal | null;
+  /** Reports whether a linked peer's messages of this type are believed. The others are dropped before they are validated. */
+  believes(kiosk: KioskId, type: Message['t']): boolean;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   onLostKioskHandshake(kiosk: KioskId): void;
   readonly onPairing: PairingHandler;

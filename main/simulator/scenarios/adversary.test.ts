@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Command } from '../../../shared/commands';
-import { RIGHTS, STANDINGS, type Statement } from '../../engine';
+import { type CommandBody, RIGHTS, STANDINGS, type Statement } from '../../engine';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { toSnapshotPage } from '../../paxos/snapshots';
@@ -215,8 +215,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     attack.link();
     return attack;
   };
-  const asThief = (attack: Attack, body: object, id = 'x') =>
-    ({ ...addManager(attack.self.kiosk), action: undefined, requestId: `${FORGED}-${id}`, ...body }) as Command;
+  const asThief = ({ self }: Attack, body: CommandBody): Command => ({ ...body, requestId: FORGED, kiosk: self.kiosk, clerk: 'operator', issued: 1, at: 0 });
 
   it('keeps its data if he tells the truth, and takes nothing after the entry that bars him', () => {
     const attack = open();
@@ -288,7 +287,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     const snapshot = state.snapshot();
     attack.send({ t: 'log-page', entries: [], chosen: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
     expect(attack.received.at(-1)).toMatchObject({ t: 'snapshot-request' });
-    for (const [part, { bytes }] of snapshot.parts.entries()) attack.send(toSnapshotPage(snapshot, part, 0, bytes.length));
+    for (const [part, { bytes }] of snapshot.parts.entries()) attack.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
     attack.site.run(200);
     expect(attack.kiosk.tickets.clerks.size).toBe(0);
   });

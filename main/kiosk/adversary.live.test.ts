@@ -1,0 +1,237 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { LiveSite } from '../../e2e/harness/liveSite';
+import { listPinnedEnrolments } from '../../shared/domain/site';
+import { unwrap } from '../cli/command';
+import type { EpochList } from '../log/epochs';
+import type { Hello, Message } from '../log/messages';
+import type { Value } from '../log/values';
+import { enrol, generateSiteKeys, makeHello, type TestKeys } from '../mesh/fixtures';
+import { Mesh } from '../mesh/mesh';
+import type { LinkRefusal } from '../mesh/options';
+import { addManager, FORGED, listAttacks, showsData, toBatch } from '../simulator/attacks';
+import { readKeys } from '../site/keyFiles';
+import { buildKeyring } from '../site/keyring';
+import { FATAL_STATUS } from './failStop';
+
+/** Attacks real kiosks over real links. `simulator/scenarios/adversary.test.ts` has more cases. */
+
+const ABSENT = 4;
+const STOLEN = 5;
+const RETIRED = 6;
+const LISTED = 7;
+
+/** Everything that a refusal can claim. */
+const FALSE_REFUSAL: LinkRefusal = {
+  reason: 'stolen',
+  message: 'go away',
+  isStolen: true,
+  isDouble: true,
+  removedFrom: 99_999,
+  logStatus: { generation: 2, recovery: '9.9:x', openMs: 1e6, soldMs: 0, recoveries: [{ incarnation: '0123456789abcdef', ms: 0 }] },
+};
+
+/** Opens a site of six with reserves. While kiosk 4 is off, kiosk 5 is stolen and kiosk 6 is retired. */
+async function openSite(): Promise<LiveSite> {
+  const site = await LiveSite.create({ kiosks: 7, members: 6, events: ['match=1000:1200'] });
+  await site.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: 20 })) }));
+  await site.startSelling();
+  await expect.poll(async () => (await site.status(ABSENT)).reserves?.length).toBe(6);
+  await site.kill(ABSENT);
+  await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: RETIRED, id: 'retire', timeoutMs: 60_000 });
+  await site.killKiosks([STOLEN, RETIRED]);
+  await site.askUntilOk(1, { op: 'stolen', kiosks: [STOLEN], id: 'theft' });
+  await site.expectStatus(1, { members: [1, 2, 3, 4] });
+  await site.sellWithRetry(1);
+  await site.waitForConvergence([1, 2, 3]);
+  return site;
+}
+
+async function readDisk(site: LiveSite, kiosk: number): Promise<TestKeys> {
+  const file = await site.readSite();
+  return {
+    ...unwrap(readKeys(site.siteFolder, kiosk)),
+    uid: file.uid,
+    chain: buildKeyring(file).chain(kiosk),
+    pins: listPinnedEnrolments(file),
+  };
+}
+
+/** A machine with one key, which dials one kiosk. */
+class Attacker {
+  readonly received: Message[] = [];
+  /** The victim's hello, if it has sent one. */
+  hello: Hello | null = null;
+  isLinked = false;
+  isRefused = false;
+  private mesh!: Mesh;
+
+  private constructor(
+    readonly self: { readonly kiosk: number; readonly incarnation: string },
+    private readonly victim: number,
+  ) {}
+
+  /** Resolves once the link is open, or either side has refused it. The attacker also listens at his kiosk's port, if it has one. */
+  static async dial(
+    site: LiveSite,
+    keys: TestKeys,
+    victim: number,
+    epochs: EpochList,
+    refusal: LinkRefusal | null = null,
+  ): Promise<Attacker> {
+    const file = await site.readSite();
+    const { kiosk } = keys.chain[0]!;
+    const findSpec = (id: number) => file.kiosks.find((spec) => spec.id === id);
+    const attacker = new Attacker({ kiosk, incarnation: 'badbadbadbadbad0' }, victim);
+    const { incarnation } = await site.status(victim);
+    // He claims to remember a vote that the victim has lost, unless he passes for a member: then that would work.
+    const ballot = { round: 99, priority: 0, kiosk: victim, incarnation };
+    const remembers = victim === ABSENT ? [] : [{ kiosk: victim, incarnation, ballot, slot: 99_999 }];
+    const hello = makeHello(kiosk, { site: file.site, uid: file.uid, ...attacker.self, ...epochs, remembers });
+    const ignore = () => undefined;
+    attacker.mesh = await Mesh.start({
+      hello,
+      buildDynamicHello: () => hello,
+      findLinkRefusal: (other) => {
+ attacker.isRefused ||= other.kiosk === victim && refusal !== null;
+ return other.kiosk === victim ? refusal : FALSE_REFUSAL;
+},
+      believes: () => true,
+      listen: { host: '127.0.0.1', port: victim === ABSENT ? 0 : (findSpec(kiosk)?.port ?? 0) },
+      keys,
+      keyring: buildKeyring(file),
+      peers: [{ ...findSpec(victim)!, kiosk: victim }],
+      onConnected: (other) => Object.assign(attacker, { hello: other, isLinked: true }),
+      onDisconnected: () => Object.assign(attacker, { isLinked: false }),
+      onMessage: (_from, message) => attacker.received.push(message),
+      onRefused: (line) => Object.assign(attacker, { isRefused: attacker.isRefused || line.startsWith(`no link with kiosk ${victim} `) }),
+      onLostKioskHandshake: ignore,
+      onPairing: (socket) => socket.destroy(),
+      onRefusedBy: ignore,
+      onIncident: ignore,
+    });
+    onTestFinished(() => attacker.leave());
+    await expect.poll(() => attacker.isLinked || attacker.isRefused).toBe(true);
+    return attacker;
+  }
+
+  /** Resolves once the victim has handled the messages, or has closed the link. */
+  async send(...messages: readonly Message[]): Promise<void> {
+    const countResponses = () => this.received.filter((message) => message.t === 'epochs' && !message.wantsResponse).length;
+    const previousCount = countResponses();
+    const question: Message = { t: 'epochs', applied: 0, epochs: [], wantsResponse: true };
+    for (const message of [...messages.map((m) => (m.t === 'epochs' ? { ...m, wantsResponse: false } : m)), question])
+      this.mesh.send(this.victim, message);
+    await expect.poll(() => !this.isLinked || countResponses() > previousCount).toBe(true);
+  }
+
+  leave(): Promise<void> {
+    return this.mesh.close();
+  }
+}
+
+const NO_EPOCHS = { applied: 0, epochs: [] };
+
+async function listForgeries(site: LiveSite): Promise<readonly string[]> {
+  const commands = (await site.log(1)).flatMap((entry) => entry.commands);
+  return commands.map(({ requestId }) => requestId).filter((id) => id.startsWith(FORGED));
+}
+
+describe('an attacker', () => {
+  it('with any key but a member’s says everything to any kiosk, and neither learns nor changes anything', async () => {
+    const site = await openSite();
+    const listed = await readDisk(site, LISTED);
+    const retired = await readDisk(site, RETIRED);
+    const stolen = await readDisk(site, STOLEN);
+    const vouched = await enrol(99, await readDisk(site, 1));
+    const keys = {
+      listed,
+      vouched,
+      retired,
+      stolen,
+      'enrolled by the retired kiosk': await enrol(98, retired),
+      'enrolled by the stolen kiosk': await enrol(97, stolen),
+      'of another site': await enrol(96, (await generateSiteKeys(listed.uid))[0]),
+    };
+    const scout = await Attacker.dial(site, listed, 1, NO_EPOCHS);
+    const { applied, epochs } = scout.hello!;
+    await scout.leave();
+
+    const attack = async (victim: number, isCutOff: boolean) => {
+      for (const [name, key] of Object.entries(keys)) {
+        const before = await site.status(victim);
+        await (await Attacker.dial(site, key, victim, { applied, epochs }, FALSE_REFUSAL)).leave();
+        const attacker = await Attacker.dial(site, key, victim, { applied, epochs });
+        const situation = {
+          self: attacker.self,
+          members: [victim, 1],
+          commitIndex: before.committed,
+          round: 1_000,
+          epochs: { applied, epochs },
+        };
+        // A kiosk that is cut off takes pages from a key that may have joined meanwhile.
+        const mayDeceive = isCutOff && (key === listed || key === vouched);
+        const messages: readonly Message[] = Object.values(listAttacks(situation)).flat();
+        await attacker.send(...messages.filter(({ t }) => t !== 'log-page' || !mayDeceive));
+        if (key !== listed && !mayDeceive) expect(attacker.hello, name).toBeNull();
+        const id = site.newId();
+        if (isCutOff) expect(await site.buy(victim, id), name).toMatchObject({ ok: true });
+        else await site.sellWithRetry(victim, id);
+        expect(await site.status(victim), name).toMatchObject({
+          incarnation: before.incarnation,
+          problem: null,
+          ballot: expect.stringMatching(/^\d\d?\./),
+        });
+        if (key !== listed) expect(attacker.received.filter(showsData), name).toEqual([]);
+        await attacker.leave();
+      }
+    };
+    const [leader, follower] = await site.orderByRole('leader');
+    await attack(leader, false);
+    await attack(follower, false);
+    await site.killKiosks([2, 3]);
+    await site.expectStatus(1, { majority: false });
+    await attack(1, true);
+    await site.startAll([2, 3]);
+    await site.waitForConvergence([1, 2, 3]);
+    expect([...new Set(await listForgeries(site))]).toEqual([`${FORGED}-${LISTED}`]);
+    expect((await site.status(1)).incidents).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ kind: 'refused-link', reason: 'retired' }),
+        expect.objectContaining({ kind: 'vouched-link' }),
+        expect.objectContaining({ kind: 'refused-message', reason: 'not-allowed' }),
+      ]),
+    );
+  });
+
+  it('deceives a kiosk that has missed the theft; it passes nothing on, rejoins, and keeps its unreported sale', async () => {
+    const site = await openSite();
+    const trueSlot = (await site.status(1)).applied;
+    await site.killKiosks([1, 2, 3]);
+    await site.start(ABSENT);
+    await expect.poll(() => site.buy(ABSENT, 'offline')).toMatchObject({ ok: true });
+    const { applied, incarnation } = await site.status(ABSENT);
+    const thief = await Attacker.dial(site, await readDisk(site, STOLEN), ABSENT, NO_EPOCHS);
+    // No-ops replace the news, and a new manager follows beyond the end of the true log.
+    const values = Array.from({ length: trueSlot + 50 - applied }, (): Value => ({ kind: 'no-op' })).concat(toBatch(addManager(1)));
+    const entries = values.map((value, index) => ({ slot: applied + 1 + index, ballot: { round: 1, priority: 0, ...thief.self }, value }));
+    await thief.send({ t: 'log-page', entries, chosen: entries.at(-1)!.slot, generation: 1, recovery: '' });
+    await site.expectStatus(ABSENT, { applied: entries.at(-1)!.slot });
+
+    await site.startAll([1, 2]);
+    await site.expectStatus(1, { incidents: expect.arrayContaining([expect.objectContaining({ reason: 'not-allowed' })]) });
+    await thief.send(...[STOLEN, ABSENT].map((kiosk): Message => ({ t: 'forward', commands: [addManager(kiosk)], applied })));
+    await site.start(3);
+    expect((await site.process(ABSENT).finish()).status).toBe(FATAL_STATUS);
+    expect(site.stderr(ABSENT)).toContain('was given false entries by a stolen or retired kiosk');
+    await thief.leave();
+
+    await site.start(ABSENT);
+    expect(await site.changeMembership(1, 'readmit', ABSENT)).toMatchObject({ ok: true });
+    expect((await site.status(ABSENT)).incarnation).not.toBe(incarnation);
+    const listImports = async () => (await site.log(1)).flatMap(({ commands }) => commands).filter(({ op }) => op === 'import');
+    await expect.poll(listImports).toMatchObject([{ result: { ok: true } }]);
+    await site.waitForConvergence([1, 2, 3, ABSENT]);
+    expect((await site.firstEvent(1)).sold).toBe(site.sold.size);
+    expect(await listForgeries(site)).toEqual([]);
+  });
+});
