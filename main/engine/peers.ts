@@ -75,12 +75,13 @@ export class Peers {
   }
 
   /**
-   * Reports whether forwarded commands come from the kiosk that they name. The link proves that. A relay, which must be a member, names the
+   * Returns the forwarded commands that come from the kiosk that they name. The link proves that. A relay, which must be a member, names the
    * link on which it got them, and this kiosk then judges that origin for itself.
    */
-  isOriginProved(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): boolean {
-    if (origin === this.deps.config.self.kiosk || commands.some((command) => findSubmitter(command) !== origin)) return false;
-    return this.believes(origin, 'forward') && (origin === from || this.findKeyStanding(from) === 'member');
+  listProvedCommands(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): Command[] {
+    const mayRelay = origin === from || this.findKeyStanding(from) === 'member';
+    if (!mayRelay || origin === this.deps.config.self.kiosk || !this.believes(origin, 'forward')) return [];
+    return commands.filter((command) => findSubmitter(command) === origin);
   }
 
   /**
@@ -178,10 +179,11 @@ export class Peers {
         if (message.base === undefined || this.believes(kiosk, 'snapshot-page')) return message;
         this.send(kiosk, { t: 'archive-request', from: this.deps.tickets().applied + 1 });
         return null;
-      case 'forward':
-        if (this.isOriginProved(kiosk, message)) return message;
-        this.deps.emit({ type: 'refused-message', kiosk });
-        return null;
+      case 'forward': {
+        const commands = this.listProvedCommands(kiosk, message);
+        if (commands.length < message.commands.length) this.deps.emit({ type: 'refused-message', kiosk });
+        return commands.length === 0 ? null : { ...message, commands };
+      }
       default:
         return message;
     }

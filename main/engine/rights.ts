@@ -77,7 +77,7 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   'hand-over': { from: ['member'], to: MEMBERS },
   sign: { from: ['member'], to: MEMBERS },
 
-  // A command must also come from the kiosk that it names; see `Peers.isOriginProved`.
+  // A command must also come from the kiosk that it names; see `Peers.listProvedCommands`.
   forward: { from: PROPOSERS, to: MEMBERS },
   read: { from: PROPOSERS, to: MEMBERS },
   'read-index': { from: ['member'], to: PROPOSERS },

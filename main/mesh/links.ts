@@ -223,8 +223,7 @@ export class Links {
   private onMessage(from: Identity, message: Message): void {
     const { engine, driver } = this.deps;
     // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
-    if (message.t === 'forward' && engine.peers.isOriginProved(from.kiosk, message))
-      for (const command of message.commands) this.learnAddress(command);
+    if (message.t === 'forward') for (const command of engine.peers.listProvedCommands(from.kiosk, message)) this.learnAddress(command);
     if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
     else if (!this.reports.onMessage(from.kiosk, message) && !this.historyExchange.onMessage(from.kiosk, message))
       driver.dispatch({ type: 'message', from, message });

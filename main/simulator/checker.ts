@@ -63,6 +63,12 @@ export class Checker {
     return this.configurations.at(-1)?.members ?? [];
   }
 
+  /** Whether a kiosk is stolen, or is no member although it has been one. */
+  isBarred(id: number): boolean {
+    const includes = (members: readonly Member[]) => members.some(({ kiosk }) => kiosk === id);
+    return this.model.stolen.has(id) || (!includes(this.members) && this.configurations.some(({ members }) => includes(members)));
+  }
+
   get inForce(): boolean {
     return this.length >= (this.configurations.at(-1)?.from ?? 1);
   }

@@ -42,8 +42,10 @@ export function injectReserveFaults(site: Site, random: Random, ids: readonly nu
     }
   }
   const { commands } = site.checker.reserves;
-  if (commands.length > 0 && random.chance(CHANCE.lateCopy))
-    site.kiosk(id).input({ type: 'propose', command: { ...random.pick(commands), at: Math.round(site.now) } });
+  if (commands.length > 0 && random.chance(CHANCE.lateCopy)) {
+    const command = random.pick(commands);
+    site.kiosk(command.kiosk).input({ type: 'propose', command: { ...command, at: Math.round(site.now) } });
+  }
   if (random.chance(CHANCE.largeBuy)) site.buy(id, Math.max(1, Math.min(MAX_TICKETS_PER_BUY, ticketsLeft(site, id) - random.int(0, 20))));
   if (commands.length > 0 && random.chance(CHANCE.newKeep))
     site.submit(id, {

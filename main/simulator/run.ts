@@ -230,7 +230,7 @@ function injectLastingFault(site: Site, random: Random, ids: readonly number[]):
 /** Simulates the permanent loss of all kiosks but one. The survivor is recovered, and the others rejoin it with empty disks. */
 function recover(site: Site, random: Random, ids: readonly number[], survivors: readonly number[]): void {
   const survivor = random.pick(survivors);
-  if (site.view(survivor).role === 'removed') return;
+  if (site.checker.isBarred(survivor) || site.view(survivor).role === 'removed') return;
   site.heal();
   for (const id of ids) if (id !== survivor) site.crash(id);
   site.run(SAFETY_MS / 3);
@@ -253,7 +253,7 @@ function checkOnline(site: Site, id: number): void {
 }
 
 function checkSellsEverywhere(site: Site, ids: readonly number[]): void {
-  const buyRequests = ids.filter((id) => site.view(id).role !== 'removed').map((id) => site.buy(id, 1));
+  const buyRequests = ids.filter((id) => !site.checker.isBarred(id) && site.view(id).role !== 'removed').map((id) => site.buy(id, 1));
   const isDone = site.runUntil(() => buyRequests.every(({ result }) => result !== null) && site.hasConverged(), LIVENESS_MS);
   if (!isDone) {
     const unansweredKiosks = buyRequests.filter(({ result }) => result === null).map(({ command }) => `kiosk ${command.kiosk}`);

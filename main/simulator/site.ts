@@ -34,6 +34,7 @@ const LINK_DETECTION_MS = { min: 1, max: 20 };
 /** How long a kiosk takes to notice, from missing heartbeats, that a link has failed silently. */
 const SILENCE_TIMEOUT_MS = { min: 2_000, max: 3_000 };
 const REDIAL_MS = 2_000;
+const LINK_CHECK_TICKS = 60;
 /** How long it takes to replace a connection that is stuck behind a packet that never arrives. */
 const UNBLOCK_MS = 1_000;
 const SNAPSHOT_EVERY = 100;
@@ -199,12 +200,7 @@ export class Site implements World {
   recover(id: KioskId): void {
     this.log(id, 'is recovered');
     this.checker.runRecovery(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at: Math.round(this.now) }));
-    for (const other of this.kiosks.keys()) {
-      if (other === id) continue;
-      for (const [self, peer] of bothDirections(id, other))
-        if (this.links.delete(linkKey(self, peer))) this.kiosk(self).input({ type: 'disconnected', kiosk: peer });
-      this.relink(id, other);
-    }
+    for (const other of this.kiosks.keys()) if (other !== id) this.reopen(id, other);
   }
 
   /** Deletes a kiosk's data folder, so that it returns as a new incarnation. */
@@ -382,9 +378,9 @@ export class Site implements World {
     return read;
   }
 
-  /** True if all running kiosks have applied the same slots. */
+  /** True if all running kiosks have applied the same slots, except those that may no longer read the log. */
   hasConverged(): boolean {
-    const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.isAlive);
+    const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.isAlive && !this.checker.isBarred(kiosk.id));
     return runningKiosks.every((kiosk) => kiosk.tickets.applied === this.checker.length);
   }
 
@@ -518,13 +514,27 @@ export class Site implements World {
     return true;
   }
 
-  private tick(kiosk: SimulatedKiosk): void {
+  private tick(kiosk: SimulatedKiosk, count = 1): void {
     const { engine } = kiosk;
     this.schedule.after(TICK_MS, () => {
       if (kiosk.engine !== engine) return;
       kiosk.input({ type: 'tick' });
-      this.tick(kiosk);
+      if (count % LINK_CHECK_TICKS === 0) this.closeDisallowedLinks(kiosk);
+      this.tick(kiosk, count + 1);
     });
+  }
+
+  private closeDisallowedLinks({ id }: SimulatedKiosk): void {
+    for (const [other, { isAlive }] of this.kiosks) {
+      if (!isAlive || !this.kiosk(id).isAlive || !this.links.has(linkKey(id, other)) || this.findBar(id, other) === null) continue;
+      this.reopen(id, other);
+    }
+  }
+
+  private reopen(a: KioskId, b: KioskId): void {
+    for (const [self, peer] of bothDirections(a, b))
+      if (this.links.delete(linkKey(self, peer))) this.kiosk(self).input({ type: 'disconnected', kiosk: peer });
+    this.relink(a, b);
   }
 
   recordMessages(): void {
