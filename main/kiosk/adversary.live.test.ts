@@ -92,9 +92,9 @@ class Attacker {
       hello,
       buildDynamicHello: () => hello,
       findLinkRefusal: (other) => {
- attacker.isRefused ||= other.kiosk === victim && refusal !== null;
- return other.kiosk === victim ? refusal : FALSE_REFUSAL;
-},
+        attacker.isRefused ||= other.kiosk === victim && refusal !== null;
+        return other.kiosk === victim ? refusal : FALSE_REFUSAL;
+      },
       believes: () => true,
       listen: { host: '127.0.0.1', port: victim === ABSENT ? 0 : (findSpec(kiosk)?.port ?? 0) },
       keys,

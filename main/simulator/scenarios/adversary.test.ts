@@ -215,7 +215,14 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     attack.link();
     return attack;
   };
-  const asThief = ({ self }: Attack, body: CommandBody): Command => ({ ...body, requestId: FORGED, kiosk: self.kiosk, clerk: 'operator', issued: 1, at: 0 });
+  const asThief = ({ self }: Attack, body: CommandBody): Command => ({
+    ...body,
+    requestId: FORGED,
+    kiosk: self.kiosk,
+    clerk: 'operator',
+    issued: 1,
+    at: 0,
+  });
 
   it('keeps its data if he tells the truth, and takes nothing after the entry that bars him', () => {
     const attack = open();
