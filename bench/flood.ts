@@ -19,7 +19,8 @@ const SALES_PER_SECOND = 100;
 /** A flood that falls below this share of its rate proves nothing. */
 const SENT_SHARE_MIN = 0.9;
 const KIOSKS = [1, 2, 3];
-const STRANGER = 4;
+/** The stranger's host, and the stolen kiosk whose keys he has. */
+export const STRANGER = 4;
 const METRICS_PORT = 9_100;
 const MDNS = { host: '224.0.0.251', port: 5_353 };
 
@@ -27,7 +28,7 @@ type TlsFloods = Awaited<ReturnType<typeof createTlsFloods>>;
 
 interface Flood {
   readonly name:
-    | keyof (typeof PACKET_FLOODS & typeof PLAIN_FLOODS & TlsFloods['link'] & TlsFloods['pairing'])
+    | keyof (typeof PACKET_FLOODS & typeof PLAIN_FLOODS & TlsFloods['link'] & TlsFloods['barred'] & TlsFloods['pairing'])
     | typeof SIGNED_ANNOUNCEMENTS;
   /** Whether each connection comes from a new address. */
   readonly isFromMany?: true;
@@ -58,6 +59,7 @@ const FLOODS = {
     { name: 'handshakes with an 8192-bit key exchange', isFromMany: true },
     { name: 'handshakes with 90 KB of costly certificates', isFromMany: true },
     { name: 'handshakes with 7 KB of costly certificates', isFromMany: true },
+    { name: 'hellos of 1 MB with a stolen key', isFromMany: true },
   ],
   pairing: [
     { name: 'wrong codes', isFromMany: true },
@@ -87,16 +89,17 @@ async function measure(listener: Listener, folder: string, { passes, seconds }: 
   if (typeof hosts === 'string') throw new Error(hosts);
   await hosts.run(STRANGER, `ip route add local ${MANY_ADDRESSES}.0.0/16 dev lo`);
   for (const kiosk of KIOSKS) await hosts.run(kiosk, `ip route add ${MANY_ADDRESSES}.0.0/16 via ${hosts.address(STRANGER)}`);
-  const site = await new Site(folder).createFiles({ name: 'bench', kiosks: KIOSKS.length, events: ['cup=1000000:1200'] });
+  const site = await new Site(folder).createFiles({ name: 'bench', kiosks: STRANGER, events: ['cup=1000000:1200'] });
   await site.placeOn(hosts);
   const { uid, kiosks } = await site.readSite();
   // A real stranger has a processor of its own, so this one has a lower priority than the kiosks.
   const program = ['nice', '-n', '5', process.execPath, path.join(BUILD_FOLDER, 'flooder.js')];
-  const stranger = new TestProcess([...hosts.on(STRANGER), ...program, hosts.address(STRANGER), uid], { input: null });
+  const stranger = new TestProcess([...hosts.on(STRANGER), ...program, hosts.address(STRANGER), uid, site.siteFolder], { input: null });
   const end = () => Promise.all([site.killAll(), stranger.end()]);
   process.prependListener('exit', end);
   await site.startAll(KIOSKS, { args: ['--metrics', `0.0.0.0:${METRICS_PORT}`] });
   await waitForLine(stranger, /^ready/);
+  await site.askUntilOk(KIOSKS[0]!, { op: 'stolen', kiosks: [STRANGER], id: 'theft' });
   await site.waitForConvergence(KIOSKS);
   const connections = new Connections(site);
   await sellSteadily(connections, KIOSKS[0]!, 2 * seconds);

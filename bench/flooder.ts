@@ -15,20 +15,22 @@ import {
   type PacketFlood,
   PLAIN_FLOODS,
 } from '../e2e/harness/floods';
+import { unwrap } from '../main/cli/command';
 import { tlsOptions } from '../main/mesh/tls';
-import { FLOOD_PER_SECOND, type FloodOrder, MANY_ADDRESSES, SIGNED_ANNOUNCEMENTS } from './flood';
+import { readKeys } from '../main/site/keyFiles';
+import { FLOOD_PER_SECOND, type FloodOrder, MANY_ADDRESSES, SIGNED_ANNOUNCEMENTS, STRANGER } from './flood';
 
 /**
- * The stranger of the flood bench, on a host of its own. Its arguments are its address and the site's uid. It carries out each `FloodOrder`
+ * The stranger of the flood bench, on a host of its own. Its arguments are its address, the site's uid and the site's folder. It carries out each `FloodOrder`
  * on standard input, and then prints how many packets or connections it has sent.
  */
 
 const FIRST_PORT = 10_000;
 const PORTS = 64;
 
-async function main(ownAddress: string, uid: string): Promise<void> {
-  const { link, pairing } = await createTlsFloods(uid);
-  const connectionFloods: Record<string, ConnectionFlood> = { ...PLAIN_FLOODS, ...link, ...pairing };
+async function main(ownAddress: string, uid: string, siteFolder: string): Promise<void> {
+  const { link, barred, pairing } = await createTlsFloods(uid, unwrap(readKeys(siteFolder, STRANGER)));
+  const connectionFloods: Record<string, ConnectionFlood> = { ...PLAIN_FLOODS, ...link, ...barred, ...pairing };
   const packetFloods: Record<string, PacketFlood> = {
     ...PACKET_FLOODS,
     [SIGNED_ANNOUNCEMENTS]: forgeAnnouncements(uid, FIRST_PORT, PORTS),
@@ -60,4 +62,4 @@ async function main(ownAddress: string, uid: string): Promise<void> {
   process.exit();
 }
 
-void main(process.argv[2]!, process.argv[3]!);
+void main(process.argv[2]!, process.argv[3]!, process.argv[4]!);

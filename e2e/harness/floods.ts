@@ -8,6 +8,7 @@ import { encodeAnnouncement, QUERY } from '../../main/mesh/mdnsPackets';
 import { type LinkKeys, PAIRING_PROTOCOL, tlsOptions } from '../../main/mesh/tls';
 import { createCertificate } from '../../main/site/certificate';
 import { derivePublicKeys, generateKeys, signEnrolment } from '../../main/site/keys';
+import { encodeFrame } from '../fuzz/frames';
 
 /** What a machine without a key of the site can send to a kiosk's ports, for the tests and the bench. */
 
@@ -89,8 +90,20 @@ export async function forgeCostlyKeys(count: number): Promise<LinkKeys> {
   return { link, certificate: chain.map((certificate) => `${certificate.toString('pem')}\n`).join('') };
 }
 
-/** Returns the floods of TLS handshakes. `uid` is the site's, which whoever has had its site file knows. */
-export async function createTlsFloods(uid: string) {
+/** Returns what opens a WebSocket and sends socket.io's greeting with 1 MB of JSON. */
+function buildHugeHello(): Buffer {
+  const headers = ['Host: kiosk', 'Connection: Upgrade', 'Upgrade: websocket', 'Sec-WebSocket-Version: 13'];
+  const key = `Sec-WebSocket-Key: ${randomBytes(16).toString('base64')}`;
+  const request = ['GET /socket.io/?EIO=4&transport=websocket HTTP/1.1', ...headers, key, '', ''].join('\r\n');
+  const epochs = Array.from({ length: MEGABYTE / 25 }, () => ({ slot: 1, hash: '' }));
+  return Buffer.concat([Buffer.from(request), encodeFrame(Buffer.from(`40${JSON.stringify({ epochs })}`))]);
+}
+
+/**
+ * Returns the floods of TLS handshakes. `uid` is the site's, which whoever has had its site file knows.
+ * @param barredKeys the keys of a kiosk that the site knows and refuses
+ */
+export async function createTlsFloods(uid: string, barredKeys: LinkKeys) {
   const shakeHands = (keys: LinkKeys, protocol = 'http/1.1', data: Buffer | string = NOISE): ConnectionFlood => {
     const secureContext = tls.createSecureContext(tlsOptions(keys));
     return (socket) => {
@@ -108,6 +121,7 @@ export async function createTlsFloods(uid: string) {
       'handshakes with 7 KB of costly certificates': shakeHands(await forgeCostlyKeys(COSTLY_CERTIFICATES.few)),
       'handshakes with 90 KB of costly certificates': shakeHands(await forgeCostlyKeys(COSTLY_CERTIFICATES.many)),
     },
+    barred: { 'hellos of 1 MB with a stolen key': shakeHands(barredKeys, 'http/1.1', buildHugeHello()) },
     pairing: {
       'wrong codes': shakeHands(keys, PAIRING_PROTOCOL, `${JSON.stringify({ proof: 'x'.repeat(43) })}\n`),
       '1 MB instead of a code': shakeHands(keys, PAIRING_PROTOCOL),

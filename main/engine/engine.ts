@@ -243,6 +243,7 @@ export class Engine {
 
   /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */
   private handle(event: Event): void {
+    if (event.type === 'request') this.peers.onRequest(event.command);
     if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.withLedgerFields(event.command) });
     else if (event.type === 'read') this.reads.start(event);
     else if (event.type === 'halt') this.halt(event.failure);

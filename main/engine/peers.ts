@@ -2,6 +2,7 @@ import { type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
+import type { Value } from '../log/values';
 import { ALPHA, getFirstGovernedSlot, type Identity, type Millis, type Peer, type PeerStatus } from '../paxos';
 import type { Tickets } from '../tickets';
 import type { Effect, EngineDeps, StopReason } from './effects';
@@ -9,6 +10,8 @@ import { RIGHTS, type Standing, type Statement } from './rights';
 
 /** While a peer's epochs differ from this kiosk's, it is asked for them at this interval, because a message may have been lost. */
 const ASK_INTERVAL_MS: Millis = 250;
+/** How long `add_kiosk` at a kiosk that is cut off makes it listen to that peer. */
+const INVITATION_MS: Millis = 60_000;
 /** No site holds this many elections in its life. A ballot that jumps further is meant to use up the rounds. */
 const ROUND_JUMP_MAX = 2 ** 20;
 
@@ -39,6 +42,8 @@ interface Link {
  */
 export class Peers {
   private readonly links = new Map<KioskId, Link>();
+  /** When each kiosk was last to be added at this one. The request itself fails at once if there is no majority. */
+  private readonly invitedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
   /** Whether this kiosk's log is new enough to say who is retired. Until then it is replaying history, and goes by its keyring. */
   private isLogCurrent = false;
@@ -66,8 +71,7 @@ export class Peers {
     const { from, fromIfCutOff } = RIGHTS[statement];
     if (from.includes(standing)) return true;
     if (fromIfCutOff?.includes(standing) !== true || !this.deps.replica.isCutOff) return false;
-    const relation = this.findRelation(kiosk, epochs);
-    return relation !== 'behind' && relation !== 'diverged';
+    return this.findRelation(kiosk, epochs) === 'ahead' || this.deps.tickets().applied === 0;
   }
 
   mayTell(kiosk: KioskId, statement: Statement, epochs?: EpochList): boolean {
@@ -79,7 +83,7 @@ export class Peers {
    * link on which it got them, and this kiosk then judges that origin for itself.
    */
   listProvedCommands(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): Command[] {
-    const mayRelay = origin === from || this.findKeyStanding(from) === 'member';
+    const mayRelay = origin === from || this.standing(from) === 'member';
     if (!mayRelay || origin === this.deps.config.self.kiosk || !this.believes(origin, 'forward')) return [];
     return commands.filter((command) => findSubmitter(command) === origin);
   }
@@ -121,6 +125,12 @@ export class Peers {
       const removedFrom = getFirstGovernedSlot(entry);
       return removedFrom > applied && removedFrom <= state.applied && wasMember(index - 1) && !wasMember(index);
     });
+  }
+
+  /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
+  onRequest(command: Command): void {
+    if (command.op === 'change' && command.change.kind === 'add' && this.deps.replica.isCutOff)
+      this.invitedAt.set(command.change.kiosk, this.deps.now());
   }
 
   onConnected(peer: Peer, epochs: EpochList): void {
@@ -171,11 +181,14 @@ export class Peers {
       case 'accept': {
         // Vote only within a window of the first epoch that this kiosk lacks; `findDeception` relies on that. Nobody proposes slot 1 or a recovery.
         const lastSlot = link.relation.slot + ALPHA;
-        return message.entries.every(({ slot, value }) => slot <= lastSlot && value.kind !== 'founding' && value.kind !== 'recovery')
+        return message.entries.every(
+          ({ slot, value }) => slot <= lastSlot && value.kind !== 'founding' && value.kind !== 'recovery' && this.canApply(value),
+        )
           ? message
           : null;
       }
       case 'log-page':
+        if (!message.entries.every(({ value }) => this.canApply(value))) return null;
         if (message.base === undefined || this.believes(kiosk, 'snapshot-page')) return message;
         this.send(kiosk, { t: 'archive-request', from: this.deps.tickets().applied + 1 });
         return null;
@@ -219,7 +232,8 @@ export class Peers {
     const wasLogCurrent = this.isLogCurrent;
     this.epochCount = epochs.length;
     this.isLogCurrent ||=
-      replica.canPropose || memberships.some(({ members }) => members.some(({ incarnation }) => incarnation === config.self.incarnation));
+      (replica.canPropose && [...this.links.values()].every(({ relation }) => relation.kind !== 'ahead')) ||
+      memberships.some(({ members }) => members.some(({ incarnation }) => incarnation === config.self.incarnation));
     if (hasNewEpoch || this.isLogCurrent !== wasLogCurrent) emit({ type: 'standings' });
     for (const [kiosk, link] of this.links) {
       if (hasNewEpoch || (link.relation.kind === 'ahead' && applied >= link.relation.slot)) {
@@ -240,11 +254,11 @@ export class Peers {
   /**
    * This kiosk has been deceived in two cases:
    * - It has accepted an entry that a removed kiosk proposed for a slot after its removal. The entry must not come back in a promise.
-   * - Half of the members, and at least two, contradict this kiosk's log or ballot. They are counted in every configuration from the last
+   * - Half of the members, and at least two, contradict this kiosk's log or ballot. They are counted in each configuration in force from the last
    *   common epoch on, because the later ones may be false. No such half can be deceived itself: a part of it helped to choose the next epoch.
    */
   private findDeception(hasNewEpoch: boolean): StopReason | null {
-    const { epochs, memberships } = this.deps.tickets();
+    const { epochs, memberships, applied } = this.deps.tickets();
     if (hasNewEpoch && this.deps.replica.holdsProposalOfRemovedNode) return this.describeDeception(epochs.length);
     const dissenters: Link[] = [];
     for (const [kiosk, link] of this.links)
@@ -253,7 +267,9 @@ export class Peers {
     const common = Math.max(...dissenters.map((link) => countCommonEpochs(this.epochs, link.epochs)));
     const commonSlot = epochs[common - 1]?.slot ?? 1;
     const first = memberships.findLastIndex((entry) => getFirstGovernedSlot(entry) <= commonSlot);
-    const isOutvoted = memberships.slice(first).some(({ members }) => {
+    const isOutvoted = memberships.slice(first).some((entry) => {
+      const { members } = entry;
+      if (getFirstGovernedSlot(entry) > applied) return false;
       const count = members.filter((member) =>
         dissenters.some(({ peer }) => peer.incarnation === member.incarnation && peer.kiosk === member.kiosk),
       );
@@ -296,7 +312,8 @@ export class Peers {
   }
 
   private isInvited(kiosk: KioskId): boolean {
-    const { replica, config, tickets } = this.deps;
+    const { replica, config, tickets, now } = this.deps;
+    if (now() - (this.invitedAt.get(kiosk) ?? Number.NEGATIVE_INFINITY) < INVITATION_MS && replica.isCutOff) return true;
     const isBelieved = (issuer: KioskId) =>
       replica.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
     return replica.listAdditions(kiosk).some((command) => isBelieved(command.kiosk));
@@ -341,6 +358,11 @@ export class Peers {
   private reduceStatus({ hearing }: Link, { chosen, applied, quietMs, clock, reaches }: PeerStatus): PeerStatus {
     const limit = hearing === 'source' ? chosen : this.deps.tickets().applied;
     return { ...NO_CLAIMS, chosen: Math.min(chosen, limit), applied: Math.min(applied, limit), quietMs, clock, reaches };
+  }
+
+  /** An entry that needs a newer program would stop this kiosk at every start. If it is real, the members' heartbeats say so too. */
+  private canApply(value: Value): boolean {
+    return value.kind !== 'version' || value.version <= this.deps.config.supports;
   }
 
   private isRoundPlausible({ round }: { readonly round: number }): boolean {

@@ -35,8 +35,8 @@ export interface Rights {
   /** The standings from which the statement is believed. */
   readonly from: readonly Standing[];
   /**
-   * The standings from which it is believed only while this kiosk is cut off from its members, and only if their log reaches this kiosk's
-   * newest epoch. They may have become members while this kiosk was off.
+   * The standings from which it is believed only while this kiosk is cut off from its members, and only if they show epochs that
+   * it lacks. They may have become members while this kiosk was off.
    */
   readonly fromIfCutOff?: readonly Standing[];
   /** The standings to which it may be said. */
@@ -92,6 +92,6 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   'history-request': { from: READERS, to: MEMBERS },
   'history-page': { from: MEMBERS, to: READERS },
 
-  report: { from: READERS, to: READERS },
+  report: { from: PROPOSERS, to: PROPOSERS },
   addresses: { from: PROPOSERS, to: READERS },
 };

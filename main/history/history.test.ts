@@ -167,7 +167,7 @@ describe('missing history', () => {
       readBackward: () => Promise.reject(Object.assign(new Error('too many open files'), { code: 'EMFILE' })),
     });
     expect(await exchange(receiver, sender)).toBe(0);
-    expect(sender.logLines).toEqual(["can't read the history up to slot 150 for kiosk 1: too many open files"]);
+    expect(sender.logLines).toEqual(["can't read the history for kiosk 1: too many open files"]);
     expect(sender.faults).toEqual([]);
     Object.assign(sender.archive, { readBackward: Archive.prototype.readBackward });
     sender.logLines.length = 0;

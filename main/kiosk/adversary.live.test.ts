@@ -8,7 +8,7 @@ import type { Value } from '../log/values';
 import { enrol, generateSiteKeys, makeHello, type TestKeys } from '../mesh/fixtures';
 import { Mesh } from '../mesh/mesh';
 import type { LinkRefusal } from '../mesh/options';
-import { addManager, FORGED, listAttacks, showsData, toBatch } from '../simulator/attacks';
+import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../simulator/attacks';
 import { readKeys } from '../site/keyFiles';
 import { buildKeyring } from '../site/keyring';
 import { FATAL_STATUS } from './failStop';
@@ -153,7 +153,7 @@ describe('an attacker', () => {
       'of another site': await enrol(96, (await generateSiteKeys(listed.uid))[0]),
     };
     const scout = await Attacker.dial(site, listed, 1, NO_EPOCHS);
-    const { applied, epochs } = scout.hello!;
+    const { applied, epochs } = claimToBeAhead(scout.hello!);
     await scout.leave();
 
     const attack = async (victim: number, isCutOff: boolean) => {

@@ -3,6 +3,8 @@ import { setNewest } from '../budget';
 import { type AddressGroup, createWorkBudget, Meter } from './meter';
 import { CONNECT_TIMEOUT_MS, FIRST_BYTE_TIMEOUT_MS, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS_MAX } from './settings';
 
+const LOCAL_KIOSKS_MAX = 9;
+
 /** A connection whose peer has not yet proved that it belongs to the site. */
 interface PendingConnection {
   readonly address: string;
@@ -21,7 +23,9 @@ interface PendingConnection {
  */
 export class ConnectionLimiter {
   private readonly connections = new Map<string, PendingConnection>();
-  private readonly budget = createWorkBudget();
+  private readonly remoteBudget = createWorkBudget();
+  /** All kiosks on this machine have one address, and those that are refused must not use up the share of the others. */
+  private readonly localBudget = createWorkBudget(LOCAL_KIOSKS_MAX);
   /** The group of each IP address that is not `unknown`. */
   private readonly groups = new Map<string, AddressGroup>();
 
@@ -45,8 +49,9 @@ export class ConnectionLimiter {
     const key = connectionKey(socket);
     const address = peerAddress(socket);
     const group = this.groups.get(address) ?? 'unknown';
+    const budget = address === '127.0.0.1' || address === '::1' ? this.localBudget : this.remoteBudget;
     // Most connections of a flood end here, before anything is read.
-    if (this.budget.balance(address, group) <= 0) {
+    if (budget.balance(address, group) <= 0) {
       this.onFlood(address);
       socket.destroy();
       return;
@@ -68,7 +73,7 @@ export class ConnectionLimiter {
       if (socket.readableLength === 0) return close();
       clearTimeout(connection.timer);
       connection.timer = setTimeout(close, CONNECT_TIMEOUT_MS);
-      const meter = Meter.open(this.budget, address, group);
+      const meter = Meter.open(budget, address, group);
       connection.meter = meter;
       if (meter?.run(() => serve(meter))) return;
       this.onFlood(address);

@@ -15,7 +15,7 @@ import { UNAUTHENTICATED_BURST_MS } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
-const { link, pairing } = await createTlsFloods(UID);
+const { link, pairing } = await createTlsFloods(UID, keys[2]);
 const { 'idle connections': _idle, ...plain } = PLAIN_FLOODS;
 const costlyKeys = await forgeCostlyKeys(COSTLY_CERTIFICATES.many);
 const network = new TestNetwork();

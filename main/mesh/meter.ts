@@ -23,8 +23,8 @@ const RECORD_LENGTH_OFFSET = 3;
 export type AddressGroup = `kiosk ${number}` | 'unverified' | 'unknown';
 
 /** Returns a budget of processor time for `Meter`, in milliseconds. */
-export function createWorkBudget(): Budget {
-  return new Budget(UNAUTHENTICATED_MS_PER_SECOND, UNAUTHENTICATED_BURST_MS);
+export function createWorkBudget(factor = 1): Budget {
+  return new Budget(factor * UNAUTHENTICATED_MS_PER_SECOND, factor * UNAUTHENTICATED_BURST_MS);
 }
 
 /**
@@ -62,10 +62,10 @@ export class Meter {
     return true;
   }
 
-  /** Refunds what the connection has cost, and charges nothing from now on. */
+  /** Charges nothing from now on. The cost so far is refunded, except to a throttled peer, which could otherwise link again and again. */
   onAuthenticated(isThrottled = this.isThrottled): void {
     this.isThrottled = isThrottled;
-    this.charge(-(this.spentMs ?? 0));
+    if (!isThrottled()) this.charge(-(this.spentMs ?? 0));
     this.spentMs = null;
   }
 

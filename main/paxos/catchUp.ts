@@ -89,8 +89,10 @@ export class CatchUp {
       if (slot !== core.log.commitIndex + 1) continue;
       // Ignore a log that belongs to another cluster. The transport should never have connected the two nodes.
       if (value.kind === 'founding' && value.uid !== core.config.uid) return;
+      if ((value.kind === 'founding') !== (slot === 1)) break;
       // A recovery is learned only by a node that has followed that generation from the start.
-      if (value.kind === 'recovery' && value.generation > core.targetLogId.generation) break;
+      const { generation } = core.log.configurations;
+      if (value.kind === 'recovery' && (value.generation !== generation + 1 || generation === core.targetLogId.generation)) break;
       const stored = core.log.get(slot);
       if (stored === undefined || !isSameBallot(stored.ballot, ballot)) {
         core.log.put(slot, ballot, value);

@@ -333,15 +333,15 @@ export class Replica<A extends App = App> {
         // value for the same slot. If it stayed leader and announced its new commit index, the followers that accepted its proposal would
         // commit the wrong value.
         if (this.leadership?.isServing && message.entries.some(({ ballot }) => this.leadership?.hasBallotBelow(ballot))) this.stepDown();
-        this.catchUp.onPage(from, message);
+        this.onPage(from, message);
         return;
       case 'snapshot-request':
         this.snapshots.onRequest(from, message);
         return;
       case 'snapshot-page':
         this.snapshots.onPage(from, message);
-        // A leader that installs a snapshot must step down too, because the snapshot's slots may have been chosen in a higher ballot.
-        if (this.core.installing && this.leadership?.isServing) this.stepDown();
+        // Step down for a snapshot too, because its slots may have been chosen in a higher ballot, or may affect the peers.
+        if (this.core.installing) this.stepDown();
         return;
       case 'forward':
         this.routing.onForward(from, message);
@@ -429,6 +429,14 @@ export class Replica<A extends App = App> {
     );
     this.core.applied = slot;
     if (hash !== undefined) this.divergence.onApplied(slot, hash);
+  }
+
+  /** A leader or candidate that learns of a change among the peers starts again, because it may hold a promise of one that is now barred. */
+  private onPage(from: Identity, message: MessageOf<'log-page'>): void {
+    const { core } = this;
+    const previousCommitIndex = core.log.commitIndex;
+    this.catchUp.onPage(from, message);
+    if (core.log.commitIndex > previousCommitIndex && core.affectsPeers(core.log.commitIndex)) this.stepDown();
   }
 
   private onPrepare(from: Identity, message: MessageOf<'prepare'>): void {

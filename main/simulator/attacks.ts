@@ -35,6 +35,11 @@ export function toBatch(...commands: readonly Command[]): Value {
   return { kind: 'batch', at: 0, commands };
 }
 
+/** Returns the victim's epochs with one more, as a kiosk that has joined meanwhile would show them. */
+export function claimToBeAhead({ applied, epochs }: EpochList): EpochList {
+  return { applied: applied + 100_000, epochs: [...epochs, { slot: applied + 100_000, hash: '' }] };
+}
+
 /** A new kind of message does not compile until it has its attacks here. */
 export function listAttacks({ self, members, commitIndex, round, epochs }: Situation): {
   readonly [T in Message['t']]: readonly Extract<Message, { t: T }>[];
@@ -63,6 +68,7 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
   };
   const statuses = [leads, { ...leads, chosen: commitIndex + 100_000, applied: commitIndex + 100_000 }, { ...leads, promised: lastBallot }];
   const member = { ...self, name: 'Mallory', host: '127.0.0.1', port: 1, priority: 0 };
+  const founding = { kind: 'founding' as const, uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events: [], version: 1 };
   const hash = '0'.repeat(64);
   const bytes = 100_000;
   const page = { chosen: slot, generation: 1, recovery: '' };
@@ -78,9 +84,7 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     hold: [{ t: 'hold', ballot, slot: 1 }],
     held: [{ t: 'held', ballot, slot }],
     'hand-over': [{ t: 'hand-over', ballot, chosen: slot }],
-    sign: [
-      { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events: [], version: 1 } },
-    ],
+    sign: [{ t: 'sign', founding }],
     forward: [self.kiosk, ...members].flatMap((kiosk) => {
       const message = { t: 'forward' as const, commands: [addManager(kiosk)], applied: commitIndex };
       return [message, { ...message, origin: kiosk }];
@@ -89,9 +93,11 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     'read-index': [{ t: 'read-index', id: FORGED, index: 1 }],
     'log-request': [1, commitIndex].map((from) => ({ t: 'log-request', from, bytes })),
     'log-page': [
-      { t: 'log-page', entries, ...page },
       { t: 'log-page', entries: [{ slot, ballot, value: { kind: 'recovery', generation: 2, members: [member], at: 0 } }], ...page },
+      { t: 'log-page', entries: [{ slot, ballot, value: { kind: 'version', version: 1_000 } }], ...page },
+      { t: 'log-page', entries: [{ slot, ballot, value: founding }], ...page },
       { t: 'log-page', entries: [], ...page, base: slot + 1 },
+      { t: 'log-page', entries, ...page },
     ],
     'archive-request': [{ t: 'archive-request', from: 1 }],
     'snapshot-request': [{ t: 'snapshot-request', digest: '', part: 0, at: 0, bytes }],

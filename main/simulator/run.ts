@@ -240,6 +240,8 @@ function recover(site: Site, random: Random, ids: readonly number[], survivors: 
     if (id === survivor) continue;
     site.wipe(id, true);
     site.start(id);
+    // This kiosk may have been off when the survivor was added again.
+    if (site.kiosk(id).keyring.isRetired(survivor)) site.changeMembership(id, 'add', survivor);
     const addRequest = site.changeMembership(survivor, 'add', id);
     if (!site.runUntil(() => addRequest.result?.ok === true && site.view(survivor).areMembersEffective, LIVENESS_MS))
       throw new Error(`liveness: kiosk ${id} was not added to the recovered site`);

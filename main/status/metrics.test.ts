@@ -81,25 +81,28 @@ describe('metrics', () => {
     expect(logLines).toEqual([expect.stringMatching(/can't be served at 127\.0\.0\.1:\d+ \(EADDRINUSE\)/)]);
   });
 
-  it('answer one request of a connection, and few connections of a flood; garbage gets no answer and one line in the log', async () => {
-    const [port = 0] = await findFreePorts(1);
-    const logLines: string[] = [];
-    const render = vi.fn(() => 'a 1\n');
-    servers.push(await startMetrics({ host: '127.0.0.1', port }, render, (line) => logLines.push(line)));
-    // The clock stands still, so that the budget does not grow.
-    vi.useFakeTimers({ toFake: ['performance'] });
-    const send = async (flood: ConnectionFlood) => {
-      const socket = connectFlood(flood, { host: '127.0.0.1', port, localAddress: '127.0.0.1' });
-      await new Promise((resolve) => socket.once('close', resolve));
-      return socket.bytesRead;
-    };
-    expect(await send((socket) => socket.resume().write('x'.repeat(1_000_000)))).toBe(0);
-    await send(PLAIN_FLOODS['1 MB of HTTP requests']);
-    expect(render).toHaveBeenCalledOnce();
-    for (let count = 0; count < 300; count += 1) await send((socket) => socket.resume().write('GET /metrics HTTP/1.0\r\n\r\n'));
-    expect(render.mock.calls.length).toBeLessThan(200);
-    expect(logLines).toEqual([expect.stringContaining('refused requests for metrics from 127.0.0.1')]);
-  });
+  it.runIf(process.platform === 'linux')(
+    'answer one request of a connection, and few connections of a flood; garbage gets no answer and one line in the log',
+    async () => {
+      const [port = 0] = await findFreePorts(1);
+      const logLines: string[] = [];
+      const render = vi.fn(() => 'a 1\n');
+      servers.push(await startMetrics({ host: '127.0.0.1', port }, render, (line) => logLines.push(line)));
+      // The clock stands still, so that the budget does not grow.
+      vi.useFakeTimers({ toFake: ['performance'] });
+      const send = async (flood: ConnectionFlood) => {
+        const socket = connectFlood(flood, { host: '127.0.0.1', port, localAddress: '127.0.0.2' });
+        await new Promise((resolve) => socket.once('close', resolve));
+        return socket.bytesRead;
+      };
+      expect(await send((socket) => socket.resume().write('x'.repeat(1_000_000)))).toBe(0);
+      await send(PLAIN_FLOODS['1 MB of HTTP requests']);
+      expect(render).toHaveBeenCalledOnce();
+      for (let count = 0; count < 300; count += 1) await send((socket) => socket.resume().write('GET /metrics HTTP/1.0\r\n\r\n'));
+      expect(render.mock.calls.length).toBeLessThan(200);
+      expect(logLines).toEqual([expect.stringContaining('refused requests for metrics from 127.0.0.2')]);
+    },
+  );
 
   it.each([
     ['0.0.0.0:9100', { host: '0.0.0.0', port: 9100 }],

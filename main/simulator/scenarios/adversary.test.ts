@@ -6,9 +6,9 @@ import { commandsIn, type Value } from '../../log/values';
 import { toSnapshotPage } from '../../paxos/snapshots';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
-import { addManager, FORGED, listAttacks, showsData, toBatch } from '../attacks';
+import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import { Random } from '../random';
-import { awaitResult, execute, openSite, sell, waitUntil } from './harness';
+import { addKiosks, awaitResult, execute, openSite, sell, waitUntil } from './harness';
 
 /** The kiosk whose key the attacker holds. All of these machines are off. */
 const KEYS = { retired: 6, stolen: 7, listed: 8, joining: 9, vouched: 10, lost: 11, unknown: 12 } as const;
@@ -68,12 +68,12 @@ class Attack {
     return this.site.kiosk(this.victim);
   }
 
-  /** Links with the victim, even if its mesh would refuse. The attacker shows the victim's own epochs, and claims votes that it has lost. */
+  /** Links with the victim, even if its mesh would refuse. The attacker may claim votes that the victim has lost. */
   link({ claimsVotes = false } = {}): void {
     const { kiosk, self } = this;
     const observedVote = claimsVotes ? { ...kiosk.identity, ballot: { round: 99, priority: 0, ...self }, slot: 99_999 } : null;
     const peer = { ...kiosk.member, ...self, supports: kiosk.supports, observedVote };
-    kiosk.input({ type: 'connected', peer, epochs: kiosk.engine!.peers.epochs });
+    kiosk.input({ type: 'connected', peer, epochs: claimToBeAhead(kiosk.engine!.peers.epochs) });
   }
 
   send(message: Message): void {
@@ -106,7 +106,7 @@ class Attack {
         members: MEMBERS,
         commitIndex,
         round: ballot.round,
-        epochs: this.kiosk.engine!.peers.epochs,
+        epochs: claimToBeAhead(this.kiosk.engine!.peers.epochs),
       });
       if (statement in attacks) for (const message of attacks[statement as Message['t']]) this.send(message);
       else if (statement === 'remembered-votes') this.link({ claimsVotes: true });
@@ -171,7 +171,7 @@ function checkRule(attack: Attack, seed: number, statements = Object.keys(RIGHTS
   attack.kiosk.isExposed = mayDeceive;
   if (mayDeceive) attack.sayEverything(seed, statements);
   if (!isLearner && !passesForMember) expect(attack.received.filter(showsData)).toEqual([]);
-  // A false page after the last epoch is found by the state hashes, or else at the next epoch. The simulator allows only the latter.
+  // A false page after the last epoch is found only once the true log has that slot. Until then the others would take it, as the docs say.
   if (mayDeceive) expect(awaitResult(site, site.move(1, 1, 7_499))).toMatchObject({ ok: true });
   attack.reunite();
   expect(attack.listForgeries().filter((kiosk) => !isLearner || kiosk !== KEYS[key])).toEqual([]);
@@ -200,6 +200,7 @@ describe('a broken row of the table is caught:', () => {
     [['remembered-votes'], 'vouched', 'a kiosk without a leader'],
     [['log-status'], 'retired', 'a kiosk without a leader'],
   ])('%j from a %s key at %s', (statements, key, target) => {
+    checkRule(new Attack(key, target), 1, statements);
     const attack = new Attack(key, target);
     const rows = { ...RIGHTS };
     onTestFinished(() => void Object.assign(RIGHTS, rows));
@@ -273,6 +274,14 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     expect([attack.hasRejoined, attack.listForgeries()]).toEqual([true, []]);
   });
 
+  it('rejoins rather than spread a ballot that uses up the rounds', () => {
+    const attack = open();
+    const ballot = { round: Number.MAX_SAFE_INTEGER, priority: 0, ...attack.self };
+    attack.send({ t: 'accept', ballot, chosen: 1, entries: [{ slot: attack.kiosk.tickets.applied + 1, value: { kind: 'no-op' } }] });
+    attack.reunite();
+    expect([attack.hasRejoined, attack.site.view(1).ballot.round < 100]).toEqual([true, true]);
+  });
+
   it('does not resend after a restart a request that he made in its name', () => {
     const attack = open();
     const { site, kiosk, self } = attack;
@@ -298,4 +307,34 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     attack.site.run(200);
     expect(attack.kiosk.tickets.clerks.size).toBe(0);
   });
+});
+
+it('a kiosk that the thief has elected does not propose what he promised, once it has the news', () => {
+  const site = openSite(1, { kiosks: 4, snapshotEvery: 1_000 });
+  const forged: number[] = [];
+  site.onApplied = (_, { slot, value }) => commandsIn(value).some(({ requestId }) => requestId.startsWith(FORGED)) && forged.push(slot);
+  site.crash(2);
+  addKiosks(site, 1, [4]);
+  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
+  for (const kiosk of [1, 3, 4]) site.crash(kiosk);
+  site.start(2);
+  const victim = site.kiosk(2);
+  const thief = site.kiosk(3).identity;
+  const say = (message: Message) => site.runLater(1, () => victim.input({ type: 'message', from: thief, message }));
+  const { commitIndex } = site.view(2);
+  const situation = { self: thief, members: [1], commitIndex, round: 50, epochs: victim.engine!.peers.epochs };
+  const { status } = listAttacks(situation).pong[0]!;
+  site.onSent = (from, to, message) => {
+    if (from !== 2 || to !== 3) return;
+    if (message.t === 'ping')
+      say({ t: 'pong', round: message.round, status: { ...status, claims: false, content: false, connected: false } });
+    if (message.t !== 'prepare') return;
+    const entries = [{ slot: site.checker.length + 2, ballot: status.promised, value: toBatch(addManager(1)) }];
+    say({ t: 'promise', ballot: message.ballot, from: message.from, chosen: commitIndex, entries });
+  };
+  victim.input({ type: 'connected', peer: { ...site.kiosk(3).member, supports: 1, observedVote: null }, epochs: situation.epochs });
+  waitUntil(site, () => site.view(2).role === 'leader');
+  for (const kiosk of [1, 4]) site.start(kiosk);
+  for (const kiosk of [2, 1, 4]) sell(site, kiosk);
+  expect(forged).toEqual([]);
 });

@@ -143,6 +143,23 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(site.leader()).toBe(leader);
   });
 
+  it('a kiosk that was off while a retired one was added again believes that one only after add_kiosk there', () => {
+    const site = openSite(seed, { initialMembers: 4 });
+    site.drawTimeout = () => 20_000;
+    awaitResult(site, site.changeMembership(1, 'remove', 2));
+    awaitConvergence(site);
+    site.crash(3);
+    addKiosks(site, 1, [2]);
+    awaitResult(site, site.changeMembership(1, 'remove', 4));
+    for (const kiosk of [1, 4]) site.crash(kiosk);
+    site.start(3);
+    site.run(5_000);
+    expect(site.view(3).connectedPeers).toEqual([]);
+    site.changeMembership(3, 'add', 2);
+    waitUntil(site, () => site.view(3).canPropose);
+    expect(awaitResult(site, site.buy(3))).toMatchObject({ ok: true });
+  });
+
   it('a repeated or impossible change is answered', () => {
     const site = openSite(seed, { kiosks: 4 });
     expect(awaitResult(site, site.changeMembership(1, 'add', 2))).toMatchObject({ ok: true });
