@@ -21,8 +21,8 @@ import { readKeys } from '../main/site/keyFiles';
 import { FLOOD_PER_SECOND, type FloodOrder, MANY_ADDRESSES, SIGNED_ANNOUNCEMENTS, STRANGER } from './flood';
 
 /**
- * The stranger of the flood bench, on a host of its own. Its arguments are its address, the site's uid and the site's folder. It carries out each `FloodOrder`
- * on standard input, and then prints how many packets or connections it has sent.
+ * The stranger of the flood bench, on a host of its own. Its arguments are its address, the site's uid and the site's folder.
+ * It carries out each `FloodOrder` on standard input, and then prints how many packets or connections it has sent.
  */
 
 const FIRST_PORT = 10_000;

@@ -141,7 +141,7 @@ export type StopReason =
   | { readonly kind: 'amnesia'; readonly why: LocalizedMessage }
   /** This kiosk's application state differs from the majority's, so its data must not be used again. */
   | { readonly kind: 'divergence'; readonly why: string }
-  /** A stolen or retired kiosk has given this one false entries. Its data must not be used again, and its keyring must forget these kiosks. */
+  /** A stolen or retired kiosk has given this one false entries. Its data are unusable, and its keyring must forget these kiosks. */
   | { readonly kind: 'deceived'; readonly falseEnrolments: readonly KioskId[]; readonly falseThefts: readonly KioskId[] }
   /** The log contains commands that require a newer version of the app. */
   | { readonly kind: 'too_old'; readonly version: number };

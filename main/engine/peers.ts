@@ -3,8 +3,8 @@ import type { Command } from '../../shared/commands';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
-import { ALPHA, getFirstGovernedSlot, type Identity, type Millis, type Peer, type PeerStatus } from '../paxos';
-import type { Tickets } from '../tickets';
+import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../paxos';
+import { findSignerStanding, listRetiredKiosks, type Tickets } from '../tickets';
 import type { Effect, EngineDeps, StopReason } from './effects';
 import { RIGHTS, type Standing, type Statement } from './rights';
 
@@ -79,8 +79,8 @@ export class Peers {
   }
 
   /**
-   * Returns the forwarded commands that come from the kiosk that they name. The link proves that. A relay, which must be a member, names the
-   * link on which it got them, and this kiosk then judges that origin for itself.
+   * Returns the forwarded commands that come from the kiosk that they name. The link proves that. A relay, which must be a member, names
+   * the link on which it got them, and this kiosk then judges that origin for itself.
    */
   listProvedCommands(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): Command[] {
     const mayRelay = origin === from || this.standing(from) === 'member';
@@ -104,10 +104,7 @@ export class Peers {
 
   /** Returns the kiosks that the keyring should list as retired, or null while this kiosk's log is too old to say. */
   listRetired(): readonly KioskId[] | null {
-    if (!this.isLogCurrent) return null;
-    const { memberships, roster } = this.deps.tickets();
-    const kiosks = [...memberships.flatMap(({ members }) => members), ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
-    return [...new Set(kiosks.map(({ kiosk }) => kiosk))].filter((kiosk) => !this.deps.replica.isMember(kiosk) && this.hasLeft(kiosk));
+    return this.isLogCurrent ? listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk)) : null;
   }
 
   /**
@@ -179,13 +176,10 @@ export class Peers {
       case 'reject':
         return this.isRoundPlausible(message.promised) ? message : null;
       case 'accept': {
-        // Vote only within a window of the first epoch that this kiosk lacks; `findDeception` relies on that. Nobody proposes slot 1 or a recovery.
+        // Vote only within a window of the first epoch that this kiosk lacks. `findDeception` relies on that.
         const lastSlot = link.relation.slot + ALPHA;
-        return message.entries.every(
-          ({ slot, value }) => slot <= lastSlot && value.kind !== 'founding' && value.kind !== 'recovery' && this.canApply(value),
-        )
-          ? message
-          : null;
+        const isProposal = (value: Value) => value.kind !== 'founding' && value.kind !== 'recovery' && this.canApply(value);
+        return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
       case 'log-page':
         if (!message.entries.every(({ value }) => this.canApply(value))) return null;
@@ -254,8 +248,8 @@ export class Peers {
   /**
    * This kiosk has been deceived in two cases:
    * - It has accepted an entry that a removed kiosk proposed for a slot after its removal. The entry must not come back in a promise.
-   * - Half of the members, and at least two, contradict this kiosk's log or ballot. They are counted in each configuration in force from the last
-   *   common epoch on, because the later ones may be false. No such half can be deceived itself: a part of it helped to choose the next epoch.
+   * - Half of the members, and at least two, contradict this kiosk's log or ballot. They are counted in each configuration that has been in
+   *   force since the last common epoch, because the later ones may be false.
    */
   private findDeception(hasNewEpoch: boolean): StopReason | null {
     const { epochs, memberships, applied } = this.deps.tickets();
@@ -270,20 +264,16 @@ export class Peers {
     const isOutvoted = memberships.slice(first).some((entry) => {
       const { members } = entry;
       if (getFirstGovernedSlot(entry) > applied) return false;
-      const count = members.filter((member) =>
-        dissenters.some(({ peer }) => peer.incarnation === member.incarnation && peer.kiosk === member.kiosk),
-      );
-      return count.length >= Math.max(2, members.length / 2);
+      return dissenters.filter(({ peer }) => isMember(members, peer)).length >= Math.max(2, members.length / 2);
     });
     return isOutvoted ? this.describeDeception(common) : null;
   }
 
   private describeDeception(trueEpochCount: number): StopReason {
-    const { epochs, roster } = this.deps.tickets();
-    const { enrolledCount = 0, stolenCount = 0 } = epochs[trueEpochCount - 1] ?? {};
-    const slot = epochs[trueEpochCount - 1]?.slot ?? 1;
-    const falseMembers = this.deps.tickets().memberships.flatMap((entry) => (entry.slot > slot ? entry.members : []));
-    const trueMembers = this.deps.tickets().memberships.flatMap((entry) => (entry.slot > slot ? [] : entry.members));
+    const { epochs, roster, memberships } = this.deps.tickets();
+    const { slot = 1, enrolledCount = 0, stolenCount = 0 } = epochs[trueEpochCount - 1] ?? {};
+    const falseMembers = memberships.flatMap((entry) => (entry.slot > slot ? entry.members : []));
+    const trueMembers = memberships.flatMap((entry) => (entry.slot > slot ? [] : entry.members));
     const enrolled = [...roster.enrolledKiosks.slice(enrolledCount).map(({ enrolment }) => enrolment), ...falseMembers];
     return {
       kind: 'deceived',
@@ -296,19 +286,20 @@ export class Peers {
     const { config, replica, tickets } = this.deps;
     const trust = tickets().roster.isStolen(kiosk) ? 'stolen' : config.keyring.trustLevel(kiosk);
     if (trust === 'stolen' || trust === 'lost' || trust === 'unknown') return trust;
-    const isMember = replica.isMember(kiosk);
-    const isRetired = this.isLogCurrent ? !isMember && this.hasLeft(kiosk) : config.keyring.isRetired(kiosk);
-    if (trust === 'pinned' && !isRetired) return isMember ? 'member' : 'learner';
+    const isRetired = this.isRetired(kiosk);
+    if (trust === 'pinned' && !isRetired) return replica.isMember(kiosk) ? 'member' : 'learner';
     if (this.isInvited(kiosk)) return 'invited';
     if (!isRetired) return 'vouched';
-    const removedFrom = replica.findRemovalSlot({ kiosk, incarnation: '' });
-    return tickets().memberships.some(({ kind, slot }) => kind === 'recovery' && slot + 1 === removedFrom) ? 'dropped' : 'retired';
+    const { memberships } = tickets();
+    const lastIndex = memberships.findLastIndex(({ members }) => members.some((member) => member.kiosk === kiosk));
+    return memberships[lastIndex + 1]?.kind === 'recovery' ? 'dropped' : 'retired';
   }
 
-  /** Reports whether a kiosk that is no member once was one, or was joining. */
-  private hasLeft(kiosk: KioskId): boolean {
-    const tickets = this.deps.tickets();
-    return tickets.wasEverMember(kiosk) || (tickets.roster.get(kiosk) !== undefined && !tickets.roster.isJoining(kiosk));
+  /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */
+  private isRetired(kiosk: KioskId): boolean {
+    const { config, replica, tickets } = this.deps;
+    if (!this.isLogCurrent) return config.keyring.isRetired(kiosk);
+    return findSignerStanding(tickets(), kiosk) === 'retired' && (!replica.isMember(kiosk) || config.keyring.isRetired(kiosk));
   }
 
   private isInvited(kiosk: KioskId): boolean {

@@ -7,7 +7,7 @@
 export type { BootstrapStatus } from './bootstrap';
 export { ChunkSizer } from './chunkSizer';
 export type { ReplicaConfig } from './config';
-export { getFirstGovernedSlot, type MembershipEntry, toMembershipEntry } from './configurations';
+export { getFirstGovernedSlot, isMember, type MembershipEntry, toMembershipEntry } from './configurations';
 export type { Envelope, Input, Lsn, Peer, Ready } from './io';
 export { createRecordSchema, type JournalRecord, type PersistedState } from './journal';
 export { createMessageSchema, type Message, type PeerStatus } from './messages';

@@ -338,3 +338,13 @@ it('a kiosk that the thief has elected does not propose what he promised, once i
   for (const kiosk of [2, 1, 4]) sell(site, kiosk);
   expect(forged).toEqual([]);
 });
+
+it('a kiosk remembers a retirement over a power cut, even if that was the last thing that the site did', () => {
+  const site = openSite(1);
+  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
+  site.run(2_000);
+  for (const kiosk of [1, 2, 3]) site.crash(kiosk);
+  site.start(2);
+  site.run(500);
+  expect(site.kiosk(2).engine!.peers.standing(3)).toBe('retired');
+});
