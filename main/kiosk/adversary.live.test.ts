@@ -188,8 +188,9 @@ describe('an attacker', () => {
     const [leader, follower] = await site.orderByRole('leader');
     await attack(leader, false);
     await attack(follower, false);
-    await site.killKiosks([2, 3]);
-    await site.expectStatus(1, { majority: false });
+    // In the morning, the first kiosk has no leader yet.
+    await site.killKiosks([1, 2, 3]);
+    await site.start(1);
     await attack(1, true);
     await site.startAll([2, 3]);
     await site.waitForConvergence([1, 2, 3]);

@@ -123,6 +123,30 @@ describe('a theft', () => {
   });
 });
 
+describe('a retirement', () => {
+  it('breaks every chain through that kiosk, also after a restart, until it is added again', () => {
+    const keyring = makeKeyring();
+    show(keyring, five);
+    keyring.setRetired([2]);
+    expect([keyring.trustLevel(5), show(keyring, five), show(makeKeyring(keyring.serialize()), four)]).toEqual(['unknown', null, null]);
+    keyring.setRetired([]);
+    expect(show(keyring, five)).toBe('5 vouched');
+  });
+
+  it('spares the members that it has enrolled', () => {
+    const keyring = makeKeyring({ retired: [2] });
+    keyring.pinMembers([four.enrolment, enrol(3, one).enrolment]);
+    expect([three, four, five].map((machine) => show(keyring, machine))).toEqual(['3 pinned', '4 pinned', '5 vouched']);
+  });
+});
+
+it('what a false log has taught is forgotten, but not a theft that was reported here', () => {
+  const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [1] });
+  keyring.reportStolen([2]);
+  keyring.forget([4], [1, 2]);
+  expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [2] });
+});
+
 describe('after a restore', () => {
   // The backup was made before kiosk 4 joined, so the new root has got the same number.
   const root = makeRoot(4);
