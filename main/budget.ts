@@ -57,12 +57,20 @@ export function setNewest<T>(map: Map<string, T>, key: string, value: T): void {
 }
 
 /**
- * Runs `work`, and returns the milliseconds of processor time that it took. The clock would also count the time in which other programs
- * ran, and the process's counter that of other threads, so the lower of the two is taken.
+ * Returns a function that says how many milliseconds of processor time have been used since. The clock would also count the time in which
+ * other programs ran, and the process's counter that of other threads, so the lower of the two is taken.
  */
-export function measureMs(work: () => void): number {
+export function startStopwatch(): () => number {
   const [startedAt, usage] = [performance.now(), process.cpuUsage()];
+  return () => {
+    const { user, system } = process.cpuUsage(usage);
+    return Math.min(performance.now() - startedAt, (user + system) / 1_000);
+  };
+}
+
+/** Runs `work`, and returns the milliseconds of processor time that it took. */
+export function measureMs(work: () => void): number {
+  const readMs = startStopwatch();
   work();
-  const { user, system } = process.cpuUsage(usage);
-  return Math.min(performance.now() - startedAt, (user + system) / 1_000);
+  return readMs();
 }

@@ -9,7 +9,7 @@ import type { Effect, EngineDeps, StopReason } from './effects';
 import { RIGHTS, type Standing, type Statement } from './rights';
 
 /** While a peer's epochs differ from this kiosk's, it is asked for them at this interval, because a message may have been lost. */
-const ASK_INTERVAL_MS: Millis = 250;
+const ASK_INTERVAL_MS: Millis = 500;
 /** How long `add_kiosk` at a kiosk that is cut off makes it listen to that peer. */
 const INVITATION_MS: Millis = 60_000;
 /** No site holds this many elections in its life. A ballot that jumps further is meant to use up the rounds. */
@@ -102,9 +102,11 @@ export class Peers {
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
   }
 
-  /** Returns the kiosks that the keyring should list as retired, or null while this kiosk's log is too old to say. */
-  listRetired(): readonly KioskId[] | null {
-    return this.isLogCurrent ? listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk)) : null;
+  /** Returns the kiosks that the keyring should list, or null while this kiosk's log is too old to say. */
+  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[] } | null {
+    if (!this.isLogCurrent) return null;
+    const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
+    return { retired: kiosks.filter((kiosk) => !this.wasDropped(kiosk)), dropped: kiosks.filter((kiosk) => this.wasDropped(kiosk)) };
   }
 
   /**
@@ -290,16 +292,21 @@ export class Peers {
     if (trust === 'pinned' && !isRetired) return replica.isMember(kiosk) ? 'member' : 'learner';
     if (this.isInvited(kiosk)) return 'invited';
     if (!isRetired) return 'vouched';
-    const { memberships } = tickets();
+    return this.wasDropped(kiosk) ? 'dropped' : 'retired';
+  }
+
+  private wasDropped(kiosk: KioskId): boolean {
+    const { memberships } = this.deps.tickets();
     const lastIndex = memberships.findLastIndex(({ members }) => members.some((member) => member.kiosk === kiosk));
-    return memberships[lastIndex + 1]?.kind === 'recovery' ? 'dropped' : 'retired';
+    return memberships[lastIndex + 1]?.kind === 'recovery';
   }
 
   /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */
   private isRetired(kiosk: KioskId): boolean {
     const { config, replica, tickets } = this.deps;
     if (!this.isLogCurrent) return config.keyring.isRetired(kiosk);
-    return findSignerStanding(tickets(), kiosk) === 'retired' && (!replica.isMember(kiosk) || config.keyring.isRetired(kiosk));
+    if (findSignerStanding(tickets(), kiosk) !== 'retired') return false;
+    return !replica.isMember(kiosk) || config.keyring.isRetired(kiosk) || this.wasDropped(kiosk);
   }
 
   private isInvited(kiosk: KioskId): boolean {

@@ -10,7 +10,7 @@ import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, type PrivateKeys, signEnrolment } from '../site/keys';
 import { Mesh } from './mesh';
-import type { LinkRefusal, PairingHandler, PeerAddress, RefusalNotice } from './options';
+import type { LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from './options';
 import type { LinkKeys } from './tls';
 
 export const UID = 'uid00000';
@@ -142,6 +142,7 @@ export class TestNetwork {
       port?: number;
       host?: string;
       findLinkRefusal?: (hello: Hello) => LinkRefusal | null;
+      believes?: MeshOptions['believes'];
       keyring?: Keyring;
       onPairing?: PairingHandler;
     } = {},
@@ -151,7 +152,7 @@ export class TestNetwork {
       hello: makeHello(kiosk, options.hello),
       buildDynamicHello: () => makeHello(kiosk, options.hello),
       findLinkRefusal: options.findLinkRefusal ?? (() => null),
-      believes: () => true,
+      believes: options.believes ?? (() => true),
       onLostKioskHandshake: (other) => node.record(node.lostKeys, other),
       onPairing: options.onPairing ?? ((socket) => socket.destroy()),
       onRefusedBy: (_other, notice) => node.record(node.notices, notice),

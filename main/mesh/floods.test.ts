@@ -10,7 +10,7 @@ import {
   forgeCostlyKeys,
   PLAIN_FLOODS,
 } from '../../e2e/harness/floods';
-import { at, generateSiteKeys, listen, type TestMesh, TestNetwork, UID } from './fixtures';
+import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
 import { UNAUTHENTICATED_BURST_MS } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
@@ -65,6 +65,26 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     const [answer] = await flood(one, link['handshakes with an 8192-bit key exchange'], 1);
     expect(answer).toBeLessThan(10);
   });
+});
+
+it('a linked peer that may not read the log is throttled, and a member is not', async () => {
+  const one = await network.startMesh(1, keys[0], { believes: (kiosk, type) => kiosk === 2 || type !== 'history-request' });
+  const [two, three] = await Promise.all([2, 3].map((kiosk) => network.startMesh(kiosk, keys[kiosk - 1]!)));
+  one.mesh.setPeers([at(2, two!), at(3, three!)]);
+  await Promise.all([two!.waitForLinks('+1'), three!.waitForLinks('+1')]);
+  // The first message uses up the budget for minutes.
+  fixCosts(20_000);
+  for (const node of [three!, two!]) {
+    const count = one.messages.length;
+    node.mesh.send(1, makeMessage(0));
+    await one.waitForMessages(count + 1);
+  }
+  three!.mesh.send(1, makeMessage(3));
+  for (const count of [3, 4, 5]) {
+    two!.mesh.send(1, makeMessage(2));
+    await one.waitForMessages(count);
+  }
+  expect(one.messages.slice(2)).toEqual([2, 2, 2].map(makeMessage));
 });
 
 describe('a long chain of certificates is not read', () => {

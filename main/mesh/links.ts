@@ -227,8 +227,8 @@ export class Links {
     if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
     else if (!this.reports.onMessage(from.kiosk, message) && !this.historyExchange.onMessage(from.kiosk, message))
       driver.dispatch({ type: 'message', from, message });
-    // With a new epoch, the peer may begin to believe this kiosk's report, or to be told it.
-    if (message.t === 'epochs') this.reports.onConnected(from.kiosk);
+    // Once both have a new epoch, the peer may begin to believe this kiosk's report, or to be told it.
+    if (message.t === 'epochs' && message.epochs.length === engine.tickets.epochs.length) this.reports.onConnected(from.kiosk);
   }
 
   /** A kiosk that dials sends its hello before it knows whether the peer may link, so each part is left out unless the peer may be told. */

@@ -1,17 +1,18 @@
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { Budget, measureMs } from '../budget';
+import { Budget, measureMs, startStopwatch } from '../budget';
 import {
   CONNECTION_COST_MS,
   HANDSHAKE_BYTES_MAX,
-  THROTTLE_FACTOR,
-  THROTTLE_PAUSE_MAX_MS,
+  THROTTLED_SHARE_FACTOR,
   UNAUTHENTICATED_BURST_MS,
   UNAUTHENTICATED_MS_PER_SECOND,
   UNAUTHENTICATED_OVERDRAFT_MS,
 } from './settings';
 
+/** The account that all throttled links share. */
+const THROTTLED = 'throttled';
 /** The header of a TLS record ends with the length of the rest. */
 const RECORD_HEADER_BYTES = 5;
 const RECORD_LENGTH_OFFSET = 3;
@@ -35,7 +36,7 @@ export class Meter {
   /** Null once the peer is authenticated. */
   private spentMs: number | null = 0;
   /** Whether an authenticated peer gets only a small share of the thread's time. */
-  isThrottled: () => boolean = () => false;
+  private isThrottled: () => boolean = () => false;
 
   private constructor(
     private readonly budget: Budget,
@@ -69,6 +70,16 @@ export class Meter {
     this.spentMs = null;
   }
 
+  /** Returns null unless the peer is throttled. Otherwise call the result after the work: it says for how many ms the link has to pause. */
+  startThrottledWork(): (() => number) | null {
+    if (!this.isThrottled()) return null;
+    const readMs = startStopwatch();
+    return () => {
+      this.budget.spend(readMs() / THROTTLED_SHARE_FACTOR, THROTTLED, THROTTLED);
+      return (-1_000 * this.budget.balance(THROTTLED, THROTTLED)) / UNAUTHENTICATED_MS_PER_SECOND;
+    };
+  }
+
   private charge(ms: number): void {
     if (this.spentMs === null) return;
     this.spentMs += ms;
@@ -97,8 +108,6 @@ class MeteredStream extends Duplex {
   private received: Buffer = Buffer.alloc(0);
   private isWanted = true;
   private isDeliveryQueued = false;
-  /** How long delivery has to pause, to make up for the time that a throttled peer has taken. */
-  private pauseMs = 0;
 
   constructor(
     private readonly socket: Socket,
@@ -145,17 +154,16 @@ class MeteredStream extends Duplex {
   private queueDelivery(): void {
     if (this.isDeliveryQueued) return;
     this.isDeliveryQueued = true;
-    const queuedAt = performance.now();
+    const getPauseMs = this.meter?.startThrottledWork();
     const deliver = () => {
       this.isDeliveryQueued = false;
       this.deliverRecord();
     };
     const deliverOrPause = () => {
-      if (this.meter?.isThrottled()) this.pauseMs += THROTTLE_FACTOR * (performance.now() - queuedAt);
-      if (this.pauseMs < 1) return deliver();
+      const pauseMs = getPauseMs?.() ?? 0;
+      if (pauseMs <= 0) return deliver();
       this.socket.pause();
-      setTimeout(deliver, Math.min(this.pauseMs, THROTTLE_PAUSE_MAX_MS)).unref();
-      this.pauseMs = 0;
+      setTimeout(deliver, pauseMs).unref();
     };
     // A microtask that a tick has queued runs after all ticks, including those that they queue.
     process.nextTick(queueMicrotask, deliverOrPause);

@@ -68,9 +68,8 @@ export const UNAUTHENTICATED_OVERDRAFT_MS = 150;
 export const CONNECTION_COST_MS = 0.5;
 /** How much a peer may send in a TLS handshake. A kiosk with the longest chain of enrolments sends less than 7 KB. */
 export const HANDSHAKE_BYTES_MAX = 8_192;
-/** After each piece of work for a linked peer that may not even read the log, its link pauses for this many times as long, up to a limit. */
-export const THROTTLE_FACTOR = 20;
-export const THROTTLE_PAUSE_MAX_MS = 2_000;
+/** Linked peers that may not even read the log together get this many times the processor time of an unauthenticated address. */
+export const THROTTLED_SHARE_FACTOR = 10;
 /** How many of a host name's IP addresses are used. */
 export const RESOLVED_ADDRESSES_MAX = 8;
 /** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */

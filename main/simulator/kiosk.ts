@@ -398,7 +398,7 @@ export class SimulatedKiosk {
     const pinned = [...tickets.members, ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
     for (const { kiosk } of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
     for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
-    keyring.retired = this.engine!.peers.listRetired() ?? keyring.retired;
+    keyring.retired = this.engine!.peers.listRetired()?.retired ?? keyring.retired;
   }
 
   private stop(why: StopReason): void {

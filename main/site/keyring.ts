@@ -16,6 +16,8 @@ export const savedKeyringSchema = z.strictObject({
   reported: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** The kiosks that a recovery has removed. They vouch for nobody either, but a kiosk that rejoins may find the true log there. */
+  dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /**
    * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
    */
@@ -45,6 +47,7 @@ export class Keyring {
   private readonly lost: Set<KioskId>;
   private reported: readonly KioskId[];
   private retired: readonly KioskId[];
+  private dropped: readonly KioskId[];
 
   constructor(
     readonly uid: string,
@@ -57,6 +60,7 @@ export class Keyring {
     this.lost = new Set(saved.lost);
     this.reported = saved.reported ?? [];
     this.retired = saved.retired ?? [];
+    this.dropped = saved.dropped ?? [];
   }
 
   /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
@@ -80,7 +84,7 @@ export class Keyring {
     if (this.getPinned(kiosk) !== undefined) return 'pinned';
     const chain = this.chain(kiosk).map((enrolment) => enrolment.kiosk);
     const anchorIndex = chain.findIndex((signer) => this.getPinned(signer) !== undefined);
-    const breaksChain = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer) || this.isRetired(signer);
+    const breaksChain = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer) || this.hasLeft(signer);
     return anchorIndex < 0 || chain.slice(0, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
   }
 
@@ -116,7 +120,7 @@ export class Keyring {
     if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinnedChain: [] };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
-    if (repeatsNumber || this.isRetired(pinnedSigner) || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
+    if (repeatsNumber || this.hasLeft(pinnedSigner) || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
     return { kiosk: own.kiosk, unpinnedChain: unpinned };
   }
 
@@ -157,8 +161,9 @@ export class Keyring {
     for (const enrolment of enrolments) if (this.getPinned(enrolment.kiosk) === undefined) this.logPins.set(enrolment.kiosk, enrolment);
   }
 
-  setRetired(kiosks: readonly KioskId[]): void {
-    this.retired = kiosks;
+  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = []): void {
+    this.retired = retired;
+    this.dropped = dropped;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -182,19 +187,24 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { reportedThefts, retired } = this;
+    const { reportedThefts, retired, dropped } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
       lost: [...this.lost],
       ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
+      ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
     };
   }
 
   /** Like `serialize`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
   export(): SavedKeyring {
     return { ...this.serialize(), enrolments: [...this.listPinned()] };
+  }
+
+  private hasLeft(kiosk: KioskId): boolean {
+    return this.isRetired(kiosk) || this.dropped.includes(kiosk);
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
@@ -237,6 +247,7 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     lost: saved.flatMap(({ lost }) => lost),
     reported: saved.flatMap(({ reported = [] }) => reported),
     retired: saved.flatMap(({ retired = [] }) => retired),
+    dropped: saved.flatMap(({ dropped = [] }) => dropped),
   });
 }
 

@@ -70,12 +70,12 @@ export async function enrolKiosk(
 /** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
   const { roster, memberships } = engine.tickets;
-  const retired = engine.peers.listRetired();
+  const gone = engine.peers.listRetired();
   return files.updateKeyring((keyring) => {
     keyring.learnFromLog(roster.enrolledKiosks.map(({ enrolment }) => enrolment));
     keyring.pinMembers(memberships.flatMap(({ members }) => members).flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []));
     keyring.markStolen(roster.stolenKiosks);
-    if (retired !== null) keyring.setRetired(retired);
+    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped);
   });
 }
 
