@@ -63,8 +63,8 @@ export class Core {
   /** The commands from local clients that may still take effect, and whose outcome is not yet known. They survive a restart. */
   readonly pending: Map<RequestId, Command>;
   /**
-   * The requests that were still uncommitted when this node lost its majority as leader, or when it restarted. No client has been told that
-   * they succeeded, so a forced recovery may discard them; see `recovery.ts`.
+   * The requests that were still uncommitted when this node stepped down as leader, or when it restarted. It has told no client that they
+   * succeeded, so a forced recovery may discard them; see `recovery.ts`.
    */
   readonly unacknowledgedRequests: Set<RequestId>;
   readonly observedVotes: ObservedVotes;

@@ -50,7 +50,7 @@ function chooseRecoveredValue(core: Core, slot: Slot): Value {
 
 /**
  * Records in `core.unacknowledgedRequests` the commands that this node proposed as leader but did not commit. It is called when the leader
- * loses its majority. Commands from local clients are also journaled as pending, so that they are still known after a restart.
+ * steps down. Commands from local clients are also journaled as pending, so that they are still known after a restart.
  */
 export function recordUnacknowledged(core: Core): void {
   const { log, config, pending, unacknowledgedRequests } = core;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { FIRST_LOG_ID, IDLE_STATUS, peer, TestCluster, TestReplica } from './cluster.fixtures';
-import { batch, buy, cancel, PAGE_BYTES } from './fixtures';
+import { ballot, batch, buy, cancel, PAGE_BYTES } from './fixtures';
 import type { JournalRecord } from './journal';
 import type { Command } from './values';
 
@@ -175,12 +175,19 @@ describe('a replica', () => {
     expect(listPending(new TestReplica(kiosk, [...pending, ...leader.records], {}, cluster, []))).toEqual(['never answered', 'unsent']);
   });
 
-  it.each([false, true])('leaves a sale that only it has accepted out of a recovery, restarted before: %s', (isRestarted) => {
+  it.each([
+    { stepsDown: 'without a majority', isRestarted: false },
+    { stepsDown: 'without a majority', isRestarted: true },
+    { stepsDown: 'before it misses its majority', isRestarted: false },
+    { stepsDown: 'before it misses its majority', isRestarted: true },
+  ])('leaves a sale that only it has accepted out of a recovery: steps down $stepsDown, restart: $isRestarted', (scenario) => {
+    const { stepsDown, isRestarted } = scenario;
     const { cluster, leader, follower, other } = elect();
     sell(leader, 'answered');
     cluster.run(100);
     sell(leader, 'unsent');
     cluster.queue.splice(0);
+    if (stepsDown !== 'without a majority') leader.receive(other.kiosk, { t: 'reject', ballot: ZERO_BALLOT, promised: ballot(9, 2) });
     for (const { kiosk } of [follower, other]) cluster.stop(kiosk);
     leader.step({ type: 'withdraw', requestId: 'unsent' });
     const survivor = isRestarted ? cluster.start(leader.kiosk) : leader;

@@ -583,7 +583,7 @@ export class Replica<A extends App = App> {
 
   private stepDown(): void {
     if (this.leadership === null) return;
-    if (!this.election.reachesMajority()) recordUnacknowledged(this.core);
+    recordUnacknowledged(this.core);
     this.leadership = null;
     this.workQueue.setLeadership(null);
     this.election.broadcastStatus();
