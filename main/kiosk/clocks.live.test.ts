@@ -60,7 +60,8 @@ it('recovers by itself from a start a year ahead, and sells beside a dead batter
   await site.killKiosks([2, 3]);
   await Promise.all([2, 3].map((kiosk) => site.start(kiosk, { env: clock.environment })));
   await expect.poll(readEvent).toMatchObject({ ended: true });
-  expect((await site.status(1)).warnings.join()).toMatch(/^the clocks disagree \(kiosk 1: .*; 2: .*; 3: /);
+  // Two kiosks are enough to end the event, so kiosk 1 may not have heard from the third yet.
+  await expect.poll(async () => (await site.status(1)).warnings.join()).toMatch(/^the clocks disagree \(kiosk 1: .*; 2: .*; 3: /);
   await clock.setOffset(0);
   await expect.poll(readEvent).toMatchObject({ open: true, holds: [{ for: 'Smith' }] });
   await site.expectStatus(1, { warnings: [] });

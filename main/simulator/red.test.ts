@@ -548,10 +548,10 @@ describe('red variants', () => {
   it('chooses slots while a snapshot is being installed (S16): caught by the scenario', () => {
     const chooseWith = (rules: Partial<EngineRules>) => {
       const node = new TestReplica(1, [BOOTSTRAP_RECORD], rules);
-      const ownBallot = node.campaign();
       node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
       node.receive(3, WHOLE_SNAPSHOT_PAGE);
       expect(node.installs).toHaveLength(1);
+      const ownBallot = node.campaign();
       node.receive(2, {
         t: 'promise',
         ballot: ownBallot,
