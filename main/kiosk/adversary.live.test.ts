@@ -235,4 +235,38 @@ describe('an attacker', () => {
     expect((await site.firstEvent(1)).sold).toBe(site.sold.size);
     expect(await listForgeries(site)).toEqual([]);
   });
+
+  it('enrols a key at a kiosk that has missed a retirement, which forgets the key even if it is rejoined by hand', async () => {
+    const site = await openSite();
+    await site.killKiosks([1, 2, 3]);
+    await site.start(ABSENT);
+    const { applied } = await site.status(ABSENT);
+    const retired = await readDisk(site, RETIRED);
+    const forged = await enrol(99, retired);
+    const thief = await Attacker.dial(site, retired, ABSENT, NO_EPOCHS);
+    const fields = {
+      requestId: FORGED,
+      kiosk: RETIRED,
+      clerk: 'operator',
+      issued: applied,
+      at: 0,
+      name: 'Mine',
+      host: 'localhost',
+      port: 9,
+    };
+    const value = toBatch({ op: 'enrol', ...fields, enrolment: forged.chain[0]! });
+    const entries = [{ slot: applied + 1, ballot: { round: 1, priority: 0, ...thief.self }, value }];
+    await thief.send({ t: 'log-page', entries, chosen: applied + 1, generation: 1, recovery: '' });
+    await thief.leave();
+    const accomplice = await Attacker.dial(site, forged, ABSENT, NO_EPOCHS);
+    expect(accomplice.isLinked).toBe(true);
+    await accomplice.leave();
+    await site.kill(ABSENT, 'SIGTERM');
+
+    await site.startAll([1, 2, 3]);
+    await site.start(ABSENT, { args: ['--rejoin'] });
+    await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: ABSENT, id: 'readmit', timeoutMs: 60_000 });
+    await site.sellWithRetry(ABSENT);
+    expect((await Attacker.dial(site, forged, ABSENT, NO_EPOCHS)).hello).toBeNull();
+  });
 });

@@ -147,6 +147,12 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
   expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [2] });
 });
 
+it('keeps only the enrolments that the true log confirms', () => {
+  const keyring = makeKeyring({ enrolments: [three.enrolment, four.enrolment, five.enrolment, enrol(6, one).enrolment] });
+  keyring.forgetUnconfirmed([four.enrolment, enrol(5, one).enrolment], [{ kiosk: 3 }, { kiosk: 5 }]);
+  expect(keyring.serialize().enrolments).toEqual([three.enrolment, four.enrolment]);
+});
+
 describe('after a restore', () => {
   // The backup was made before kiosk 4 joined, so the new root has got the same number.
   const root = makeRoot(4);

@@ -70,10 +70,17 @@ export async function enrolKiosk(
 /** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
   const { roster, memberships } = engine.tickets;
+  const { self } = engine.config;
   const gone = engine.peers.listRetired();
+  const members = memberships.flatMap((entry) => entry.members);
+  const enrolments = roster.enrolledKiosks.map(({ enrolment }) => enrolment);
+  const memberKeys = members.flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []);
+  // The keyring outlives the data, so an earlier incarnation may have filled it from a false log.
+  const hasRejoined = members.some(({ kiosk, incarnation }) => kiosk === self.kiosk && incarnation !== self.incarnation);
   return files.updateKeyring((keyring) => {
-    keyring.learnFromLog(roster.enrolledKiosks.map(({ enrolment }) => enrolment));
-    keyring.pinMembers(memberships.flatMap(({ members }) => members).flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []));
+    if (hasRejoined && gone !== null) keyring.forgetUnconfirmed([...enrolments, ...memberKeys], members);
+    keyring.learnFromLog(enrolments);
+    keyring.pinMembers(memberKeys);
     keyring.markStolen(roster.stolenKiosks);
     if (gone !== null) keyring.setRetired(gone.retired, gone.dropped);
   });
