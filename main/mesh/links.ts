@@ -183,6 +183,10 @@ export class Links {
     this.deps.onIncident({ kind: 'refused-message', reason: 'not-allowed', kiosk });
   }
 
+  onWrongCode(address: string): void {
+    this.deps.onIncident({ kind: 'refused-link', reason: 'wrong-code', address });
+  }
+
   learnSiteAddresses(site: SiteFile): void {
     this.addresses.learnFromSite(site);
   }

@@ -14,7 +14,12 @@ import type { Welcome } from './protocol';
 
 /** Creates the inviter of a running kiosk, and hands it the pairing connections that arrive at the kiosk's port. */
 export function createInviter({ files, engine, links, log }: HandlerDeps): Inviter {
-  const inviter = new Inviter({ site: files.site.site, commandsVersion: () => engine.tickets.commandsVersion, log });
+  const inviter = new Inviter({
+    site: files.site.site,
+    commandsVersion: () => engine.tickets.commandsVersion,
+    log,
+    onWrongCode: (address) => links.onWrongCode(address),
+  });
   // Catch all errors. An uncaught one would end the process, so anyone on the network could crash the kiosk.
   links.onPairing = (socket, peer, onAuthenticated) =>
     void inviter.serve(socket, peer, onAuthenticated).catch((error: Error) => {

@@ -34,6 +34,7 @@ export interface InviterDeps {
   /** Returns the command version that the site uses, which a joiner must support. */
   readonly commandsVersion: () => number;
   readonly log: (line: string) => void;
+  readonly onWrongCode: (address: string) => void;
 }
 
 interface Invitation {
@@ -120,6 +121,7 @@ export class Inviter {
       // Log only the first wrong code, so that a flood of guesses can't fill the disk.
       if (!invitation.hasLoggedWrongCode) this.deps.log(`the machine at ${address} tried to join with a wrong code`);
       invitation.hasLoggedWrongCode = true;
+      this.deps.onWrongCode(address);
       channel.send({ refusal: 'wrong_code' });
       return null;
     }

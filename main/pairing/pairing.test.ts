@@ -71,7 +71,8 @@ async function openInvitation(remoteAddress = '127.0.0.1') {
   const lines: string[] = [];
   const served: Promise<void>[] = [];
   const sockets: TLSSocket[] = [];
-  const inviter = new Inviter({ site: SITE.site, commandsVersion: () => COMMANDS_VERSION, log: (line) => lines.push(line) });
+  const onWrongCode = vi.fn();
+  const inviter = new Inviter({ site: SITE.site, commandsVersion: () => COMMANDS_VERSION, log: (line) => lines.push(line), onWrongCode });
   const enrol = vi.fn<EnrolHandler>(async (joiner) => welcome(joiner));
   const onAuthenticated = vi.fn();
   const port = await listenForPairing((socket) => {
@@ -81,7 +82,7 @@ async function openInvitation(remoteAddress = '127.0.0.1') {
   const { code } = inviter.open([], enrol);
   const address = `127.0.0.1:${port}`;
   const join = (options?: Partial<JoinOptions>) => joinSite({ code, address, name: null, expectedSite: null, ...options });
-  return { inviter, enrol, onAuthenticated, port, address, code, join, lines, served, sockets };
+  return { inviter, enrol, onAuthenticated, onWrongCode, port, address, code, join, lines, served, sockets };
 }
 
 function failure(code: string) {
@@ -175,10 +176,11 @@ describe('a machine with the code', () => {
 
 describe('a code', () => {
   it('survives wrong guesses, of which only the first is logged', async () => {
-    const { join, port, lines, onAuthenticated } = await openInvitation();
+    const { join, port, lines, onAuthenticated, onWrongCode } = await openInvitation();
     expect(await join({ code: WRONG_CODE })).toMatchObject(failure('join_code_wrong'));
     await Promise.all(Array.from({ length: 10 }, () => stranger.prove(WRONG_CODE, port)));
     expect(lines).toEqual(['the machine at 127.0.0.1 tried to join with a wrong code']);
+    expect(onWrongCode).toHaveBeenCalledTimes(11);
     expect(onAuthenticated).not.toHaveBeenCalled();
     expect(await join()).toMatchObject({ ok: true });
   });

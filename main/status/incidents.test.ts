@@ -20,7 +20,7 @@ function createKiosk(self: number, file?: IncidentFile) {
       incidents.tick();
     },
     self,
-    markAllSeen: () => incidents.markSeen(incidents.view().map(({ at, serial }) => ({ at, serial }))),
+    markAllSeen: () => incidents.markSeen(incidents.view().flatMap(({ marks }) => marks)),
     countNew: () => incidents.view().reduce((sum, { unseen }) => sum + unseen, 0),
   });
 }
@@ -35,7 +35,7 @@ it('folds equal incidents, takes one or two wrong PINs for typos, and keeps ever
   }
   const restarted = await open();
   expect(restarted.incidents.view()).toMatchObject([
-    { at: 1, kind: 'wrong-pin', clerk: 'mia', count: 3, unseen: 3, firstAt: 1_000, lastAt: 5_000, needsAttention: true },
+    { at: [1], kind: 'wrong-pin', clerk: 'mia', count: 3, unseen: 3, firstAt: 1_000, lastAt: 5_000, needsAttention: true },
     { ...scan('10.0.0.9'), count: 1, needsAttention: true },
     { clerk: 'ann', count: 2, unseen: 2, needsAttention: false },
   ]);
@@ -91,11 +91,24 @@ it('a machine that keeps trying is news again only after a pause, but each wrong
   expect(kiosk.countNew()).toBe(2);
 });
 
+it('shows a kiosk in one row, at whichever kiosks and from whichever addresses it is refused', async () => {
+  const [one, two] = [createKiosk(1), createKiosk(2)];
+  const retired = { kind: 'refused-link', reason: 'retired', kiosk: 3 } as const;
+  for (const { incidents } of [one, two]) for (const address of ['10.0.0.3', 'fe80::3']) incidents.onMeshIncident({ ...retired, address });
+  two.now = 5_000;
+  two.incidents.onMeshIncident({ ...retired, address: '10.0.0.33' });
+  one.hear(two);
+  expect(one.incidents.view()).toMatchObject([{ ...retired, address: '10.0.0.33', at: [1, 2], count: 5, firstAt: 0, lastAt: 5_000 }]);
+  await one.markAllSeen();
+  two.hear(one);
+  expect([one.countNew(), two.countNew()]).toEqual([0, 0]);
+});
+
 it('what a manager marks at one kiosk is seen at all, except what has happened since', async () => {
   const [one, two] = [createKiosk(1), createKiosk(2)];
   for (const clerk of ['mia', 'ann']) await two.incidents.onWrongPin(clerk);
   one.hear(two);
-  expect(one.incidents.view()).toMatchObject([{ at: 2 }, { at: 2 }]);
+  expect(one.incidents.view()).toMatchObject([{ at: [2] }, { at: [2] }]);
   await two.incidents.onWrongPin('mia');
   await one.markAllSeen();
   expect(one.countNew()).toBe(0);

@@ -21,6 +21,8 @@ const PAUSE_MS = 60 * 60_000;
 const SUSPICIOUS_PINS_MIN = 3;
 const ADDRESS_CHARS_MAX = 64;
 
+type KioskRow = IncidentRow & { readonly at: KioskId };
+
 export type IncidentFile = StateFile<{ readonly serial: number; readonly rows: readonly IncidentRow[] }>;
 
 export function openIncidentFile(folder: string, log: (line: string) => void): Promise<IncidentFile> {
@@ -96,13 +98,13 @@ export class Incidents {
   view(): readonly IncidentView[] {
     const reports = new Map([...this.deps.listReports(), [this.deps.self, this.report()]]);
     const marks = [...reports.values()].flatMap((report) => report.marks);
-    const views = [...reports].flatMap(([at, { rows }]) =>
-      rows.map((row) => {
-        const unseen = isMarked(row, at, marks) ? 0 : row.unseen;
-        return { ...row, at, unseen, needsAttention: unseen >= (row.kind === 'wrong-pin' ? SUSPICIOUS_PINS_MIN : 1) };
-      }),
-    );
-    return views.sort((a, b) => rank(b) - rank(a) || b.lastAt - a.lastAt);
+    const groups = new Map<string, KioskRow[]>();
+    for (const [at, { rows }] of reports)
+      for (const row of rows) {
+        const key = [row.kind, row.reason, identifySource(row), row.kind === 'wrong-pin' ? at : ''].join();
+        groups.set(key, [...(groups.get(key) ?? []), { ...row, at, unseen: isMarked(row, at, marks) ? 0 : row.unseen }]);
+      }
+    return [...groups.values()].map(fold).sort((a, b) => rank(b) - rank(a) || b.lastAt - a.lastAt);
   }
 
   private get rows(): readonly IncidentRow[] {
@@ -162,6 +164,21 @@ function makeRoom(group: IncidentRow[], incident: Incident): Incident {
   return incident;
 }
 
+/** Joins the rows that several kiosks have of one source. The newest row supplies the address. */
+function fold(rows: readonly KioskRow[]): IncidentView {
+  const { serial: _, ...newest } = rows.reduce((a, b) => (b.lastAt > a.lastAt ? b : a));
+  const unseen = rows.reduce((sum, row) => sum + row.unseen, 0);
+  return {
+    ...newest,
+    at: rows.map(({ at }) => at).sort((a, b) => a - b),
+    marks: rows.map(({ at, serial }) => ({ at, serial })),
+    count: rows.reduce((sum, { count }) => sum + count, 0),
+    unseen,
+    firstAt: Math.min(...rows.map(({ firstAt }) => firstAt)),
+    needsAttention: unseen >= (newest.kind === 'wrong-pin' ? SUSPICIOUS_PINS_MIN : 1),
+  };
+}
+
 /** Anybody can cause refusals without a kiosk's key, so they must not hide the rest at the bottom of the list. */
 function rank({ kind, kiosk, needsAttention, unseen }: IncidentView): number {
   if (!needsAttention) return unseen > 0 ? 1 : 0;
@@ -169,7 +186,12 @@ function rank({ kind, kiosk, needsAttention, unseen }: IncidentView): number {
 }
 
 function isSameSource(a: Incident, b: Incident): boolean {
-  return a.kiosk === b.kiosk && a.address === b.address && a.clerk === b.clerk;
+  return identifySource(a) === identifySource(b);
+}
+
+/** A kiosk is one source, however many addresses it has. */
+function identifySource({ kiosk, address, clerk }: Incident): KioskId | string | undefined {
+  return kiosk ?? address ?? clerk;
 }
 
 function isMarked({ serial }: IncidentRow, at: KioskId, marks: readonly SeenMark[]): boolean {

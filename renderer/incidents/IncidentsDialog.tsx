@@ -16,11 +16,8 @@ export function IncidentsDialog({ view, onClose }: { view: KioskView; onClose: (
   const { mutate, error, isPending } = useCall('markIncidentsSeen');
   const markSeen = () => {
     // Mark only what is on the screen, and not what a kiosk has yet to report.
-    const marks = [...new Set(incidents.map(({ at }) => at))].map((at) => ({
-      at,
-      serial: Math.max(...incidents.filter((incident) => incident.at === at).map(({ serial }) => serial)),
-    }));
-    mutate({ marks });
+    const marks = incidents.flatMap((incident) => incident.marks).sort((a, b) => a.serial - b.serial);
+    mutate({ marks: [...new Map(marks.map((mark) => [mark.at, mark])).values()] });
   };
   const unreachable = view.kiosks.filter(({ membership, isConnected, isSelf }) => membership === 'member' && !isConnected && !isSelf);
   return (
@@ -53,7 +50,7 @@ function IncidentItem({ incident, view }: { incident: IncidentView; view: KioskV
   const { at, count, unseen, firstAt, lastAt, needsAttention } = incident;
   const texts = messages.incidents;
   const { title, detail } = describeIncident(incident, texts, (id) => findName(view.session.clerks, id));
-  const place = view.kiosks.find(({ id }) => id === at)?.name ?? messages.common.kiosk(at);
+  const place = at.map((kiosk) => view.kiosks.find(({ id }) => id === kiosk)?.name ?? messages.common.kiosk(kiosk)).join(', ');
   return (
     <li className="incident flex-column" data-testid="incident">
       <div className="incident-head">

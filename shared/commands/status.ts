@@ -87,7 +87,8 @@ export const status = {
     for (const lostKiosk of response.lost)
       lines.push(`kiosk ${lostKiosk} has lost its data, and has no vote until: change readmit ${lostKiosk}`);
     for (const warning of response.warnings) lines.push(`warning: ${warning}`);
-    for (const { needsAttention, at, text } of response.incidents ?? []) if (needsAttention) lines.push(`incident at kiosk ${at}: ${text}`);
+    for (const { needsAttention, at, text } of response.incidents ?? [])
+      if (needsAttention) lines.push(`incident at kiosk ${at.join(', ')}: ${text}`);
     return lines.join('\n');
   },
 } as const satisfies CommandDefinition;

@@ -9,6 +9,8 @@ export const LINK_REASONS = [
   /** The peer's key belongs to another site, or was enrolled by a kiosk that is no longer believed. */
   'unknown-key',
   'too-many-connections',
+  /** The peer tried to join without the code of the open invitation. */
+  'wrong-code',
   'before-restore',
   'stolen',
   'retired',
@@ -83,9 +85,12 @@ export type SeenMark = z.infer<typeof seenMarksSchema>[number];
 export const incidentReportSchema = z.object({ rows: incidentRowsSchema, marks: seenMarksSchema });
 export type IncidentReport = z.infer<typeof incidentReportSchema>;
 
-export interface IncidentView extends IncidentRow {
-  /** The kiosk at which it happened. */
-  readonly at: KioskId;
+/** Equal incidents at all kiosks, folded. Wrong PINs stay apart, because it matters at which screen they were entered. */
+export interface IncidentView extends Omit<IncidentRow, 'serial'> {
+  /** The kiosks at which it happened, in ascending order. */
+  readonly at: readonly KioskId[];
+  /** The marks with which a manager says that they have seen it. */
+  readonly marks: readonly SeenMark[];
   /** True if managers get a notice for it. */
   readonly needsAttention: boolean;
 }

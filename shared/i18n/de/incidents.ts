@@ -28,6 +28,7 @@ export const incidents: Catalogue['incidents'] = {
     'no-key': 'Das ist kein Kiosk, vielleicht ein Netzwerkscanner.',
     'unknown-key': 'Sein Schlüssel ist hier unbekannt. Vielleicht gehört er zu einem anderen Standort.',
     'too-many-connections': 'Zu viele Verbindungen auf einmal. Hält das an, den Rechner vom Netz nehmen.',
+    'wrong-code': 'Der Rechner wollte mit einem falschen Code beitreten. War das kein Tippfehler, klären Sie, wem er gehört.',
     'before-restore': 'Dieser Kiosk stammt aus der Zeit vor dem Einspielen der Sicherung. Bitte ausschalten.',
     stolen: 'Er ist als gestohlen markiert und befindet sich in Ihrem Netz.',
     retired: 'Er ist stillgelegt, läuft aber noch. Dort den Standort verlassen.',
