@@ -213,8 +213,7 @@ test('if too few tickets are left, the rest is offered and sold with one click',
   await expect(resultPanel(page)).toContainText('Tickets 9-10');
 });
 
-const CHECKING_TITLE =
-  'a sale without an answer is "checking", also after a reload and a crash of the page, until the answer arrives (S19)';
+const CHECKING_TITLE = 'a sale without an answer is "checking", also after a reload and a crash of the page, until the answer arrives';
 test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process then loads again'), async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   await cluster.makeLeader(1);

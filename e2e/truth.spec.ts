@@ -88,7 +88,7 @@ async function printOriginals(page: Page): Promise<void> {
 }
 
 for (const role of ['follower', 'leader'] as const) {
-  test(`S19: a sale in progress survives a crash of its kiosk, a ${role}: checking after the restart, then sold, and printed once`, async ({
+  test(`a sale in progress survives a crash of its kiosk, a ${role}: checking after the restart, then sold, and printed once`, async ({
     cluster,
   }) => {
     await sellDuringStall(cluster, role, makeEarlierSales);
@@ -118,9 +118,7 @@ for (const role of ['follower', 'leader'] as const) {
   });
 }
 
-test('S22: a sale cancelled without a majority stays cancelled, is not printed, and its tickets are sold elsewhere', async ({
-  cluster,
-}) => {
+test('a sale cancelled without a majority stays cancelled, is not printed, and its tickets are sold elsewhere', async ({ cluster }) => {
   const page = await sellDuringStall(cluster, 'follower');
   await resultPanel(page).getByRole('button', { name: 'Cancel this sale' }).click();
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
@@ -141,7 +139,7 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
   expect(await printedFiles(cluster)).toEqual([]);
 });
 
-test('S22: the leader cancels its own sale while it is cut off', async ({ cluster }) => {
+test('the leader cancels its own sale while it is cut off', async ({ cluster }) => {
   const page = await sellDuringStall(cluster, 'leader');
   await resultPanel(page).getByRole('button', { name: 'Cancel this sale' }).click();
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
@@ -154,7 +152,7 @@ test('S22: the leader cancels its own sale while it is cut off', async ({ cluste
   expect(await printedFiles(cluster)).toEqual([]);
 });
 
-test('S23: unprinted tickets are offered again after a power cut, and the log of another kiosk prints copies', async ({ cluster }) => {
+test('unprinted tickets are offered again after a power cut, and the log of another kiosk prints copies', async ({ cluster }) => {
   await cluster.openSite(1, 2);
   const otherPage = cluster.page(2);
   await sellAndDismiss(cluster.page(1), 2);
@@ -179,7 +177,7 @@ test('S23: unprinted tickets are offered again after a power cut, and the log of
   await expect(rows.filter({ hasText: /2 tickets of sale \d+\.1 issued|originals issued/ })).toHaveCount(1);
 });
 
-test('S23: a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
+test('a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
   const firstPage = (await cluster.openSite(1)).page;
   await sellAndFailToPrint(cluster);
   await press(firstPage, 'Later');
@@ -192,7 +190,7 @@ test('S23: a failed print is offered again, also after a power cut, and is no co
   expect(await printedFiles(cluster)).toHaveLength(1);
 });
 
-test('S23: tickets that a dead kiosk began to print are offered at another one', async ({ cluster }) => {
+test('tickets that a dead kiosk began to print are offered at another one', async ({ cluster }) => {
   await cluster.openSite(1, 2);
   await sellAndFailToPrint(cluster);
   // Kiosk 1 shows the failure before it tells the log that no paper came out. If it died in between, kiosk 2 would print copies.
@@ -208,7 +206,7 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
   await expect(statusStrip(page)).toBeHidden();
 });
 
-test('S14: a kiosk that lost its data says so, does not vote, and is readmitted from the messages', async ({ cluster }) => {
+test('a kiosk that lost its data says so, does not vote, and is readmitted from the messages', async ({ cluster }) => {
   await cluster.openSite(1, 3);
   await sellAndDismiss(cluster.page(1), 3);
   await cluster.close(3);
@@ -232,7 +230,7 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 4');
 });
 
-test('S31, S32: the leader is changed, and a kiosk is removed after a confirmation and says so', async ({ cluster }) => {
+test('the leader is changed, and a kiosk is removed after a confirmation and says so', async ({ cluster }) => {
   const [leader, nextLeader] = [2, 3];
   const { page } = await cluster.openSite(1, leader);
   await cluster.makeLeader(leader);
@@ -257,7 +255,7 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
 });
 
-test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
+test('adding a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   await cluster.makeLeader(2);
   await goToScreen(page, 'Kiosks');
@@ -277,7 +275,7 @@ test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ 
   await expect(page.locator('.log-row').first()).toContainText(/Cancel w\d-.* → never sold|Add kiosk 5 → refused: withdrawn/);
 });
 
-test('S12: a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
+test('a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
   const { page } = await cluster.openSite(2, 1);
   const journal = path.join(cluster.dataFolder(2), 'journal-000001.db');
   await rename(journal, `${journal}.away`);
@@ -334,7 +332,7 @@ const SIZES = [
   [1280, 800],
 ] as const;
 
-test('S22: a sale is cancelled in the list after a restart; at each step nothing is hidden, and axe finds nothing', async ({
+test('a sale is cancelled in the list after a restart; at each step nothing is hidden, and axe finds nothing', async ({
   cluster,
 }, info) => {
   await sellDuringStall(cluster, 'follower');

@@ -274,7 +274,7 @@ describe('the checker', () => {
     expect(findCodes({ history: [], dumps: [], events: [] })).toEqual([]);
   });
 
-  it('lets a kiosk without a majority respond only if it hears others that may have decided the request (S21, S25)', () => {
+  it('lets a kiosk without a majority respond only if it hears others that may have decided the request', () => {
     const checkIsolated = (kiosks: number[], hears: boolean, options: SendOptions = {}) => {
       const builder = new HistoryBuilder().send(buy('r1', 2), options).send(buy('r1', 2), { kiosk: 2 });
       builder.history.push({ type: 'isolation', kiosks, hears, start: 0, end: 100 });

@@ -156,7 +156,7 @@ it('a power cut loses no acknowledged sale', async (context) => {
   await site.checkLogs([1]);
 });
 
-describe('a disk that fails (S12)', () => {
+describe('a disk that fails', () => {
   it.for(CASES)(
     '%s at the %s: it says so and stops voting, the others continue, and it has lost nothing after a restart',
     async ([failure, role], context) => {

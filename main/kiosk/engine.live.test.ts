@@ -24,7 +24,7 @@ async function readJournal(kiosk: number): Promise<readonly JournalRecord[]> {
 }
 
 describe('a sale', () => {
-  it('S22: cancel and void return its tickets to the pool once', async () => {
+  it('cancel and void return its tickets to the pool once', async () => {
     const sale = (await site.buy(2, 'three', { n: 3 })) as BuyResponse;
     // Another kiosk refuses the cancel, because only the kiosk that made the sale knows whether its tickets were printed.
     expect(await site.runJsonCommand(3, 'cancel three')).toMatchObject({ ok: false, reason: 'printed', said: { code: 'may_be_printed' } });
@@ -57,7 +57,7 @@ describe('a sale', () => {
     expect(text).toMatch(/void \d+\.1 \(wrong day\) -> ok, tickets/);
   });
 
-  it('S23: can only be voided once a ticket was claimed for printing, and a second claim is a copy', async () => {
+  it('can only be voided once a ticket was claimed for printing, and a second claim is a copy', async () => {
     const sale = (await site.buy(1, 'sold', { n: 2 })) as BuyResponse;
     const tickets = sale.tickets.map((number) => ({ event: 'match', number }));
     expect(await site.ask(1, { op: 'print', sale: sale.sale, tickets })).toMatchObject({ ok: true, copies: [0, 0] });
@@ -67,7 +67,7 @@ describe('a sale', () => {
     expect(await site.ask(3, { op: 'void', sale: sale.sale })).toMatchObject({ ok: true });
   });
 
-  it('S19: that had left a kiosk before it crashed is reported as unknown until the log has the answer', async () => {
+  it('that had left a kiosk before it crashed is reported as unknown until the log has the answer', async () => {
     const [leader, follower, otherFollower] = await site.orderByRole('leader');
     for (const kiosk of [leader, otherFollower]) site.signal(kiosk, 'SIGSTOP');
     const pendingSale = site.buy(follower, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
@@ -87,7 +87,7 @@ describe('a sale', () => {
 });
 
 describe('a repeated request', () => {
-  it('S18: is sold once, at whichever kiosk it is repeated, when each kiosk is killed in turn', async () => {
+  it('is sold once, at whichever kiosk it is repeated, when each kiosk is killed in turn', async () => {
     for (const victim of THREE_KIOSKS) {
       const ids = Array.from({ length: 6 }, () => site.newId());
       const purchases = ids.map((id, index) => site.buy(THREE_KIOSKS[index % 3]!, id));
@@ -103,7 +103,7 @@ describe('a repeated request', () => {
     expect(await site.firstEvent(1)).toMatchObject({ sold: 21 });
   });
 
-  it('S19: keeps the payment of the first attempt, which had no answer', async () => {
+  it('keeps the payment of the first attempt, which had no answer', async () => {
     const [seller, ...others] = await site.orderByRole('follower');
     for (const kiosk of others) site.signal(kiosk, 'SIGSTOP');
     const firstAttempt = await site.ask(seller, {
@@ -120,7 +120,7 @@ describe('a repeated request', () => {
     await expect.poll(() => site.runJsonCommand(seller, 'buy 2 --id by-card')).toMatchObject({ ok: true, payment: { kind: 'card' } });
   });
 
-  it('S18: is never answered "sold" after the sale was cancelled, even if its kiosk has not heard of the cancel', async () => {
+  it('is never answered "sold" after the sale was cancelled, even if its kiosk has not heard of the cancel', async () => {
     const [leader, follower, laggard] = await site.orderByRole('leader');
     for (let round = 0; round < 5; round += 1) {
       const id = `repeated-${round}`;
@@ -147,7 +147,7 @@ describe('a repeated request', () => {
     });
   });
 
-  it('S18: is answered "cancelled" by a kiosk that learns the sale and its cancel from different pages of the log', async () => {
+  it('is answered "cancelled" by a kiosk that learns the sale and its cancel from different pages of the log', async () => {
     const [, follower, laggard] = await site.orderByRole('leader');
     for (const round of [0, 1, 2]) {
       const id = `unheard-${round}`;
@@ -165,7 +165,7 @@ describe('a repeated request', () => {
 });
 
 describe('lost data', () => {
-  it('S14: a kiosk whose data were deleted does not vote until it is readmitted as a new incarnation', async () => {
+  it('a kiosk whose data were deleted does not vote until it is readmitted as a new incarnation', async () => {
     const [leader, follower, victim] = await site.orderByRole('leader');
     const oldIncarnation = (await site.status(victim)).incarnation;
     await site.kill(victim);
@@ -188,7 +188,7 @@ describe('lost data', () => {
     await site.sellWithRetry(victim, 'after');
   });
 
-  it('S13: a journal with a flipped bit is set aside, and its kiosk does not vote', async () => {
+  it('a journal with a flipped bit is set aside, and its kiosk does not vote', async () => {
     const [, , victim] = await site.orderByRole('leader');
     await site.kill(victim);
     const file = path.join(site.dataFolder(victim), 'journal-000001.db');
@@ -203,7 +203,7 @@ describe('lost data', () => {
     await site.expectStatus(victim, { role: 'follower' });
   });
 
-  it('S13: the peers notice that a journal was replaced by an older copy', async () => {
+  it('the peers notice that a journal was replaced by an older copy', async () => {
     const [leader, , victim] = await site.orderByRole('leader');
     const file = path.join(site.dataFolder(victim), 'journal-000001.db');
     await site.kill(victim);
@@ -235,7 +235,7 @@ describe('lost data', () => {
 });
 
 describe('members and leaders', () => {
-  it('S29: a leader that was suspended for ten seconds sells and confirms nothing before a new heartbeat round', async () => {
+  it('a leader that was suspended for ten seconds sells and confirms nothing before a new heartbeat round', async () => {
     const [leader, follower] = await site.orderByRole('leader');
     const connection = await site.connect(leader);
     site.signal(leader, 'SIGSTOP');
@@ -253,7 +253,7 @@ describe('members and leaders', () => {
     await expect.poll(() => site.buy(leader, 'on-waking')).toMatchObject({ ok: true, tickets: [9] });
   });
 
-  it('S31 to S33: an addition can be withdrawn, leadership handed over, and the leader removed; a kiosk that was away is told', async () => {
+  it('an addition can be withdrawn, leadership handed over, and the leader removed; a kiosk that was away is told', async () => {
     const addRequest = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
     // Poll, because the removal is refused with `unknown_kiosk` until the request to add kiosk 4 has arrived.
     await expect.poll(() => site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: true });

@@ -5,7 +5,7 @@ import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
 import { findFreePorts } from '../../scripts/ports.mjs';
 import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
-it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
+it('a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
   const site = await LiveSite.create({ members: 1 });
   await site.startAll([1, 2, 3, 4, 5]);
   await site.sellWithRetry(1, 'first');
@@ -35,7 +35,7 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
   for (const kiosk of [3, 4, 5]) expect(await site.show(kiosk)).toMatchObject({ firstSlot: 1, state: { members: [3, 4, 5] } });
 });
 
-it('S3: after a site has grown from three to five kiosks, three of them can decide and two cannot', async () => {
+it('after a site has grown from three to five kiosks, three of them can decide and two cannot', async () => {
   const site = await LiveSite.create();
   await site.startAll([1, 2, 3, 4, 5]);
   await site.sellWithRetry(1, 'first');

@@ -63,7 +63,7 @@ async function expectPromiseKept(site: DiskSite, kiosk: number, previousBallot: 
   return promisedBallot;
 }
 
-describe('kill -9 at every step (S11)', () => {
+describe('kill -9 at every step', () => {
   it.for([
     ['leader', LEADER_CRASHES],
     ['follower', FOLLOWER_CRASHES],

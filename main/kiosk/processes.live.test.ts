@@ -76,7 +76,7 @@ describe('three headless kiosks', () => {
     expect(await site.runJsonCommand(3, 'add_kiosk 99')).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
-  it('hand over leadership on SIGTERM and stop, and end at once on exit; S21: the last one refuses sales at once', async () => {
+  it('hand over leadership on SIGTERM and stop, and end at once on exit; the last one refuses sales at once', async () => {
     const site = await LiveSite.open();
     const [leader, follower, otherFollower] = await site.orderByRole('leader');
     expect(await site.kill(leader, 'SIGTERM')).toBe(0);

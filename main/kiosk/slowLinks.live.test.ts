@@ -51,7 +51,7 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
   await Promise.all(NETWORKS.map(runOnNetwork));
 });
 
-it('S1: a kiosk that was off catches up over a slow link and says so, installs a snapshot, and fetches the older history', async (context) => {
+it('a kiosk that was off catches up over a slow link and says so, installs a snapshot, and fetches the older history', async (context) => {
   const { network, site } = await openSite(context);
   await site.startAll(THREE_KIOSKS);
   await site.sellWithRetry(3, 'first');

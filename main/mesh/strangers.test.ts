@@ -38,7 +38,7 @@ function waitForRefusal(socket: Socket): Promise<string> {
   return new Promise((resolve) => socket.once('connect_error', (error) => resolve(error.message)));
 }
 
-describe('strangers (S15)', () => {
+describe('strangers', () => {
   it('a kiosk of another site is refused by the listener, and both sides say why', async () => {
     const two = await network.startMesh(2, keys[1]);
     const one = await network.startMesh(1, { ...foreignKeys[0], pins: keys[0].pins }, { peers: [at(2, two)] });
@@ -142,7 +142,7 @@ describe('strangers (S15)', () => {
   });
 });
 
-describe('rogue peers (S34)', () => {
+describe('rogue peers', () => {
   it('no message can harm its receiver', async () => {
     const two = await network.startMesh(2, keys[1]);
     const rogue = rogueClient(two, keys[0], makeHello(1));

@@ -1,4 +1,4 @@
-/** Tests the safety rules by sending one replica hand-written messages. S1, S2 and so on refer to the scenarios in docs/protocol.md. */
+/** Tests the safety rules by sending one replica hand-written messages. */
 import { describe, expect, it } from 'vitest';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, IDLE_STATUS, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from './cluster.fixtures';
 import { ballot, batch, buy, cancel, change, member } from './fixtures';
@@ -24,14 +24,14 @@ describe('what a disk holds', () => {
     ['a higher ballot', 4, 2, true],
     ['a higher slot', 3, 3, true],
     ['nothing more', 3, 2, false],
-  ])('S13: counts as lost data only if a peer has heard more: %s', (_, round, slot, hasAmnesia) => {
+  ])('counts as lost data only if a peer has heard more: %s', (_, round, slot, hasAmnesia) => {
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptRecord]);
     const { kiosk, incarnation } = member(1);
     node.step({ type: 'connected', peer: { ...peer(9), observedVote: { kiosk, incarnation, ballot: ballot(round, 2), slot } } });
     expect(node.hasAmnesia).toBe(hasAmnesia);
   });
 
-  it('S16: does not change while a snapshot is being installed, whatever arrives', () => {
+  it('does not change while a snapshot is being installed, whatever arrives', () => {
     const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('held'), chosen: 1 };
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptedRecord]);
     node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
@@ -41,13 +41,13 @@ describe('what a disk holds', () => {
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
   });
 
-  it('S5: has no entry above a gap', () => {
+  it('has no entry above a gap', () => {
     const node = new TestReplica(1);
     node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 3, entries: [{ slot: 3, ballot: ballot(1, 2), value: batch('third') }] });
     expect(node.records).toEqual([]);
   });
 
-  it('S16: repeats open requests and votes heard from peers after a snapshot', () => {
+  it('repeats open requests and votes heard from peers after a snapshot', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.propose(cancel('x1', 1, 'r1'));
@@ -62,7 +62,7 @@ describe('what a disk holds', () => {
 });
 
 describe('choosing values, message by message', () => {
-  it('S2: the value of the highest ballot is proposed again, even if only one member accepted it', () => {
+  it('the value of the highest ballot is proposed again, even if only one member accepted it', () => {
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
     const myBallot = node.campaign(ballot(5, 3));
     const entries = [
@@ -73,13 +73,13 @@ describe('choosing values, message by message', () => {
     expect(listProposals(node)).toEqual(entries.map(({ slot, value }) => ({ slot, value })));
   });
 
-  it('S2: nothing is proposed before a majority has promised', () => {
+  it('nothing is proposed before a majority has promised', () => {
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
     node.campaign();
     expect(node.sentMessages('accept')).toEqual([]);
   });
 
-  it('S1: a promise that leaves out chosen slots counts only once this kiosk has them', () => {
+  it('a promise that leaves out chosen slots counts only once this kiosk has them', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
     node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 4, entries: [] });
@@ -90,7 +90,7 @@ describe('choosing values, message by message', () => {
     expect(node.sentMessages('accept').at(-1)?.entries[0]?.slot).toBe(5);
   });
 
-  it('S6: a value of an old ballot is not applied when the commit index passes it', () => {
+  it('a value of an old ballot is not applied when the commit index passes it', () => {
     const node = new TestReplica(3, [BOOTSTRAP_RECORD]);
     node.receive(1, { t: 'accept', ballot: ballot(1, 1), chosen: 1, entries: [{ slot: 2, value: batch('ann') }] });
     node.receive(2, { t: 'commit', ballot: ballot(2, 2), chosen: 4 });
@@ -100,7 +100,7 @@ describe('choosing values, message by message', () => {
     expect(node.applied.map(({ value }) => value).slice(1)).toEqual([batch('bob2'), batch('bob3'), batch('bob4')]);
   });
 
-  it('S6: a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
+  it('a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     // Suppose that kiosk 2 accepts this sale, while a newer leader, kiosk 3, chooses another value for the same slot. Kiosk 9, a learner
@@ -119,7 +119,7 @@ describe('choosing values, message by message', () => {
     expect([...commitIndexes, ...leaderStatuses.map(({ chosen }) => chosen)]).not.toContain(2);
   });
 
-  it('S6: a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
+  it('a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
     const node = new TestReplica(1);
     node.becomeLeader();
     node.propose(buy('overruled'));
@@ -129,7 +129,7 @@ describe('choosing values, message by message', () => {
     expect(node.view.role).not.toBe('leader');
   });
 
-  it('S7: accepts of other ballots, from non-members, or repeated ones do not count', () => {
+  it('accepts of other ballots, from non-members, or repeated ones do not count', () => {
     const node = new TestReplica(1);
     const myBallot = sendInvalidVotes(node);
     expect(node.applied).toHaveLength(1);
@@ -137,7 +137,7 @@ describe('choosing values, message by message', () => {
     expect(node.applied).toHaveLength(2);
   });
 
-  it('S9: the accepted ballot never goes back', () => {
+  it('the accepted ballot never goes back', () => {
     const node = new TestReplica(3, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: batch('bob'), chosen: 1 }]);
     node.receive(1, { t: 'accept', ballot: ballot(3, 1), chosen: 1, entries: [{ slot: 2, value: batch('ann') }] });
     expect(node.records).toEqual([]);
@@ -147,7 +147,7 @@ describe('choosing values, message by message', () => {
     expect(node.sentMessages('promise')).toEqual([]);
   });
 
-  it('S10: a late Prepare of an earlier leader is refused, and a repeated one gets the same answer', () => {
+  it('a late Prepare of an earlier leader is refused, and a repeated one gets the same answer', () => {
     const node = new TestReplica(3, [BOOTSTRAP_RECORD]);
     for (let attempt = 0; attempt < 2; attempt += 1) node.receive(2, { t: 'prepare', ballot: ballot(7, 2), from: 2 });
     expect(node.sentMessages('promise')).toHaveLength(2);
@@ -158,7 +158,7 @@ describe('choosing values, message by message', () => {
     expect(node.sentMessages('accepted')).toEqual([]);
   });
 
-  it('S3: if a third leader finds changes by two earlier ones, the first counts', () => {
+  it('if a third leader finds changes by two earlier ones, the first counts', () => {
     // Kiosk 1 proposed a membership change in slot 2. Kiosk 2 led next without knowing of it, and made its own proposals for slots 2 and 3.
     // Only the proposal for slot 3, which is another membership change, reached kiosk 3.
     const node = new TestReplica(1, [
@@ -173,7 +173,7 @@ describe('choosing values, message by message', () => {
     expect(node.view).toMatchObject({ members: [{}, {}, {}, { kiosk: 4 }], membersEffectiveFrom: 2 + ALPHA });
   });
 
-  it('S3: once new members may have sold, a read needs a majority of them, with promises', () => {
+  it('once new members may have sold, a read needs a majority of them, with promises', () => {
     const acceptedEntries = Array.from({ length: ALPHA }, (_, index) => ({
       slot: index + 2,
       value: index === 0 ? change('c1', 1, 5, 4) : NO_OP,
@@ -202,7 +202,7 @@ describe('choosing values, message by message', () => {
     expect(node.reads).toEqual(['stale']);
   });
 
-  it('S3: a read whose index is before the last slot of the old members is confirmed by them', () => {
+  it('a read whose index is before the last slot of the old members is confirmed by them', () => {
     const node = new TestReplica(1);
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
     const myBallot = node.becomeLeader();
@@ -219,7 +219,7 @@ describe('choosing values, message by message', () => {
     expect(node.reads).toEqual(['before']);
   });
 
-  it('S29: an answer to a round that this run did not begin confirms nothing', () => {
+  it('an answer to a round that this run did not begin confirms nothing', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.step({ type: 'read', id: 'stale' });
@@ -230,7 +230,7 @@ describe('choosing values, message by message', () => {
     expect(node.reads).toEqual(['stale']);
   });
 
-  it('S29: an answer to a round from before a sleep confirms nothing', () => {
+  it('an answer to a round from before a sleep confirms nothing', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     expect(node.view.role).toBe('leader');
@@ -242,7 +242,7 @@ describe('choosing values, message by message', () => {
 });
 
 describe('a candidate', () => {
-  it('S7: ignores a promise of another ballot, which lacks what the sender has accepted since', () => {
+  it('ignores a promise of another ballot, which lacks what the sender has accepted since', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
     node.propose(buy('mine'));
@@ -254,7 +254,7 @@ describe('a candidate', () => {
     expect(listProposals(node)).toEqual([{ slot: 2, value: batch('mine') }]);
   });
 
-  it('S5: ignores a promise with a missing page, which may contain a chosen value', () => {
+  it('ignores a promise with a missing page, which may contain a chosen value', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
     const entries = [2, 3].map((slot) => ({ slot, ballot: ballot(1, 3), value: batch(`s${slot}`) }));
@@ -281,7 +281,7 @@ describe('a candidate', () => {
 });
 
 describe('a leader', () => {
-  it('S31: gives up when a member has promised a higher ballot, but not when a non-member says so', () => {
+  it('gives up when a member has promised a higher ballot, but not when a non-member says so', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.step({ type: 'connected', peer: peer(9) });
@@ -313,7 +313,7 @@ describe('a leader', () => {
 });
 
 describe('an acceptor', () => {
-  it('S7: accepts a ballot only from the kiosk and incarnation that it names', () => {
+  it('accepts a ballot only from the kiosk and incarnation that it names', () => {
     const node = new TestReplica(1);
     for (const foreignBallot of [ballot(5, 3), { ...ballot(5, 2), incarnation: 'another0' }]) {
       node.receive(2, { t: 'prepare', ballot: foreignBallot, from: 2 });

@@ -43,7 +43,7 @@ it.each([
   ['the same bytes in other parts', snapshot(30, 'one', 'ab', 'cd', 'efgh')],
   ['a later slot', snapshot(35, 'two', 'ijkl', 'mnop')],
   ['an earlier slot', snapshot(25, 'two', 'ijkl')],
-])('S16: a download that moves at any point to a peer with %s ends with the bytes of that peer', (name, second) => {
+])('a download that moves at any point to a peer with %s ends with the bytes of that peer', (name, second) => {
   // Kiosk 2 is the first peer after a restart, and kiosk 3 is another one.
   for (const kiosk of [2, 3])
     for (let chunks = 0; chunks < 4; chunks += 1) {
@@ -57,7 +57,7 @@ it.each([
     }
 });
 
-it('S16: a late page of another snapshot is not spliced in', () => {
+it('a late page of another snapshot is not spliced in', () => {
   const [node, other] = [new TestReplica(1), startSource(2, snapshot(30, 'one', 'dcba', 'hgfe'))];
   fetchChunks(new TestReplica(1), other, 4);
   const latePages = other.sentMessages('snapshot-page').slice(1);
@@ -71,7 +71,7 @@ it('S16: a late page of another snapshot is not spliced in', () => {
 it.each([
   ['does not match its digest', FIRST, (page: MessageOf<'snapshot-page'>) => ({ ...page, bytes: new Uint8Array(CHUNK_BYTES) })],
   ['the application cannot read', snapshot(30, 'unreadable', 'abcd'), undefined],
-])('S16: a snapshot that %s is dropped, and its peer is not asked again for a while', (_, offered, change) => {
+])('a snapshot that %s is dropped, and its peer is not asked again for a while', (_, offered, change) => {
   const node = new TestReplica(1);
   fetchChunks(node, startSource(2, offered), 10, change);
   expect([node.installs, fetchChunks(node, startSource(2, FIRST), 10)]).toEqual([[], 0]);

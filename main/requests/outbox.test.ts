@@ -141,7 +141,7 @@ it('gives a repeated id the first outcome, and refuses an open action under a ne
 it.each([
   [SUCCESS, refusal('cancelled')],
   [refusal('printed'), SUCCESS],
-])('a sale that succeeds while it is being cancelled waits for the cancellation (S22): %j', async (cancellation, expected) => {
+])('a sale that succeeds while it is being cancelled waits for the cancellation: %j', async (cancellation, expected) => {
   const { actions, startInFlight } = start(refusal('cancelled'));
   const [respondToBuy, respondToCancel] = [await startInFlight(BUY), await startInFlight(CANCEL)];
   const outcome = respondToBuy(SUCCESS);

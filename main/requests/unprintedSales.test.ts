@@ -30,7 +30,7 @@ function openSite() {
   };
 }
 
-describe('unprinted sales (S23)', () => {
+describe('unprinted sales', () => {
   it.each([true, false])('stay listed until they are printed, given back or for a cancelled event (listed before: %s)', (listedBefore) => {
     const { apply, sell, print, listSales } = openSite();
     const sales = [sell(1), sell(2), sell(1), sell(1), sell(1, '1 gala'), sell(3, '1 gala + 1 match')] as const;

@@ -126,7 +126,7 @@ describe('snapshots on disk', () => {
     expect((await listFiles('snapshot')).filter((name) => filesBefore.includes(name))).toHaveLength(1);
   });
 
-  it('leave the old snapshot if writing a new one is cut short (S16)', async () => {
+  it('leave the old snapshot if writing a new one is cut short', async () => {
     const store = await reopen();
     await store.saveSnapshot(snapshot(5, part('five')));
     await close();

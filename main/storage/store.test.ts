@@ -143,7 +143,7 @@ describe('the journal', () => {
   });
 });
 
-describe('a damaged journal (S13)', () => {
+describe('a damaged journal', () => {
   const groups = [[accept(1)], [accept(2), accept(3)], [{ t: 'promise' as const, ballot: ballot(9) }, accept(10), accept(11, 'Zoë')]];
 
   function longGroups(): JournalRecord[][] {
@@ -324,7 +324,7 @@ describe('a damaged journal (S13)', () => {
     expect((await reopen()).records).toEqual(records);
   });
 
-  it('that was emptied or deleted is not taken for a new folder (S14)', async () => {
+  it('that was emptied or deleted is not taken for a new folder', async () => {
     await writeJournal(groups);
     await truncate(journalFile(), 0);
     await expectRejoin(await readIncarnation(), /is empty/);

@@ -72,7 +72,7 @@ describe('buy', () => {
     ['1 match', { shift: 7 }, 'there is no shift 7; open one'],
     ['1 match', { payment: { kind: 'cash', given: 1_199 } }, 'the total is 12.00, but only 11.99 was given: 0.01 is missing'],
     ['1 match', { payment: { kind: 'free' } }, 'the total is 12.00, so it is not free; choose cash or card'],
-  ] as const)('explains why it refuses %s %j (S20)', (items, fields, message) => {
+  ] as const)('explains why it refuses %s %j', (items, fields, message) => {
     const tickets = openOffice(['match', 1], ['gala', 1]);
     expect(run(tickets, buy('a', '1 gala'), { ...buy('b', items), ...fields })[1]).toMatchObject({ ok: false, op: 'buy', message });
   });
@@ -127,7 +127,7 @@ describe('buy', () => {
   });
 });
 
-describe('printed tickets (S23)', () => {
+describe('printed tickets', () => {
   const toTickets = (...numbers: readonly number[]) => numbers.map((number) => ({ event: 'match', number }));
   const printCommand = (op: 'print' | 'confirm', requestId: string, sale: string, ...numbers: readonly number[]): Command =>
     commandSchema.parse({ op, requestId, kiosk: 1, clerk: 'ann', issued: 0, at: 1, sale, tickets: toTickets(...numbers) });

@@ -4,7 +4,7 @@ import { NO_FAULTS } from '../faults';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('choosing values, seed %i', (seed) => {
-  it('S1: a new leader that is behind learns the chosen slots before it proposes', () => {
+  it('a new leader that is behind learns the chosen slots before it proposes', () => {
     const site = openSite(seed);
     site.isolate(3);
     for (let sale = 0; sale < 5; sale += 1) awaitResult(site, site.buy(1, 2));
@@ -19,7 +19,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     expect(site.soldCount(3)).toBe(11);
   });
 
-  it('S3: from its first slot on, a majority of the new configuration decides', () => {
+  it('from its first slot on, a majority of the new configuration decides', () => {
     const site = openSite(seed, { kiosks: 5 });
     awaitResult(site, site.changeMembership(1, 'add', 4));
     awaitConvergence(site);
@@ -44,7 +44,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     expect(site.soldCount(5)).toBe(2);
   });
 
-  it('S4: each slot is decided by its own configuration, with a thousand sales queued around a change', () => {
+  it('each slot is decided by its own configuration, with a thousand sales queued around a change', () => {
     const site = openSite(seed, { kiosks: 5, capacity: 5_000 });
     const sales = Array.from({ length: 1_000 }, (_, index) => {
       if (index === 300) site.changeMembership(2, 'add', 4);
@@ -57,7 +57,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     expect(site.soldCount(5)).toBe(1_000);
   });
 
-  it('S4: a change comes into force without traffic, ALPHA slots later', () => {
+  it('a change comes into force without traffic, ALPHA slots later', () => {
     const site = openSite(seed, { kiosks: 4 });
     const slot = site.checker.length + 1;
     addKiosks(site, 1, [4]);
@@ -72,7 +72,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     expect(blockedSale.result).toBeNull();
   });
 
-  it('S5: a gap is filled with a no-op only if nobody in the majority has a value for it', () => {
+  it('a gap is filled with a no-op only if nobody in the majority has a value for it', () => {
     const site = openSite(seed);
     const [leader, ...others] = leaderFirst(site);
     // Some Accepts are lost while the leader has several in flight. Then the leader crashes.
@@ -91,7 +91,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     for (const sale of sales) if (sale.result !== null) expect(sale.result).toMatchObject({ ok: true });
   });
 
-  it("S8: after a restart, a kiosk's first ballot is higher than any that it sent before", () => {
+  it("after a restart, a kiosk's first ballot is higher than any that it sent before", () => {
     const site = openSite(seed);
     for (let round = 0; round < 5; round += 1) {
       const leader = site.awaitLeader();
@@ -104,7 +104,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('S9 and S10: late, repeated and reordered messages change nothing, across elections and restarts', () => {
+  it('late, repeated and reordered messages change nothing, across elections and restarts', () => {
     const site = openSite(seed, {
       kiosks: 3,
       faults: {
@@ -142,7 +142,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
 });
 
 describe('choosing values, much later', () => {
-  it('S10: all messages of three elections and two restarts, repeated 10,000 slots later, change nothing', {
+  it('all messages of three elections and two restarts, repeated 10,000 slots later, change nothing', {
     timeout: 600_000,
   }, () => {
     const site = openSite(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('clients, seed %i', (seed) => {
-  it('S18: a request is sold once, at whichever kiosk the clerk repeats it', () => {
+  it('a request is sold once, at whichever kiosk the clerk repeats it', () => {
     const site = openSite(seed);
     const [leader, follower, otherFollower] = leaderFirst(site);
     const sale = site.buy(leader, 3);
@@ -21,7 +21,7 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     expect(site.soldCount(follower)).toBe(3);
   });
 
-  it('S18: a used id with other contents is refused', () => {
+  it('a used id with other contents is refused', () => {
     const site = openSite(seed);
     awaitResult(site, site.buy(1, 2, 'same'));
     awaitConvergence(site);
@@ -29,7 +29,7 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     expect(site.soldCount(1)).toBe(2);
   });
 
-  it('S20: if two kiosks ask for the last ticket, one gets it', () => {
+  it('if two kiosks ask for the last ticket, one gets it', () => {
     const site = openSite(seed, { capacity: 5 });
     awaitResult(site, site.buy(1, 4));
     awaitConvergence(site);
@@ -39,14 +39,14 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('S20: a request for more tickets than are left is refused and gets none', () => {
+  it('a request for more tickets than are left is refused and gets none', () => {
     const site = openSite(seed, { capacity: 5 });
     awaitResult(site, site.buy(1, 3));
     expect(awaitResult(site, site.buy(2, 3))).toMatchObject({ ok: false, reason: 'not_enough', remaining: 2 });
     expect(awaitResult(site, site.buy(3, 2))).toMatchObject({ ok: true, remaining: 0 });
   });
 
-  it('S21 and S29: a read is confirmed only by a new heartbeat round with a majority', () => {
+  it('a read is confirmed only by a new heartbeat round with a majority', () => {
     const site = openSite(seed);
     const leader = site.leader()!;
     awaitResult(site, site.buy(leader, 1));

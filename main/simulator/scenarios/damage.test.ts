@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('lost data, seed %i', (seed) => {
-  it.each(['memory', 'journals'])('S13: peers notice from their %s that a disk has lost records, and the kiosk does not vote', (source) => {
+  it.each(['memory', 'journals'])('peers notice from their %s that a disk has lost records, and the kiosk does not vote', (source) => {
     const site = openSite(seed);
     // Damage a follower's disk. The leader can then notice the loss, because it is the only kiosk that receives the follower's votes.
     const leader = site.awaitLeader();
@@ -24,7 +24,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('S14: a wiped member is readmitted as a new incarnation and votes again; its old incarnation no longer counts', () => {
+  it('a wiped member is readmitted as a new incarnation and votes again; its old incarnation no longer counts', () => {
     const site = openSite(seed);
     const [leader, victim, other] = leaderFirst(site);
     awaitResult(site, site.buy(leader, 2));
@@ -54,7 +54,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     for (const kiosk of [1, 2, 3]) expect(site.view(kiosk)).toMatchObject({ role: 'learner', commitIndex: 0 });
   });
 
-  it('S12: after any failed write a kiosk sends nothing more, and the others continue to sell', () => {
+  it('after any failed write a kiosk sends nothing more, and the others continue to sell', () => {
     for (let moment = 0; moment < 8; moment += 1) {
       const site = openSite(seed, { snapshotEvery: 6, keptSlots: 1 });
       const victim = ((seed + moment) % 3) + 1;

@@ -53,7 +53,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(awaitResult(site, sale, 150)).toMatchObject({ ok: true });
   });
 
-  it('S30: a leader whose disk takes two seconds per write hands over, and does not lead again', () => {
+  it('a leader whose disk takes two seconds per write hands over, and does not lead again', () => {
     const site = openSite(seed);
     const slowKiosk = site.leader()!;
     site.slowDisk(slowKiosk, 2_000);
@@ -68,7 +68,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(site.leader()).toBe(newLeader);
   });
 
-  it('S32: a removed leader hands over, and no sale waits for an election', () => {
+  it('a removed leader hands over, and no sale waits for an election', () => {
     const site = openSite(seed, { kiosks: 4 });
     addKiosks(site, 1, [4]);
     const [leader, follower] = leaderFirst(site);
@@ -124,7 +124,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     }
   });
 
-  it('S34: commands of a new version are proposed once all members understand them; an old kiosk stops and says so', () => {
+  it('commands of a new version are proposed once all members understand them; an old kiosk stops and says so', () => {
     const mixedSite = openSite(seed, { supports: new Map([1, 2].map((id) => [id, COMMANDS_VERSION + 1])) });
     for (let sale = 0; sale < 5; sale += 1) awaitResult(mixedSite, mixedSite.buy(1, 1));
     expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);

@@ -3,7 +3,7 @@ import { type ClientRequest, Site } from '../site';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
-  it('S14: nobody votes before all initial members have signed the same list', () => {
+  it('nobody votes before all initial members have signed the same list', () => {
     const site = new Site({ seed, initialMembers: 3 });
     site.crash(3);
     site.run(5_000);
@@ -14,14 +14,14 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('S14: initial members with different site files do not bootstrap the site, and say why', () => {
+  it('initial members with different site files do not bootstrap the site, and say why', () => {
     const site = new Site({ seed, initialMembers: 3, mismatched: { kiosk: 2, capacity: 7 } });
     site.run(5_000);
     expect(site.checker.length).toBe(0);
     expect(site.view(1).bootstrap).toMatchObject({ kind: 'disagreement', said: { code: 'founder_with_other_events', values: [2] } });
   });
 
-  it('S14: if an initial member loses its folder before the bootstrap, the others have to start over', () => {
+  it('if an initial member loses its folder before the bootstrap, the others have to start over', () => {
     const site = new Site({ seed, initialMembers: 3 });
     site.crash(3);
     site.run(1_000);
@@ -38,7 +38,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     for (const kiosk of [1, 2]) expect(site.view(kiosk).role).not.toBe('learner');
   });
 
-  it('S14: a wiped member does not vote, founds no second log, and returns as a learner', () => {
+  it('a wiped member does not vote, founds no second log, and returns as a learner', () => {
     const site = openSite(seed);
     site.isolate(3);
     awaitResult(site, site.buy(1, 4));
@@ -61,7 +61,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
 });
 
 describe.each(SEEDS)('members, seed %i', (seed) => {
-  it('S32: a site grows from one to three to five kiosks and shrinks to one, and sells all the time', () => {
+  it('a site grows from one to three to five kiosks and shrinks to one, and sells all the time', () => {
     const site = openSite(seed, { initialMembers: 1, kiosks: 5 });
     awaitResult(site, site.buy(1, 1));
     addKiosks(site, 1, [2, 3, 4, 5]);
@@ -81,7 +81,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(awaitResult(site, site.changeMembership(3, 'remove', 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
   });
 
-  it('S33: a new kiosk that does not answer never delays sales, and becomes a member once it does', () => {
+  it('a new kiosk that does not answer never delays sales, and becomes a member once it does', () => {
     const site = openSite(seed, { kiosks: 4 });
     site.crash(4);
     site.run(1_000);
@@ -92,7 +92,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(awaitResult(site, addRequest)).toMatchObject({ ok: true });
   });
 
-  it('S33: a new kiosk that crashes at any moment never delays sales', () => {
+  it('a new kiosk that crashes at any moment never delays sales', () => {
     for (let moment = 0; moment < 10; moment += 1) {
       const site = openSite(seed, { kiosks: 4, snapshotEvery: 10, keptSlots: 2 });
       site.isolate(4);
@@ -108,7 +108,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     }
   });
 
-  it('S32: a site grows from one to three to five and shrinks to three under load, and nothing is lost', () => {
+  it('a site grows from one to three to five and shrinks to three under load, and nothing is lost', () => {
     const site = openSite(seed, { initialMembers: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
     const sales: ClientRequest[] = [];
     const sellDuring = (change: ClientRequest) => {
@@ -131,7 +131,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(awaitResult(site, site.buy(5, 1))).toMatchObject({ ok: true });
   });
 
-  it('S31: a kiosk removed while it was away disturbs nobody, and learns that it was removed', () => {
+  it('a kiosk removed while it was away disturbs nobody, and learns that it was removed', () => {
     const site = openSite(seed, { kiosks: 4 });
     addKiosks(site, 1, [4]);
     const [leader, offlineKiosk, follower] = leaderFirst(site);
@@ -166,7 +166,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(awaitResult(site, site.changeMembership(1, 'remove', 4))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
-  it('S18: a repeated change whose id was refused changes nothing', () => {
+  it('a repeated change whose id was refused changes nothing', () => {
     const site = openSite(seed, { kiosks: 4 });
     const refusal = awaitResult(site, site.changeMembership(1, 'remove', 4, 'once'));
     expect(refusal).toMatchObject({ ok: false, reason: 'unknown_kiosk' });

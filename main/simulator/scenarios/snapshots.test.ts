@@ -4,7 +4,7 @@ import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } 
 const FREQUENT_SNAPSHOTS = { snapshotEvery: 10, keptSlots: 2 };
 
 describe.each(SEEDS)('snapshots, seed %i', (seed) => {
-  it('S1: a new leader that lacks slots which the others dropped installs their snapshot first', () => {
+  it('a new leader that lacks slots which the others dropped installs their snapshot first', () => {
     const site = openSite(seed, FREQUENT_SNAPSHOTS);
     site.isolate(3);
     for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy(1, 1));
@@ -17,7 +17,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     expect(site.messageCounts.get('snapshot-page')).toBeGreaterThan(0);
   });
 
-  it('S16: a crash during an installation leaves the old state or the new one, and keeps the promise', () => {
+  it('a crash during an installation leaves the old state or the new one, and keeps the promise', () => {
     for (let moment = 0; moment < 12; moment += 1) {
       const site = openSite(seed, FREQUENT_SNAPSHOTS);
       site.isolate(3);
@@ -32,7 +32,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     }
   });
 
-  it('S16: a snapshot that cannot be parsed is not saved, and another kiosk supplies a good one', () => {
+  it('a snapshot that cannot be parsed is not saved, and another kiosk supplies a good one', () => {
     const site = openSite(seed, FREQUENT_SNAPSHOTS);
     site.isolate(3);
     for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy(1, 1));
@@ -49,7 +49,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     waitUntil(site, () => site.soldCount(3) === 40, 5_000);
   });
 
-  it('S18: a snapshot contains the table of requests', () => {
+  it('a snapshot contains the table of requests', () => {
     const site = openSite(seed, FREQUENT_SNAPSHOTS);
     const sale = site.buy(1, 2, 'first');
     const firstResult = awaitResult(site, sale);
@@ -64,7 +64,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     expect(site.soldCount(3)).toBe(32);
   });
 
-  it('S17: kiosks that were killed while applying have the same state at the same slot', () => {
+  it('kiosks that were killed while applying have the same state at the same slot', () => {
     const site = openSite(seed, FREQUENT_SNAPSHOTS);
     for (let round = 0; round < 6; round += 1) {
       for (let sale = 0; sale < 8; sale += 1) site.buy(((sale + round) % 3) + 1, 1);

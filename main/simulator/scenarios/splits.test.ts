@@ -18,7 +18,7 @@ function expectNoSales(site: Site, group: readonly number[], requests: readonly 
   for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
 }
 
-describe.each([3, 5])('S25: every split of %i', (n) => {
+describe.each([3, 5])('every split of %i', (n) => {
   const half = n / 2;
 
   it.each(['both ways', 'one way'])('cut %s: a majority sells, and every request is sold once when it heals', (direction) => {
@@ -41,7 +41,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
   });
 });
 
-describe('S24: a duel', () => {
+describe('a duel', () => {
   it('ends with one leader within a few election timeouts, for three and five kiosks, with loss and jitter, 1,000 seeds', {
     timeout: 600_000,
   }, () => {
@@ -60,7 +60,7 @@ describe('S24: a duel', () => {
 });
 
 describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
-  it('S26: the only one of five that reaches all others takes over from a leader without a majority', () => {
+  it('the only one of five that reaches all others takes over from a leader without a majority', () => {
     const site = openSite(seed, { initialMembers: 5 });
     const [leader, hub, ...rest] = leaderFirst(site);
     for (const a of rest) {
@@ -71,7 +71,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     for (const kiosk of [hub, leader, ...rest]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
   });
 
-  it('S27: the only kiosk that reaches a majority wins, even if its log is behind', () => {
+  it('the only kiosk that reaches a majority wins, even if its log is behind', () => {
     const site = openSite(seed, { initialMembers: 5 });
     const [leader, hub, ...rest] = leaderFirst(site);
     site.isolate(hub);
@@ -84,7 +84,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     expect(site.soldCount(hub)).toBe(6);
   });
 
-  it('S28: in a chain there is at most one change of leader, and each kiosk sells', () => {
+  it('in a chain there is at most one change of leader, and each kiosk sells', () => {
     const site = openSite(seed);
     const [leader, middle, far] = leaderFirst(site);
     const round = site.view(middle).ballot.round;
@@ -96,7 +96,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     waitUntil(site, () => read.confirmed, 3_000);
   });
 
-  it('S28: in a chain of five there is at most one change of leader, and every kiosk near a majority sells', () => {
+  it('in a chain of five there is at most one change of leader, and every kiosk near a majority sells', () => {
     const site = openSite(seed, { initialMembers: 5 });
     const round = site.view(3).ballot.round;
     for (const a of [1, 2, 3, 4, 5]) for (const b of [1, 2, 3, 4, 5]) if (b > a + 1) site.cut(a, b);
@@ -109,7 +109,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
       expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
   });
 
-  it('S28: over a bridge there is at most one change of leader, and each of the five sells', () => {
+  it('over a bridge there is at most one change of leader, and each of the five sells', () => {
     const site = openSite(seed, { initialMembers: 5 });
     const [leader, bridge, ...others] = leaderFirst(site);
     const left = [leader, others[0]!];

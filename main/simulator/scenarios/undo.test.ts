@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, sell, waitUntil } from './harness';
 
 describe.each(SEEDS)('undoing, seed %i', (seed) => {
-  it('S22: a sale cancelled during a partition stays cancelled after it heals, and its tickets go to someone else', () => {
+  it('a sale cancelled during a partition stays cancelled after it heals, and its tickets go to someone else', () => {
     const site = openSite(seed, { capacity: 5 });
     const [kiosk, other] = leaderFirst(site);
     site.isolate(kiosk);
@@ -19,7 +19,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('S22: a cancel survives a crash of its kiosk and takes effect afterwards', () => {
+  it('a cancel survives a crash of its kiosk and takes effect afterwards', () => {
     const site = openSite(seed);
     const [, kiosk, otherFollower] = leaderFirst(site);
     // The kiosk is cut off right after this buy, so it does not learn whether the sale went through.
@@ -40,7 +40,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     expect(site.soldCount(otherFollower)).toBe(0);
   });
 
-  it('S19: a request that left a kiosk before its crash is pending after the restart, until the log answers', () => {
+  it('a request that left a kiosk before its crash is pending after the restart, until the log answers', () => {
     const site = openSite(seed);
     const [leader, kiosk] = leaderFirst(site);
     waitUntil(site, () => site.view(kiosk).canPropose);
@@ -60,7 +60,7 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     expect(site.soldCount(kiosk)).toBe(2);
   });
 
-  it('S23: the first claim at any kiosk prints the original, later ones print copies; then only void undoes the sale', () => {
+  it('the first claim at any kiosk prints the original, later ones print copies; then only void undoes the sale', () => {
     const site = openSite(seed, { capacity: 10 });
     const sale = sell(site, 1, 2, 'sale');
     // The power fails between the claim and the answer: nobody knows whether a page was printed.
