@@ -48,7 +48,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit',
-          include: ['{main,preload,shared,renderer,scripts,bench,e2e}/**/*.test.{ts,tsx}'],
+          include: ['{main,preload,shared,renderer,scripts,e2e}/**/*.test.{ts,tsx}'],
           exclude: [LIVE, RED, PLATFORMS, ...ISOLATED],
           isolate: false,
           setupFiles: [RESTORE],

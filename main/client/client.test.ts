@@ -231,7 +231,7 @@ describe('no kiosk', () => {
   });
 
   it("is found by the site file and the site's data folder", async () => {
-    const site = JSON.parse(await readFile(path.resolve('examples/ucsb-soccer/site.json'), 'utf8'));
+    const site = JSON.parse(await readFile(path.resolve('docs/examples/ucsb-soccer/site.json'), 'utf8'));
     const file = tempPath('site.json');
     await writeFile(file, JSON.stringify(site));
     const home = tempPath('home');

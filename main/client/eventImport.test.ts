@@ -14,7 +14,7 @@ import { applyOne, bootstrapSite, buy, event } from '../tickets/fixtures';
 import { formatImport, importEvents, readCalendarWithTimeout } from './eventImport';
 import { STATUS, showResponse } from './testing/service';
 
-const EXAMPLE = path.resolve(import.meta.dirname, '../../examples/ucsb-soccer/season.ics');
+const EXAMPLE = path.resolve(import.meta.dirname, '../../docs/examples/ucsb-soccer/season.ics');
 const TEMPLATE = '--capacity 50 --price adult=12,child=5';
 const HOME = 'LOCATION:Harder Stadium';
 

@@ -23,7 +23,7 @@ async function createSite(): Promise<void> {
   expect(await run('create', folder, '--site', 'model', '--kiosks', '3')).toMatchObject({ status: 0 });
 }
 
-const EXAMPLE_FOLDER = path.resolve('examples/ucsb-soccer');
+const EXAMPLE_FOLDER = path.resolve('docs/examples/ucsb-soccer');
 
 async function readSite(siteFolder: string): Promise<SiteFile> {
   return unwrap(await loadSite(siteFilePath(siteFolder)));
@@ -324,7 +324,7 @@ describe('loading at the start of a kiosk', () => {
   });
 });
 
-describe('the season of examples/', () => {
+describe('the season of docs/examples', () => {
   it('has valid events', async () => {
     const { kiosks, members, events } = await readSite(EXAMPLE_FOLDER);
     expect([kiosks.length, members]).toEqual([5, [1, 2, 3]]);

@@ -11,7 +11,7 @@ export const SOURCES = [
   'preload',
   'renderer',
   'shared',
-  'bench',
+  'e2e/bench',
   'e2e/fuzz',
   'e2e/harness',
   'e2e/nemesis',

@@ -4,7 +4,7 @@ import { ROOT, readJson } from '../setup/paths.mjs';
 
 /** @typedef {import('../../shared/domain/site').EventSpec & { starts: string }} DatedEvent */
 
-const EXAMPLE_FILE = path.join(ROOT, 'examples', 'ucsb-soccer', 'site.json');
+const EXAMPLE_FILE = path.join(ROOT, 'docs', 'examples', 'ucsb-soccer', 'site.json');
 const DEMO_RESERVE_SIZE = 10;
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;

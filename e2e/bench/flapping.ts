@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Hosts } from '../e2e/harness/hosts';
+import { Hosts } from '../harness/hosts';
 import type { Options } from './options';
 import { Page, PRINTED_SELECTOR } from './page';
 import { quantile, type Row } from './report';

@@ -4,6 +4,9 @@ import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import tls from 'node:tls';
+import { unwrap } from '../../main/cli/command';
+import { tlsOptions } from '../../main/mesh/tls';
+import { readKeys } from '../../main/site/keyFiles';
 import {
   COSTLY_CERTIFICATES,
   type ConnectionFlood,
@@ -14,10 +17,7 @@ import {
   PACKET_FLOODS,
   type PacketFlood,
   PLAIN_FLOODS,
-} from '../e2e/harness/floods';
-import { unwrap } from '../main/cli/command';
-import { tlsOptions } from '../main/mesh/tls';
-import { readKeys } from '../main/site/keyFiles';
+} from '../harness/floods';
 import { FLOOD_PER_SECOND, type FloodOrder, MANY_ADDRESSES, SIGNED_ANNOUNCEMENTS, STRANGER } from './flood';
 
 /**

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { Site as SiteFiles } from '../e2e/harness/site';
+import { Site as SiteFiles } from '../harness/site';
 import { App, type LaunchOptions, ROOT } from './app';
 import type { Client, Cluster } from './load';
 import { waitFor } from './system';

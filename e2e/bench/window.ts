@@ -1,8 +1,8 @@
 import { mkdirSync, watch } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { writeSeason } from '../e2e/harness/season';
-import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
+import { ReceiptPrinter } from '../../main/printing/testing/receiptPrinter';
+import { writeSeason } from '../harness/season';
 import { App, ROOT } from './app';
 import { MANY_CLIENTS, sell, sellAtRate } from './load';
 import type { Options } from './options';
@@ -51,7 +51,7 @@ export function withBaseline(part: (folder: string, options: Options, checkout: 
 /** Measures the time until a kiosk can sell, compared with the time until an empty Electron window is drawn. */
 export async function measureStart(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
   const site = await prepareSite(folder, 3, checkout);
-  const startFile = (name: string) => path.join(ROOT, 'bench', 'start', name);
+  const startFile = (name: string) => path.join(ROOT, 'e2e', 'bench', 'start', name);
   const probeOptions = (url: string, script: string) => ({
     switches: ['-r', startFile('probe.cjs')],
     env: { QK_BENCH_PAGE: url, QK_BENCH_SCRIPT: script },

@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Connections } from '../e2e/harness/connections';
-import type { createTlsFloods, PACKET_FLOODS, PLAIN_FLOODS } from '../e2e/harness/floods';
-import { Hosts } from '../e2e/harness/hosts';
-import { BUILD_FOLDER, TestProcess } from '../e2e/harness/process';
-import { Site } from '../e2e/harness/site';
+import { Connections } from '../harness/connections';
+import type { createTlsFloods, PACKET_FLOODS, PLAIN_FLOODS } from '../harness/floods';
+import { Hosts } from '../harness/hosts';
+import { BUILD_FOLDER, TestProcess } from '../harness/process';
+import { Site } from '../harness/site';
 import type { Options } from './options';
 import { compareSamples, measureInterleaved, quantile, type Row } from './report';
 import { logProgress, waitFor } from './system';

@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type GrayFaults, GrayHosts } from '../e2e/harness/grayHosts';
-import { HANGS } from '../e2e/harness/slowDisk';
+import { type GrayFaults, GrayHosts } from '../harness/grayHosts';
+import { HANGS } from '../harness/slowDisk';
 import { ROOT } from './app';
 import { EtcdOnHosts, KioskSite, NODES, type SaleKind, type Subject } from './graySubjects';
 import type { Options } from './options';

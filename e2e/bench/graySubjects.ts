@@ -1,7 +1,7 @@
 import path from 'node:path';
-import { Connections } from '../e2e/harness/connections';
-import type { GrayHosts } from '../e2e/harness/grayHosts';
-import { Site } from '../e2e/harness/site';
+import { Connections } from '../harness/connections';
+import type { GrayHosts } from '../harness/grayHosts';
+import { Site } from '../harness/site';
 import { Etcd } from './etcd';
 import type { Client } from './load';
 import { waitFor } from './system';

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SettingsFile } from '../main/requests/settings';
-import { DEFAULT_SETTINGS } from '../shared/api/defaults';
+import { SettingsFile } from '../../main/requests/settings';
+import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { ROOT } from './app';
 import { Etcd } from './etcd';
 import { type Cluster, MANY_CLIENTS, measureOutage, sell } from './load';
