@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { drawPiece, type Piece, type ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
-import { verifyCode } from '../../main/signing/code';
 import { Keyring } from '../../main/site/keyring';
+import { verifyCode } from '../../main/site/ticketCode';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { goToScreen } from './clerk';
 import { tap, tapButtons, typeByTouch } from './touch';

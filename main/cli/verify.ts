@@ -3,11 +3,11 @@ import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { messageFields } from '../../shared/i18n/messages';
 import { readRetiredKiosks } from '../operator/retiredKiosks';
-import { verifyCode } from '../signing/code';
 import { demoSiteFile } from '../site/folders';
 import { readKeyring } from '../site/keyFiles';
 import { buildKeyring, type Keyring } from '../site/keyring';
 import { loadSite } from '../site/load';
+import { verifyCode } from '../site/ticketCode';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
 import { createSiteOption } from './options';
 

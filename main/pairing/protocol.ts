@@ -7,7 +7,7 @@ import { formatGroupedCode } from '../../shared/domain/codes';
 import { publicKeySchema } from '../../shared/domain/enrolment';
 import { portSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
-import { fromBase32, toBase32 } from '../signing/base32';
+import { fromBase32, toBase32 } from '../site/base32';
 import { savedKeyringSchema } from '../site/keyring';
 import { withTimeout } from '../timeout';
 

@@ -2,9 +2,9 @@ import type { KioskId } from '../../shared/ballot';
 import type { CodeCheckResult, TicketCode } from '../../shared/domain/codes';
 import { invariant } from '../../shared/invariant';
 import type { Engine } from '../engine';
-import { signTicketCode, verifyCode } from '../signing/code';
 import type { Keyring } from '../site/keyring';
 import type { SiteFiles } from '../site/siteFiles';
+import { signTicketCode, verifyCode } from '../site/ticketCode';
 import { checkSigner, findSignerStanding, type Tickets } from '../tickets';
 
 /**

@@ -1,7 +1,7 @@
 import { randomBytes, scrypt } from 'node:crypto';
 import { promisify } from 'node:util';
 import { formatGroupedCode } from '../../shared/domain/codes';
-import { toBase32 } from '../signing/base32';
+import { toBase32 } from './base32';
 
 /** The number of characters in a backup code. At 5 bits each, they give 100 bits, which is too many to guess. */
 const CODE_LENGTH = 20;

@@ -3,7 +3,7 @@ import type { KioskId } from '../../shared/ballot';
 import { formatGroupedCode } from '../../shared/domain/codes';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
-import { toBase32 } from '../signing/base32';
+import { toBase32 } from './base32';
 
 /** The signing key also signs tickets and backups. This prefix provides domain separation between those uses. */
 const SIGNATURE_CONTEXT = 'quorum-kiosk enrolment 1';

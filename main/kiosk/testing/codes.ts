@@ -2,8 +2,8 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Site } from '../../../e2e/harness/site';
 import type { TicketCode } from '../../../shared/domain/codes';
-import { signTicketCode } from '../../signing/code';
 import { readKeys } from '../../site/keyFiles';
+import { signTicketCode } from '../../site/ticketCode';
 
 const WRITE_TIMEOUT_MS = 30_000;
 

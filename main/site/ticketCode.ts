@@ -4,9 +4,9 @@ import { CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
 import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
-import type { Keyring } from '../site/keyring';
-import { isSignedBy } from '../site/keys';
 import { fromBase32, toBase32 } from './base32';
+import type { Keyring } from './keyring';
+import { isSignedBy } from './keys';
 
 /** The identity and key with which a kiosk signs tickets. */
 export interface TicketSigner {

@@ -8,12 +8,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TicketCode } from '../../shared/domain/codes';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
-import { readKeys, writeKeyring } from '../site/keyFiles';
-import { Keyring } from '../site/keyring';
-import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
-import { loadSite, siteFilePath } from '../site/load';
 import { fromBase32, toBase32 } from './base32';
-import { signTicketCode, type TicketSigner, verifyCode } from './code';
+import { readKeys, writeKeyring } from './keyFiles';
+import { Keyring } from './keyring';
+import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
+import { loadSite, siteFilePath } from './load';
+import { signTicketCode, type TicketSigner, verifyCode } from './ticketCode';
 
 function newKey(uid: string, kiosk = 1): TicketSigner {
   return { uid, kiosk, key: generateKeys().signing };
