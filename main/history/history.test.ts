@@ -3,12 +3,12 @@ import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PAGE_BYTES } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
-import type { Driver } from '../kiosk/driver';
+import type { Driver } from '../driver/driver';
+import { HistoryExchange } from '../driver/historyExchange';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
 import { Archive } from '../storage';
 import { chainHash, INITIAL_HASH } from '../tickets';
-import { HistoryExchange } from './exchange';
 import { History } from './history';
 
 const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };

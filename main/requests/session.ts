@@ -11,8 +11,8 @@ import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
 import { type ShiftView, toShiftHeader } from '../../shared/domain/shifts';
 import { AppError, appError, type MessageFields, messageFields } from '../../shared/i18n/messages';
+import type { Driver } from '../driver/driver';
 import type { Engine } from '../engine';
-import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
 import { refusalFactory } from './handlers/handler';
 import { isFinal } from './outbox';

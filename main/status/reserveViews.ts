@@ -4,7 +4,7 @@ import { isOver } from '../../shared/domain/eventTimes';
 import type { ReconciliationNote, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
-import type { Driver } from '../kiosk/driver';
+import type { Driver } from '../driver/driver';
 import { listReserveNumbers, type Tickets } from '../tickets';
 
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */

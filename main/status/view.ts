@@ -2,13 +2,13 @@ import type { ConnectionState, KioskSummary, KioskView, NotSelling } from '../..
 import { formatBallot, type KioskId } from '../../shared/ballot';
 import type { KioskSpec } from '../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
+import type { KioskReports } from '../driver/kioskReports';
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
 import type { AddressBook } from '../mesh/addresses';
 import type { Keyring } from '../site/keyring';
 import type { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
-import type { KioskReports } from './kioskReports';
 
 const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
 

@@ -1,9 +1,9 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
-import type { Driver } from '../kiosk/driver';
+import type { History } from '../history/history';
 import type { Message } from '../log/messages';
 import { ChunkSizer } from '../paxos';
-import type { History } from './history';
+import type { Driver } from './driver';
 
 /**
  * Fetches missing log entries from other kiosks, and serves entries to them. The archive can lack entries after a snapshot was installed or

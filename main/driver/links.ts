@@ -5,20 +5,20 @@ import type { MeshIncident } from '../../shared/domain/incidents';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type Engine, haveLogsDiverged } from '../engine';
-import { HistoryExchange } from '../history/exchange';
 import type { History } from '../history/history';
-import type { Driver } from '../kiosk/driver';
 import type { Hello, LogStatus, Message } from '../log/messages';
 import type { Value } from '../log/values';
+import { AddressBook, chooseListenHost } from '../mesh/addresses';
+import type { Discovery } from '../mesh/discovery';
+import { Mesh } from '../mesh/mesh';
+import type { DynamicHello, LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from '../mesh/options';
 import type { Identity } from '../paxos';
 import type { SiteFiles } from '../site/siteFiles';
-import { KioskReports } from '../status/kioskReports';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
-import { AddressBook, chooseListenHost } from './addresses';
-import type { Discovery } from './discovery';
-import { Mesh } from './mesh';
-import type { DynamicHello, LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from './options';
+import type { Driver } from './driver';
+import { HistoryExchange } from './historyExchange';
+import { KioskReports } from './kioskReports';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
@@ -342,7 +342,7 @@ export class Links {
 
   /** Starts mDNS discovery. The module is large, so it is imported lazily. */
   private async startDiscovery(): Promise<void> {
-    const { Discovery } = await import('./discovery');
+    const { Discovery } = await import('../mesh/discovery');
     if (this.closePromise !== null) return;
     const { self, files, log } = this.deps;
     this.discovery = new Discovery({
