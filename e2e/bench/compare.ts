@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SettingsFile } from '../../main/requests/settings';
+import { SettingsFile } from '../../main/routes/settings';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { ROOT } from './app';
 import { Etcd } from './etcd';

@@ -8,12 +8,12 @@ import type { Command } from '../../shared/commands';
 import { COMMANDS } from '../../shared/commands';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type AppError, messageFields } from '../../shared/i18n/messages';
+import { createRouter, createRunningRoutes, type RouteDeps } from '../routes/routes';
 import { Tickets } from '../tickets';
 import { applyOne, bootstrap, event } from '../tickets/fixtures';
 import { refusalFactory } from './handlers/handler';
 import { resultToResponse } from './outbox';
 import { hashPin, verifyPin } from './pins';
-import { createRouter, createRunningRoutes, type RouteDeps } from './routes';
 import type { ClerkSession } from './session';
 import { createPinGuard, createSession, hashTestPin } from './testing/session';
 

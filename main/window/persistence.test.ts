@@ -5,7 +5,7 @@ import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { tempPath } from '../../shared/testing/folder';
 import { PrintQueueStore } from '../printing/store';
 import { makeJob } from '../printing/testing/job';
-import { SettingsFile } from '../requests/settings';
+import { SettingsFile } from '../routes/settings';
 import { readLedger, Store } from '../storage';
 import { spyOnSync } from '../storage/testing/sync';
 

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CALL_CHANNEL } from '../../shared/api/ipc';
 import { CATALOGUES } from '../../shared/i18n';
 import { localized } from '../../shared/i18n/messages';
-import { ASSISTANT_CASES, hostileArguments } from '../requests/testing/routeCases';
+import { ASSISTANT_CASES, hostileArguments } from '../routes/testing/routeCases';
 import { watchSuspendAndResume } from './kiosk';
 import { setupMenu } from './menu';
 import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL } from './pages';

@@ -12,7 +12,7 @@ import {
   type SavedQueue,
   type Spooler,
 } from '../../printing';
-import { isBeingCancelled } from '../../requests/openSales';
+import { isBeingCancelled } from '../../routes/openSales';
 import { buildPagesHtml } from './pageHtml';
 
 /** How long the print queue waits before it first polls the spooler, so that polling does not slow down startup. */

@@ -8,7 +8,7 @@ import { createBootstrapCompleter } from '../../engine/consensus';
 import { bootstrapSchema } from '../../log/values';
 import { isLoopback } from '../../mesh/addresses';
 import { verifyPin } from '../../requests/pins';
-import { ASSISTANT_CASES } from '../../requests/testing/routeCases';
+import { ASSISTANT_CASES } from '../../routes/testing/routeCases';
 import { readInstallation } from '../../site/installation';
 import { loadSite } from '../../site/load';
 import { Tickets } from '../../tickets';

@@ -11,7 +11,7 @@ import { joinSite } from '../../pairing/joiner';
 import { type Drivers, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
 import { getPrintFolder, PrintQueueStore } from '../../printing/store';
 import { writeWithUniqueName } from '../../reports/exportFiles';
-import { createReceiptPrinterRoutes, route } from '../../requests/routes';
+import { createReceiptPrinterRoutes, route } from '../../routes/routes';
 import type { KioskFiles } from '../../site/create';
 import { appHomeFolder, dataFolder, restoredDataFolder } from '../../site/folders';
 import { type Installation, install } from '../../site/installation';

@@ -3,7 +3,7 @@ import { DEFAULT_SETTINGS } from '../../../shared/api/defaults';
 import type { Settings } from '../../../shared/api/settings';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
-import { createRouter, type Router, route } from '../../requests/routes';
+import { createRouter, type Router, route } from '../../routes/routes';
 import { leaveSite, locateInstalledKiosk, readInstallation } from '../../site/installation';
 import { readSiteFiles } from '../../site/siteFiles';
 

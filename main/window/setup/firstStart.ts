@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { ReceiptSpooler } from '../../printing';
-import { createRouter } from '../../requests/routes';
+import { createRouter } from '../../routes/routes';
 import { appHomeFolder } from '../../site/folders';
 import type { Installation } from '../../site/installation';
 import { app, dialog } from '../electron';

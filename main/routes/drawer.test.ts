@@ -8,12 +8,12 @@ import type { Permission } from '../../shared/constants';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { Reports, type ReportsDeps } from '../reports/reports';
+import { needsCashDrawer } from '../requests/cashDrawer';
+import { resultToResponse } from '../requests/outbox';
+import { createSession, hashTestPin } from '../requests/testing/session';
 import { Tickets } from '../tickets';
 import { batch, bootstrapSite, event } from '../tickets/fixtures';
-import { needsCashDrawer } from './cashDrawer';
-import { resultToResponse } from './outbox';
 import { createRunningRoutes, type RouteDeps } from './routes';
-import { createSession, hashTestPin } from './testing/session';
 
 const MIA: Approval = { clerk: 'mia', pin: '4711' };
 const payOut = (cents: number, reason = 'safe') => ({ op: 'shift', action: { kind: 'out', shift: 1, cents, reason } }) as const;

@@ -40,10 +40,10 @@ import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
+import { findLedgers } from '../requests/handlers/reserves';
 import { readCalendarFile } from '../storage/calendarFile';
 import { withTimeout } from '../timeout';
 import { runConsoleLine } from './consoleLine';
-import { findLedgers } from './handlers/reserves';
 import type { OpenSales } from './openSales';
 import type { SettingsFile } from './settings';
 
