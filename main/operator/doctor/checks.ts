@@ -7,7 +7,7 @@ import { checkDisk } from '../../../shared/readiness/checks';
 import { keysFile } from '../../site/keyFiles';
 import type { Keyring } from '../../site/keyring';
 import { formatFingerprint } from '../../site/keys';
-import { readFreeSpace } from '../../status/diskSpace';
+import { readFreeSpace } from '../../storage/diskSpace';
 import { isAccessibleToOthers } from '../../storage/files';
 import { readOfflineSales } from '../offlineSales';
 import { checkFolderFormat, readOwner } from '../source';

@@ -1,16 +1,16 @@
-import type { Refusal, Response } from '../../shared/api/responses';
-import type { InviteRequest } from '../../shared/commands/invite';
-import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
-import { OPERATOR } from '../../shared/domain/clerks';
-import type { KioskSpec } from '../../shared/domain/site';
-import { type MessageFields, messageFields, toEnglish } from '../../shared/i18n/messages';
-import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } from '../mesh/addresses';
-import type { PeerAddress } from '../mesh/options';
-import { MEMBERS_MAX } from '../paxos';
-import { explainNotSent, type HandlerDeps } from '../requests/handlers/handler';
-import { enrolKiosk, type JoiningKiosk } from '../requests/handlers/roster';
-import { type EnrolHandler, Inviter, type Joiner } from './inviter';
-import type { Welcome } from './protocol';
+import type { Refusal, Response } from '../../../shared/api/responses';
+import type { InviteRequest } from '../../../shared/commands/invite';
+import { KIOSK_NAME_LENGTH_MAX } from '../../../shared/constants';
+import { OPERATOR } from '../../../shared/domain/clerks';
+import type { KioskSpec } from '../../../shared/domain/site';
+import { type MessageFields, messageFields, toEnglish } from '../../../shared/i18n/messages';
+import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } from '../../mesh/addresses';
+import type { PeerAddress } from '../../mesh/options';
+import { type EnrolHandler, Inviter, type Joiner } from '../../pairing/inviter';
+import type { Welcome } from '../../pairing/protocol';
+import { MEMBERS_MAX } from '../../paxos';
+import { explainNotSent, type HandlerDeps } from './handler';
+import { enrolKiosk, type JoiningKiosk } from './roster';
 
 /** Creates the inviter of a running kiosk, and hands it the pairing connections that arrive at the kiosk's port. */
 export function createInviter({ files, engine, links, log }: HandlerDeps): Inviter {
