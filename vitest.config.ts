@@ -17,7 +17,7 @@ const RESTORE = 'shared/testing/restore.ts';
  */
 const ISOLATED = [
   'main/*.test.ts',
-  '{main/{kiosk,storage,window},preload,scripts}/**/*.test.ts',
+  '{main/{driver,kiosk,storage,window},preload,scripts}/**/*.test.ts',
   'renderer/**/*.test.tsx',
   'main/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',

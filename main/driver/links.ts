@@ -14,7 +14,6 @@ import { Mesh } from '../mesh/mesh';
 import type { DynamicHello, LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from '../mesh/options';
 import type { Identity } from '../paxos';
 import type { SiteFiles } from '../site/siteFiles';
-import { FOLLOW_UP_VIEW_MS, type ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
 import type { Driver } from './driver';
 import { HistoryExchange } from './historyExchange';
@@ -38,7 +37,8 @@ export interface LinksDeps {
   readonly history: History;
   readonly engine: Engine;
   readonly driver: Driver;
-  readonly feed: ViewFeed;
+  /** Called when a kiosk's report has changed, or this kiosk is told that it runs twice. */
+  readonly onChange: () => void;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
   readonly onLostKiosk: () => void;
   readonly onIncident: (incident: MeshIncident) => void;
@@ -69,14 +69,13 @@ export class Links {
   onPairing: PairingHandler = (socket) => socket.destroy();
 
   constructor(private readonly deps: LinksDeps) {
-    const { self, files, history, driver, feed, log } = deps;
+    const { self, files, history, driver, onChange, log } = deps;
     this.addresses = new AddressBook(files.site, self.id, () => this.mesh?.setPeers(this.addresses.peers()));
     this.reports = new KioskReports({
       self: self.id,
       linkedKiosks: () => this.mesh?.linkedKiosks() ?? [],
       send: (to, message) => this.send(to, message),
-      // Publish at once, so that a printer fault shows promptly. This is cheap, because reports rarely change.
-      onChange: () => feed.scheduleUrgentUpdate(FOLLOW_UP_VIEW_MS),
+      onChange,
     });
     this.historyExchange = new HistoryExchange(history, driver, this, log);
     this.learnMemberAddresses();
@@ -92,7 +91,6 @@ export class Links {
   setUnplugged(isUnplugged: boolean): Promise<void> {
     if (isUnplugged === this.isUnplugged) return this.plugQueue;
     this.isUnplugged = isUnplugged;
-    this.deps.feed.scheduleUrgentUpdate();
     this.plugQueue = this.plugQueue.then(async () => {
       if (this.closePromise !== null) return;
       if (!isUnplugged) return this.startMesh();
@@ -270,14 +268,14 @@ export class Links {
   }
 
   private onRefusedBy(kiosk: KioskId, { removedFrom, isStolen, isDouble, logStatus }: RefusalNotice): void {
-    const { engine, driver, feed } = this.deps;
+    const { engine, driver, onChange } = this.deps;
     if (engine.peers.believes(kiosk, 'you-are-barred')) {
       if (removedFrom !== undefined) driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom } });
       if (isStolen) this.onReportedStolen();
     }
     if (isDouble && engine.peers.believes(kiosk, 'you-run-twice')) {
       this.hasDuplicateId = true;
-      feed.scheduleUpdate();
+      onChange();
     }
     if (logStatus !== undefined) this.reportPeerLogStatus({ kiosk, incarnation: '' }, logStatus);
   }

@@ -34,7 +34,7 @@ import { type IncidentFile, Incidents, openIncidentFile } from '../status/incide
 import { type MetricsServer, startMetrics } from '../status/metrics';
 import type { MetricsAddress } from '../status/metricsAddress';
 import { getVenueSettings, Status } from '../status/status';
-import { ViewFeed } from '../status/viewFeed';
+import { FOLLOW_UP_VIEW_MS, ViewFeed } from '../status/viewFeed';
 import { readFences, type Store } from '../storage';
 import { TimeoutError, withTimeout } from '../timeout';
 import { APP_VERSION } from '../version';
@@ -112,7 +112,7 @@ class Kiosk implements DriverListener {
   readonly unprintedSales: UnprintedSales;
   readonly links: Links;
   readonly backups: AutomaticBackups;
-  readonly pins: PinGuard;
+  private readonly pins: PinGuard;
   private readonly incidents: Incidents;
   private readonly self: KioskSpec;
   private readonly files: SiteFiles;
@@ -201,17 +201,19 @@ class Kiosk implements DriverListener {
       history,
       engine,
       driver,
-      feed,
       log,
+      // Publish at once, so that a printer fault shows promptly. This is cheap, because reports rarely change.
+      onChange: () => feed.scheduleUrgentUpdate(FOLLOW_UP_VIEW_MS),
       onLostKiosk: () => this.checkBlockers(),
       onIncident: (incident) => incidents.onMeshIncident(incident),
     });
-    const { links } = this;
-    this.service = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
+    this.reports = createReports(files, history, engine, this.links);
+    const { links, backups, reports, pins } = this;
+    const parts = { self, files, history, engine, driver, links, backups, feed, log };
+    this.service = new Requests({ ...parts, reports, pins, stop: () => void this.stop() });
     this.outbox = this.service.outbox;
     this.session = this.service.session;
-    this.status = new Status({ backups: this.backups, incidents, self, files, history, engine, driver, links, feed, log }, this.service);
-    this.reports = createReports(files, history, engine, links);
+    this.status = new Status({ ...parts, incidents }, this.service);
     this.unprintedSales = new UnprintedSales(engine);
   }
 
@@ -280,6 +282,7 @@ class Kiosk implements DriverListener {
   }
 
   setUnplugged(isUnplugged: boolean): Promise<void> {
+    this.feed.scheduleUrgentUpdate();
     return this.links.setUnplugged(isUnplugged);
   }
 

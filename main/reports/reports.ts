@@ -18,7 +18,7 @@ export interface ReportsDeps extends SearchDeps, TotalsDeps {
   readonly site: string;
 }
 
-/** Looks up sales, reports, shifts and membership changes. Permissions are not checked here but in `requests/routes.ts`. */
+/** Looks up sales, reports, shifts and membership changes. Permissions are not checked here but in `routes/routes.ts`. */
 export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
   private readonly changeCommands = new Map<Slot, LoggedCommand | undefined>();

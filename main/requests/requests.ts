@@ -21,7 +21,9 @@ import { OPERATOR } from '../../shared/domain/clerks';
 import { findNextTimeOfDay } from '../../shared/domain/day';
 import { toBuyItems } from '../../shared/domain/reserves';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
+import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Inviter } from '../pairing/inviter';
+import type { Reports } from '../reports/reports';
 import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
@@ -39,6 +41,7 @@ import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
 import { OldLedgers } from './oldLedgers';
 import { Outbox, resultToResponse, Submitter } from './outbox';
+import type { PinGuard } from './pinGuard';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 
@@ -49,6 +52,14 @@ const EXIT_DELAY_MS = 20;
 const SECRET_LIMIT = 2 ** 32;
 /** The size of the random seed from which the new secrets of replaced tickets are derived. */
 const SEED_BYTES = 16;
+
+interface RequestsDeps extends HandlerDeps {
+  readonly backups: Pick<AutomaticBackups, 'state' | 'chooseTarget'>;
+  readonly reports: Pick<Reports, 'shifts' | 'shiftReport'>;
+  readonly pins: Pick<PinGuard, 'check'>;
+  /** Begins an orderly shutdown of the kiosk. */
+  readonly stop: () => void;
+}
 
 /**
  * Takes the requests of the page and of the command-line client, checks whether they are allowed, and turns them into commands. Read-only
@@ -66,7 +77,7 @@ export class Requests implements KioskService {
   private readonly submitter: Submitter;
   private readonly membership: MembershipHandler;
 
-  constructor(private readonly deps: HandlerDeps) {
+  constructor(private readonly deps: RequestsDeps) {
     const { self, files, engine, driver, feed, log } = deps;
     this.outbox = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
     this.session = new ClerkSession({
@@ -75,7 +86,7 @@ export class Requests implements KioskService {
       engine,
       driver,
       feed,
-      pins: deps.kiosk.pins,
+      pins: deps.pins,
       requests: this,
     });
     this.submitter = new Submitter(deps, this.outbox);
@@ -188,15 +199,15 @@ export class Requests implements KioskService {
         return handleStatus(request, deps);
       case 'backups':
         try {
-          if (request.target !== undefined) await deps.kiosk.backups.chooseTarget(request.target);
-          return { ok: true, op: 'backups', ...deps.kiosk.backups.state };
+          if (request.target !== undefined) await deps.backups.chooseTarget(request.target);
+          return { ok: true, op: 'backups', ...deps.backups.state };
         } catch (error) {
           return { ok: false, op: 'backups', reason: 'bad_request', ...toMessageFields(describeError(error)) };
         }
       case 'help':
         return { ok: true, op: 'help', text: HELP_TEXT };
       case 'stop':
-        void deps.kiosk.stop();
+        deps.stop();
         return { ok: true, op: 'stop' };
       case 'exit':
         setTimeout(() => process.kill(process.pid, 'SIGKILL'), EXIT_DELAY_MS);
@@ -418,11 +429,11 @@ export class Requests implements KioskService {
   }
 
   private async listShifts({ shift }: ShiftsRequest): Promise<Response> {
-    const { engine, kiosk } = this.deps;
+    const { engine, reports } = this.deps;
     if (shift !== undefined && engine.tickets.shifts.view(shift) === null)
       return { ok: false, op: 'shifts', reason: 'no_shift', ...messageFields('unknown_shift', shift) };
-    const views = shift === undefined ? kiosk.reports.shifts(null, DEFAULT_SHIFT_LIMIT) : kiosk.reports.shifts(shift + 1, 1);
-    return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => kiosk.reports.shiftReport(view))) };
+    const views = shift === undefined ? reports.shifts(null, DEFAULT_SHIFT_LIMIT) : reports.shifts(shift + 1, 1);
+    return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => reports.shiftReport(view))) };
   }
 
   /** Opens, closes or updates a shift. If the request names no shift, it applies to the clerk's open shift at this kiosk. */

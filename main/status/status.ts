@@ -9,9 +9,6 @@ import type { Links } from '../driver/links';
 import { DISK_STALL_MS, type Engine } from '../engine';
 import type { History } from '../history/history';
 import type { AutomaticBackups } from '../operator/automaticBackups';
-import type { OldLedgers } from '../requests/oldLedgers';
-import type { Outbox } from '../requests/outbox';
-import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
 import { DiskSpace, readFreeSpace } from '../storage/diskSpace';
 import { findStalledWrite } from '../storage/files';
@@ -43,6 +40,17 @@ export interface StatusDeps {
   readonly log: (line: string) => void;
 }
 
+/** What the parts that handle requests add to the status. */
+interface RequestsStatus {
+  readonly session: { view(): KioskView['session'] };
+  readonly outbox: { readonly warning: LocalizedMessage | null };
+  readonly oldLedgers: {
+    readonly unreportedCount: number;
+    readonly warnings: readonly LocalizedMessage[];
+    addToView(reserve: KioskView['reserve']): KioskView['reserve'];
+  };
+}
+
 /** Builds the view for this kiosk's screens and the report for the other kiosks, and writes new warnings to the log file. */
 export class Status {
   private loggedWarnings: readonly string[] = [];
@@ -57,7 +65,7 @@ export class Status {
 
   constructor(
     private readonly deps: StatusDeps,
-    private readonly requests: { readonly session: ClerkSession; readonly outbox: Outbox; readonly oldLedgers: OldLedgers },
+    private readonly requests: RequestsStatus,
   ) {}
 
   onOpen(): void {

@@ -253,10 +253,11 @@ describe('components', () => {
 
 describe('main', () => {
   /** The folders whose errors can reach the window. Errors on the command line or at start-up are for the operator, and stay in English. */
-  const folderPattern = /^main\/(tickets|kiosk|requests|reports|history|status|printing|window|window\/(ipc|print|setup)|signing)\/[^/]+$/;
+  const folderPattern =
+    /^main\/((tickets|driver|kiosk|requests|routes|reports|history|status|printing|window(\/(ipc|print|setup))?)\/[^/]+|site\/ticketCode\.ts)$/;
   /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
   const operatorFilePattern =
-    /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
+    /^(index|headless|arguments|installation|failStop|media|kioskMode|links|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
   const files = findSources(folderPattern).filter(({ name }) => !operatorFilePattern.test(path.basename(name)));
 
   function findMessages(source: string): readonly string[] {
@@ -287,8 +288,8 @@ describe('main', () => {
       'operator/newSite.ts: restore_failed',
       'printing/cups.ts: spooler_silent',
       'printing/drivers.ts: page_not_taken',
-      'requests/routes.ts: misunderstood',
-      'requests/routes.ts: misunderstood',
+      'routes/routes.ts: misunderstood',
+      'routes/routes.ts: misunderstood',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.
       'storage/errors.ts: unexpected',
     ]);

@@ -8,11 +8,8 @@ import type { Driver } from '../../driver/driver';
 import type { Links } from '../../driver/links';
 import type { Engine, Outcome } from '../../engine';
 import type { History } from '../../history/history';
-import type { AutomaticBackups } from '../../operator/automaticBackups';
-import type { Reports } from '../../reports/reports';
 import type { SiteFiles } from '../../site/siteFiles';
 import type { ViewFeed } from '../../status/viewFeed';
-import type { PinGuard } from '../pinGuard';
 
 export interface HandlerDeps {
   readonly self: KioskSpec;
@@ -22,7 +19,6 @@ export interface HandlerDeps {
   readonly driver: Driver;
   readonly links: Links;
   readonly feed: ViewFeed;
-  readonly kiosk: { readonly backups: AutomaticBackups; readonly reports: Reports; readonly pins: PinGuard; stop(): Promise<void> };
   readonly log: (line: string) => void;
 }
 
