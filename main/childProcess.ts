@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
 import { withTimeout } from './timeout';
 
-/** The product starts all child processes here, so that each has a time limit. A lint rule forbids `node:child_process` elsewhere. */
+/** The product starts all child processes here, so that each has a time limit. A test forbids `node:child_process` elsewhere. */
 
 /**
  * Runs a program without a shell and without input, and resolves with its standard output.

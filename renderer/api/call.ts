@@ -1,5 +1,3 @@
-// biome-ignore-all lint/style/noRestrictedImports: only the types of the route tables are imported
-
 import type { KioskRoutes } from '../../main/routes/routes';
 import type { AssistantRoutes } from '../../main/window/setup/assistantRoutes';
 import type { FailureRoutes } from '../../main/window/setup/failureRoutes';

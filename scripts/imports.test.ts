@@ -1,0 +1,149 @@
+/** What may import what. The order of the folders of main/ is that of their table in docs/architecture.md. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { ROOT } from './setup/paths.mjs';
+
+const read = (file: string) => readFileSync(path.join(ROOT, file), 'utf8');
+
+/** The folders of each part, lowest first. */
+const MAIN = [...read('docs/architecture.md').matchAll(/^\| `main\/(\w+)\/` \|/gm)].map(([, folder]) => folder!);
+const SHARED = ['domain', 'commands', 'api'];
+const RENDERER = ['ui', 'api', 'input', 'features'];
+
+/** The engine and the folders below it. `biome.json` also denies them the globals for clocks, timers and the process. */
+const PURE = MAIN.slice(0, MAIN.indexOf('engine') + 1);
+
+const TEST_CODE = /\.test\.tsx?$|\/testing\/|\/fixtures\.ts$/;
+
+/**
+ * A rule for the imports of the files that match `files`. A pattern matches a path from the root, or a package's name, together with
+ * everything in it. Test code is exempt, unless the rule says `testsToo`.
+ */
+interface Rule {
+  readonly why: string;
+  readonly files: string;
+  readonly only?: string;
+  readonly never?: string;
+  readonly testsToo?: true;
+}
+
+const anyOf = (part: string, folders: readonly string[]) => `${part}/(${folders.join('|')})`;
+
+function keepOrder(part: string, folders: readonly string[]): Rule[] {
+  return folders.slice(0, -1).map((folder, index) => ({
+    why: 'a folder imports only those below it',
+    files: `${part}/${folder}`,
+    never: anyOf(part, folders.slice(index + 1)),
+  }));
+}
+
+const FILES = ['main', 'shared', 'renderer', 'preload', 'e2e/bench'].flatMap((part) =>
+  readdirSync(path.join(ROOT, part), { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.tsx?$/.test(name))
+    .map((name) => `${part}/${name.replaceAll(path.sep, '/')}`),
+);
+
+function listFolders(part: string): string[] {
+  return [...new Set(FILES.map((file) => file.split('/')).flatMap(([top, folder, name]) => (top === part && name ? folder! : [])))];
+}
+
+const SCREENS = listFolders('renderer').filter((folder) => !RENDERER.includes(folder) && folder !== 'frame');
+
+const RULES: readonly Rule[] = [
+  ...keepOrder('main', MAIN),
+  { why: 'the files directly in main/ are below all its folders', files: 'main/[^/]+\\.ts', never: anyOf('main', MAIN) },
+  { why: 'main knows nothing of the page or the tools', files: 'main', never: 'renderer|preload|e2e|scripts' },
+  { why: 'only main/window uses Electron: the same kiosk runs headless', files: 'main/(?!window/).*', never: 'electron' },
+  { why: 'use runCommand, which has a time limit', files: 'main/(?!childProcess\\.ts).*', never: '(node:)?child_process' },
+  { why: 'this folder is pure: no clock, socket or disk', files: anyOf('main', PURE), only: `${anyOf('main', PURE)}|main/hash|shared|zod` },
+  {
+    why: 'Paxos knows nothing of the application, and neither do its tests',
+    files: 'main/paxos',
+    only: 'main/(paxos|hash)|shared/(ballot|clocks|invariant)|zod|vitest|fast-check',
+    testsToo: true,
+  },
+  { why: 'the engine uses the interfaces of its two halves', files: 'main/engine', never: 'main/(paxos|tickets)/.+' },
+  { why: 'what reaches these folders is already parsed', files: 'main/(tickets|engine)', never: 'zod' },
+  {
+    why: "this folder knows the log's formats, but not how entries are chosen",
+    files: 'main/(tickets|storage|printing|site|client)',
+    never: 'main/paxos',
+  },
+  { why: 'this folder does not apply the log', files: 'main/(storage|printing|site|client)', never: 'main/(tickets|engine)' },
+
+  ...keepOrder('shared', SHARED),
+  { why: 'shared holds contracts: no I/O, and nothing of main', files: 'shared', only: 'shared|zod|ical\\.js' },
+  {
+    why: 'the domain and the commands need only the texts and the constants',
+    files: 'shared/(domain|commands)',
+    only: 'shared/(domain|commands|i18n|ballot|constants)|zod',
+  },
+
+  ...keepOrder('renderer', [...RENDERER, `(${SCREENS.join('|')})`, 'frame']),
+  ...SCREENS.map((screen) => ({
+    why: 'a screen imports no other screen: move what they share to features/',
+    files: `renderer/${screen}`,
+    never: `(?!renderer/${screen}/)${anyOf('renderer', SCREENS)}`,
+  })),
+  { why: 'the page and its bridge do no I/O', files: 'renderer|preload', never: 'node:.*|socket\\.io.*|nedb-promises|@seald-io' },
+  { why: 'the page knows nothing of main but the types of its routes', files: 'renderer/(?!api/call\\.ts).*|preload', never: 'main' },
+
+  { why: 'the benchmarks run on plain Node', files: 'e2e/bench', never: 'electron|main/window' },
+];
+
+const matches = (pattern: string, name: string) => new RegExp(`^(${pattern})(/|$)`).test(name);
+
+/** Returns a line for each import in `source` that breaks a rule. Imports of types, re-exports and dynamic imports count too. */
+function findViolations(file: string, source: string): string[] {
+  const rules = RULES.filter(({ files, testsToo }) => matches(files, file) && (testsToo || !TEST_CODE.test(file)));
+  return [...source.matchAll(/\b(?:from |import |import\(\s*|require\()'([\w@.][\w./:?-]*)'/g)].flatMap(([, specifier = '']) => {
+    const target = specifier.startsWith('.') ? path.posix.join(file, '..', specifier) : specifier;
+    const broken = rules.find(({ only, never }) => (only && !matches(only, target)) || (never && matches(never, target)));
+    return broken ? `${file} imports ${target}, but ${broken.why}` : [];
+  });
+}
+
+it('every folder of main has one place in the order', () => {
+  expect(MAIN.toSorted()).toEqual(listFolders('main').sort());
+});
+
+it('every import keeps the rules', () => {
+  expect(FILES.flatMap((file) => findViolations(file, read(file)))).toEqual([]);
+});
+
+it('of any two folders of main, the lower one may not import the higher one, in any way', () => {
+  for (const [index, lower] of MAIN.entries())
+    for (const higher of MAIN.slice(index + 1)) {
+      const source = `import type { A } from '../../${higher}'; export * from '../../${higher}/a';
+        import '../../${higher}/a'; await import('../../../main/${higher}/a');`;
+      expect(findViolations(`main/${lower}/inner/a.ts`, source), `${lower} and ${higher}`).toHaveLength(4);
+    }
+});
+
+it.each([
+  ...PURE.flatMap((folder) => ['node:fs', 'net', 'electron', '../timeout'].map((name) => [`main/${folder}/a.ts`, name])),
+  ['main/a.ts', './paxos'],
+  ['main/a.ts', 'child_process'],
+  ['main/window/a.ts', 'node:child_process'],
+  ['main/kiosk/a.ts', 'electron/main'],
+  ['main/kiosk/a.ts', '../../e2e/harness/site'],
+  ['main/paxos/a.test.ts', '../../shared/commands'],
+  ['main/engine/a.ts', '../paxos/acceptor'],
+  ['main/engine/a.ts', 'zod'],
+  ['main/tickets/commands/a.ts', '../../paxos'],
+  ['main/storage/a.ts', '../engine'],
+  ['shared/a.ts', 'node:fs'],
+  ['shared/domain/a.ts', '../commands'],
+  ['shared/commands/a.ts', '../calendar/read'],
+  ['renderer/ui/a.ts', '../api/call'],
+  ['renderer/features/a.ts', '../sell/cart'],
+  ['renderer/kiosks/flows/a.tsx', '../../sell/cart'],
+  ['renderer/sell/a.ts', '../frame/App'],
+  ['renderer/sell/a.ts', '../../main/hash'],
+  ['preload/a.ts', 'node:fs'],
+  ['e2e/bench/a.ts', '../../main/window/pages'],
+])('%s may not import %s', (file, specifier) => {
+  expect(findViolations(file, `import { a } from '${specifier}';`)).toHaveLength(1);
+});
