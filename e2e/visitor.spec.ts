@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { computeTileBounds } from '../main/window/layout';
@@ -24,9 +24,10 @@ processes.spawn = (command, args, options) =>
   spawn(command, args.includes('--demo') ? ['--remote-debugging-port=0', ...args] : args, options);
 require('node:module').syncBuiltinESMExports();`;
 
-const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise<Page> }>({
+const test = base.extend<{ desktop: string; startArgs: string[]; windowOf: (kiosk: number) => Promise<Page> }>({
   desktop: ['1366x768', { option: true }],
-  windowOf: async ({ desktop }, use) => {
+  startArgs: [[], { option: true }],
+  windowOf: async ({ desktop, startArgs }, use) => {
     const files = await Site.create({ name: 'demo', args: SEASON_ARGS });
     const home = files.folder;
     const site = path.join(home, 'demo');
@@ -35,7 +36,10 @@ const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise
     await writeFile(hook, PRELOAD_SCRIPT);
     const display = await startDisplay({ size: desktop });
     const env = { ...windowEnvironment(display), QUORUM_HOME: home, TMPDIR: home, LANGUAGE: 'en' };
-    const startProcess = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/start.mjs')], { env, stdio: 'ignore' });
+    const startProcess = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/start.mjs'), ...startArgs], {
+      env,
+      stdio: 'ignore',
+    });
     const ended = once(startProcess, 'exit');
     await use(async (kiosk) => {
       let page!: Page;
@@ -180,5 +184,35 @@ test.describe(() => {
     await pages[0]!.reload();
     await expect(demoButton(pages[0]!, 'Buy')).toBeVisible();
     await expectTiled(pages, 3840, 2160, 1.6);
+  });
+});
+
+test.describe('npm run dev', () => {
+  test.use({ startArgs: ['--dev'] });
+
+  test('replaces an edited style in place, and reloads the page for an edited script', ELECTRON_ONLY, async ({ windowOf }) => {
+    const page = await windowOf(1);
+    // Other tests need the real sources unchanged. Vite serves and watches this folder too, and Git ignores it.
+    const parent = path.join(ROOT, 'playwright-report');
+    await mkdir(parent, { recursive: true });
+    const folder = await mkdtemp(path.join(parent, 'edited-'));
+    const [style, script] = [path.join(folder, 'style.css'), path.join(folder, 'script.ts')];
+    const readColour = () => page.evaluate(() => getComputedStyle(document.body).getPropertyValue('--edited'));
+    try {
+      await writeFile(style, 'body { --edited: red }');
+      await writeFile(script, "import './style.css'; document.body.dataset.edited = 'no';");
+      await page.evaluate(`import(${JSON.stringify(`/@fs${script}`)})`);
+      expect(await readColour()).toBe('red');
+
+      await writeFile(style, 'body { --edited: green }');
+      await expect.poll(readColour).toBe('green');
+      await expect(page.locator('body')).toHaveAttribute('data-edited', 'no');
+
+      await Promise.all([page.waitForEvent('load'), writeFile(script, '')]);
+      await expect(demoButton(page, 'Buy')).toBeVisible();
+      await expect(page.locator('body')).not.toHaveAttribute('data-edited');
+    } finally {
+      await rm(folder, { recursive: true });
+    }
   });
 });

@@ -38,6 +38,7 @@ npm run demo                  a demo of two minutes that plays by itself
 
 For developers (each has --help):
 
+npm run dev                   like npm start, but the windows follow your edits of the page
 npm test                      run all tests
 npm run simulate              several kiosks in a simulated world with faults
 npm run nemesis               real kiosks with real faults
@@ -78,12 +79,13 @@ async function confirmReset() {
  * @param {number} id
  * @param {string} site
  * @param {import('./start/display.mjs').Display | null} display
+ * @param {readonly string[]} devArgs
  */
-function launch(id, site, display) {
+function launch(id, site, display, devArgs) {
   const { command, args } = electronCommand();
   const pictureArgs = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
   // Each kiosk gets its own process group, so that Ctrl-C only reaches this script, which then shuts down the kiosks.
-  const child = spawn(command, ['--demo', `--window-tile=${id}`, ...pictureArgs, ...args, String(id), '--site', site], {
+  const child = spawn(command, ['--demo', `--window-tile=${id}`, ...pictureArgs, ...devArgs, ...args, String(id), '--site', site], {
     env: windowEnvironment(display),
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: process.platform !== 'win32',
@@ -224,7 +226,9 @@ async function assertDemoStopped() {
 }
 
 async function main() {
-  const { values: options } = parseOptions('npm start', HELP, { options: { reset: { type: 'boolean' }, yes: { type: 'boolean' } } });
+  const { values: options } = parseOptions('npm start', HELP, {
+    options: { dev: { type: 'boolean' }, reset: { type: 'boolean' }, yes: { type: 'boolean' } },
+  });
   const isHeadless = !hasDisplay();
   await setup({ window: true, virtualDisplay: isHeadless });
   let releaseLock = lockDemo();
@@ -246,6 +250,8 @@ async function main() {
   const { site, isNew } = makeDemoSite();
   if (isNew) log(`Made the demo site in ${demoFolder()}.`);
   await assertPortsFree(site);
+  // Import Vite only now, because a fresh clone did not have it before the set-up.
+  const devArgs = options.dev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
   const display = isHeadless ? await startDisplay({ endsWithLastWindow: true }) : null;
   const pictures = isHeadless ? DEMO_KIOSKS.map((id) => pictureFile(site, id)) : [];
   for (const file of pictures) rmSync(file, { force: true });
@@ -255,7 +261,7 @@ async function main() {
   let shutdown = null;
   /** @param {number} id */
   const open = (id) => {
-    const kiosk = launch(id, site, display);
+    const kiosk = launch(id, site, display, devArgs);
     kiosks.push(kiosk);
     // A window asks for another kiosk with the line "start 4".
     readLines({ input: kiosk.child.stdout }).on('line', (line) => {
