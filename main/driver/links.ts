@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { MeshIncident } from '../../shared/domain/incidents';
-import type { KioskSpec, SiteFile } from '../../shared/domain/site';
+import type { KioskSpec } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type Engine, haveLogsDiverged } from '../engine';
 import type { History } from '../history/history';
@@ -183,10 +183,6 @@ export class Links {
 
   onWrongCode(address: string): void {
     this.deps.onIncident({ kind: 'refused-link', reason: 'wrong-code', address });
-  }
-
-  learnSiteAddresses(site: SiteFile): void {
-    this.addresses.learnFromSite(site);
   }
 
   /** Learns the membership and the addresses from a log entry that was just applied. */

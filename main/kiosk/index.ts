@@ -154,7 +154,7 @@ class Kiosk implements DriverListener {
         this.links.tick();
         this.checkBlockers();
       },
-      onSiteChange: (site) => this.links.learnSiteAddresses(site),
+      onSiteChange: (site) => this.links.addresses.learnFromSite(site),
       log,
     });
     this.retiredKiosks = new RetiredKiosksNote(

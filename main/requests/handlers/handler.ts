@@ -2,25 +2,11 @@
 
 import type { Refusal } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
-import type { KioskSpec } from '../../../shared/domain/site';
 import { localized, type MessageFields, messageFields, type RefusalPhrase, toMessageFields } from '../../../shared/i18n/messages';
-import type { Driver } from '../../driver/driver';
-import type { Links } from '../../driver/links';
-import type { Engine, Outcome } from '../../engine';
-import type { History } from '../../history/history';
-import type { SiteFiles } from '../../site/siteFiles';
-import type { ViewFeed } from '../../status/viewFeed';
+import type { Outcome } from '../../engine';
+import type { StatusDeps } from '../../status/status';
 
-export interface HandlerDeps {
-  readonly self: KioskSpec;
-  readonly files: SiteFiles;
-  readonly history: History;
-  readonly engine: Engine;
-  readonly driver: Driver;
-  readonly links: Links;
-  readonly feed: ViewFeed;
-  readonly log: (line: string) => void;
-}
+export type HandlerDeps = Omit<StatusDeps, 'backups' | 'incidents'>;
 
 /** The fields that every command has. */
 export type CommandBase = Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at' | 'approver'>;
