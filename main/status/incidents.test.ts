@@ -117,3 +117,23 @@ it('what a manager marks at one kiosk is seen at all, except what has happened s
   for (const kiosk of [one, two]) expect(kiosk.incidents.view().filter(({ unseen }) => unseen > 0)).toMatchObject([{ clerk: 'mia' }]);
   expect(one.incidents.report().marks).toEqual([]);
 });
+
+it('keeps the unseen incidents of a kiosk that is no longer a member, also over a restart, until they are seen at any kiosk', async () => {
+  const open = async () => createKiosk(1, await openIncidentFile(tempPath(), () => {}));
+  const [one, two, stolen] = [await open(), createKiosk(2), createKiosk(3)];
+  for (let count = 0; count < 3; count += 1) await stolen.incidents.onWrongPin('mia');
+  for (const kiosk of [one, two]) {
+    kiosk.now += HOUR_MS;
+    kiosk.hear(stolen);
+    kiosk.reports.delete(3);
+    kiosk.incidents.tick();
+  }
+  await one.incidents.onWrongPin('ann');
+  const restarted = await open();
+  for (const { incidents } of [one, two, restarted])
+    expect(incidents.view()[0]).toMatchObject({ at: [3], clerk: 'mia', unseen: 3, needsAttention: true });
+  await restarted.markAllSeen();
+  two.hear(restarted);
+  two.reports.clear();
+  expect([restarted.countNew(), two.countNew(), (await open()).countNew()]).toEqual([0, 0, 0]);
+});

@@ -1,6 +1,7 @@
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { KioskId } from '../../shared/ballot';
+import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import {
   type Incident,
   type IncidentReport,
@@ -23,11 +24,13 @@ const ADDRESS_CHARS_MAX = 64;
 
 type KioskRow = IncidentRow & { readonly at: KioskId };
 
-export type IncidentFile = StateFile<{ readonly serial: number; readonly rows: readonly IncidentRow[] }>;
+const fileSchema = z
+  .object({ serial: z.int().min(0), rows: incidentRowsSchema, received: z.array(z.tuple([kioskIdSchema, incidentRowsSchema])) })
+  .readonly();
+export type IncidentFile = StateFile<z.infer<typeof fileSchema>>;
 
 export function openIncidentFile(folder: string, log: (line: string) => void): Promise<IncidentFile> {
-  const schema = z.object({ serial: z.int().min(0), rows: incidentRowsSchema }).readonly();
-  return openStateFile(path.join(folder, 'incidents.json'), schema, log);
+  return openStateFile(path.join(folder, 'incidents.json'), fileSchema, log);
 }
 
 export interface IncidentsDeps {
@@ -49,6 +52,8 @@ export class Incidents {
   /** This kiosk's rows, by kind and reason. Each group has its own limit, so that a flood of one can't push out another. */
   private readonly groups = new Map<string, IncidentRow[]>();
   private serial: number;
+  /** The other kiosks' rows that nobody has seen. They are kept and saved here, because a kiosk that is stolen never reports them again. */
+  private received: ReadonlyMap<KioskId, readonly IncidentRow[]>;
   /** What a manager here has seen of other kiosks' incidents. A mark is reported until that kiosk has applied it. */
   private marks: readonly SeenMark[] = [];
   private isSaved = true;
@@ -56,6 +61,7 @@ export class Incidents {
 
   constructor(private readonly deps: IncidentsDeps) {
     this.serial = deps.file.saved?.serial ?? 0;
+    this.received = new Map(deps.file.saved?.received);
     for (const row of deps.file.saved?.rows ?? []) this.findGroup(row).push(row);
   }
 
@@ -77,7 +83,7 @@ export class Incidents {
     return this.flush();
   }
 
-  /** Applies the other kiosks' marks, and saves any changes. Call it regularly. */
+  /** Takes in the other kiosks' rows and marks, and saves any changes. Call it regularly, and when a report has changed. */
   tick(): void {
     this.applyMarks();
     if (this.deps.now() - this.savedAt >= SAVE_INTERVAL_MS) void this.flush();
@@ -87,16 +93,17 @@ export class Incidents {
     if (this.isSaved) return;
     this.isSaved = true;
     this.savedAt = this.deps.now();
-    await this.deps.file.save({ serial: this.serial, rows: this.rows });
+    await this.deps.file.save({ serial: this.serial, rows: this.rows, received: [...this.received] });
   }
 
   report(): IncidentReport {
     return { rows: this.rows, marks: this.marks };
   }
 
-  /** Returns the incidents of all members, the most important first. */
+  /** Returns the incidents of all members, and the unseen ones of former members, the most important first. */
   view(): readonly IncidentView[] {
-    const reports = new Map([...this.deps.listReports(), [this.deps.self, this.report()]]);
+    const received = [...this.received].map(([at, rows]): [KioskId, IncidentReport] => [at, { rows, marks: [] }]);
+    const reports = new Map([...received, ...this.deps.listReports(), [this.deps.self, this.report()]]);
     const marks = [...reports.values()].flatMap((report) => report.marks);
     const groups = new Map<string, KioskRow[]>();
     for (const [at, { rows }] of reports)
@@ -145,7 +152,21 @@ export class Incidents {
         group[index] = { ...row, unseen: 0 };
         this.isSaved = false;
       }
-    this.marks = this.marks.filter((mark) => reports.get(mark.at)?.rows.some((row) => row.unseen > 0 && row.serial <= mark.serial));
+    this.keepUnseen(reports, marks);
+    // A kiosk that does not report can't apply a mark, so the mark stays for those that keep its rows.
+    const isNeeded = ({ at, serial }: SeenMark) =>
+      reports.get(at)?.rows.some((row) => row.unseen > 0 && row.serial <= serial) ?? at !== this.deps.self;
+    this.marks = this.marks.filter(isNeeded);
+  }
+
+  private keepUnseen(reports: ReadonlyMap<KioskId, IncidentReport>, marks: readonly SeenMark[]): void {
+    const received = new Map<KioskId, readonly IncidentRow[]>();
+    for (const at of new Set([...this.received.keys(), ...reports.keys()])) {
+      const unseen = (reports.get(at)?.rows ?? this.received.get(at)!).filter((row) => row.unseen > 0 && !isMarked(row, at, marks));
+      if (unseen.length > 0) received.set(at, unseen);
+    }
+    if (!isDeepStrictEqual(received, this.received)) this.isSaved = false;
+    this.received = received;
   }
 }
 
