@@ -19,10 +19,11 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
       await signIn(cluster.page(2), 'Mia', pin);
       await expect(failure()).toContainText(pin === '1212' ? 'Try again in' : /wrong PIN/i);
     }
+    await expect(failure()).toHaveText('You can try again now.', { timeout: 15_000 });
     await cluster.restart(2);
-    // The wait may be over before the window is up. Either this attempt is refused unseen, or it is the fifth and starts a longer wait.
+    // The kiosk may not have saved that the wait is over. Either this attempt is refused unseen, or it is the fifth and starts a longer wait.
     await signIn(cluster.page(2), 'Mia', '7777');
-    await expect(failure()).toContainText('Try again in');
+    await expect(failure()).toContainText(/Try again in|try again now/);
   });
 
   await test.step('a stranger knocks', async () => {

@@ -78,16 +78,22 @@ export function SignInScreen({ view }: { view: KioskView }) {
 }
 
 function FailureLine({ failure }: { failure: Failure | null }) {
-  const [secondsLeft, setSecondsLeft] = useState(0);
+  const [countdown, setCountdown] = useState<{ readonly of: Failure; readonly seconds: number } | null>(null);
   useEffect(() => {
     if (failure?.waitMs === undefined) return undefined;
     const deadline = performance.now() + failure.waitMs;
-    const tick = () => setSecondsLeft(Math.max(0, Math.ceil((deadline - performance.now()) / MS_PER_SECOND)));
-    tick();
+    const tick = () => setCountdown({ of: failure, seconds: Math.ceil((deadline - performance.now()) / MS_PER_SECOND) });
     const timer = setInterval(tick, MS_PER_SECOND);
     return () => clearInterval(timer);
   }, [failure]);
   if (failure === null) return null;
+  const secondsLeft = countdown?.of === failure ? countdown.seconds : Math.ceil((failure.waitMs ?? 0) / MS_PER_SECOND);
+  if (failure.waitMs !== undefined && secondsLeft <= 0)
+    return (
+      <p className="note" role="status" data-testid="sign-in-failure">
+        {messages.signIn.waitIsOver}
+      </p>
+    );
   const text = failure.waitMs === undefined ? messages.signIn.failures[failure.reason] : messages.signIn.wait(secondsLeft);
   return (
     <StatusLine tone="bad" icon={CircleAlert} data-testid="sign-in-failure">

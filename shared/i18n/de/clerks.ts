@@ -20,6 +20,7 @@ export const signIn: Catalogue['signIn'] = {
     faulty: 'dieser Kiosk kann gerade keine PIN prüfen; neu starten',
   },
   wait: (seconds) => `Zu viele Fehlversuche. ${formatWait(seconds)} warten oder die Leitung um eine neue PIN bitten.`,
+  waitIsOver: 'Sie können es jetzt erneut versuchen.',
 };
 
 export const clerkMenu: Catalogue['clerkMenu'] = {

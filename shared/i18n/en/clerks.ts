@@ -19,6 +19,7 @@ export const signIn = {
     faulty: 'this kiosk can’t check PINs now; restart it',
   },
   wait: (seconds: number) => `Too many wrong PINs. Try again in ${formatWait(seconds)}, or ask a manager for a new PIN.`,
+  waitIsOver: 'You can try again now.',
 };
 
 export const clerkMenu = {
