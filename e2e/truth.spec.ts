@@ -248,7 +248,7 @@ test('the leader is changed, and a kiosk is removed after a confirmation and say
   await expect(history.last()).toContainText('The site was opened');
   const removedPage = cluster.page(leader);
   await expect(removedPage.getByRole('alert')).toContainText('This kiosk was removed from the site');
-  await expect(removedPage.getByRole('alert')).toContainText(/at slot \d+/);
+  await expect(removedPage.getByRole('alert')).toContainText('add it again at a kiosk that sells');
   await expect(removedPage.getByTestId('majority-bar')).toContainText('no longer part of the site');
   await expect(removedPage.locator('.sell-button')).toBeDisabled();
   await goToScreen(page, 'Sell');

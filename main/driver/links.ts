@@ -29,6 +29,9 @@ const PEER_SILENCE_TIMEOUT_MS = 3_000;
  */
 const LOST_KIOSK_TTL_MS = 15_000;
 
+/** A kiosk that has failed keeps its links open for this long, because a message that arrives together with the close is dropped. */
+const LAST_REPORT_MS = 2_000;
+
 const NO_LOG: LogStatus = { generation: 0, recovery: '', openMs: null, soldMs: null, recoveries: [] };
 
 export interface LinksDeps {
@@ -61,6 +64,7 @@ export class Links {
   /** The time of the last TLS handshake with each lost kiosk (one that predates a restore from backup), on the monotonic clock. */
   private readonly lostSeenAt = new Map<KioskId, number>();
   private hasDuplicateId = false;
+  private hasFailed = false;
   /** Whether the demo is simulating an unplugged network cable. */
   isUnplugged = false;
   /** Serializes unplugging and plugging in, because the port must be released before it can be bound again. */
@@ -213,6 +217,13 @@ export class Links {
     this.addresses.learn([{ kiosk, name: this.addresses.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host: change.host, port: change.port }]);
   }
 
+  /** Stops listening to the peers, and closes the links once this kiosk's last report has had time to arrive. */
+  onFault(): void {
+    this.hasFailed = true;
+    if (this.mesh === null) void this.close();
+    else setTimeout(() => void this.close(), LAST_REPORT_MS).unref();
+  }
+
   close(): Promise<void> {
     this.closePromise ??= this.shutDown();
     return this.closePromise;
@@ -220,11 +231,14 @@ export class Links {
 
   private onMessage(from: Identity, message: Message): void {
     const { engine, driver } = this.deps;
+    if (this.hasFailed) return;
     // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
     if (message.t === 'forward') for (const command of engine.peers.listProvedCommands(from.kiosk, message)) this.learnAddress(command);
     if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
     else if (!this.reports.onMessage(from.kiosk, message) && !this.historyExchange.onMessage(from.kiosk, message))
       driver.dispatch({ type: 'message', from, message });
+    // The link closes a moment later, but an election must not wait for that.
+    if (message.t === 'report' && message.report.failure !== null) this.onDisconnected(from.kiosk);
     // Once both have a new epoch, the peer may begin to believe this kiosk's report, or to be told it.
     if (message.t === 'epochs' && message.epochs.length === engine.tickets.epochs.length) this.reports.onConnected(from.kiosk);
   }

@@ -13,7 +13,7 @@ it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the ri
   await clock.setOffset(13 * HOUR_S);
   const startedAt = Date.now();
   await Promise.all([site.startAll([1, 3]), site.start(2, { env: clock.environment })]);
-  await expect.poll(async () => (await site.status(2)).warnings.join()).toContain("this machine's clock is 13 h 0 min ahead");
+  await expect.poll(async () => (await site.status(2)).warnings.join()).toContain("this machine's clock is 13 h ahead");
   await expect.poll(async () => (await site.status(2)).leader).not.toBe(2);
   expect(await site.ask(2, { op: 'buy', items: [{ n: 2 }] })).toMatchObject({ ok: true, total: 6_000 });
   const { log } = await site.show(1, { from: 1 });

@@ -170,6 +170,8 @@ describe('a disk that fails', () => {
         await site.sellWithRetry(kiosk);
         await site.sell(kiosk, 10);
         await expect.poll(async () => (await site.status(kiosk)).connected).not.toContain(victim);
+        const fault = `kiosk ${victim} has stopped because its disk ${failure === 'ENOSPC' ? 'is full' : 'reports an error'}`;
+        await expect.poll(async () => (await site.status(kiosk)).warnings.join()).toContain(fault);
       }
 
       const status = await site.runJsonCommand(victim, 'status');

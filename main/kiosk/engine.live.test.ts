@@ -274,7 +274,7 @@ describe('members and leaders', () => {
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
     await site.expectStatus(follower, { leader: expect.toBeOneOf(members) });
     // Poll, because a member that has not applied the removal yet may briefly link with the removed kiosk.
-    const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site at slot \d+/) };
+    const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site; /) };
     await expect.poll(() => site.buy(leader)).toMatchObject(removedRefusal);
     const [survivor = 0, lastRemoved = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
     expect(await site.changeMembership(survivor, 'remove', follower)).toMatchObject({ ok: true });

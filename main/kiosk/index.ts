@@ -203,7 +203,10 @@ class Kiosk implements DriverListener {
       driver,
       log,
       // Publish at once, so that a printer fault shows promptly. This is cheap, because reports rarely change.
-      onChange: () => feed.scheduleUrgentUpdate(FOLLOW_UP_VIEW_MS),
+      onChange: () => {
+        incidents.tick();
+        feed.scheduleUrgentUpdate(FOLLOW_UP_VIEW_MS);
+      },
       onLostKiosk: () => this.checkBlockers(),
       onIncident: (incident) => incidents.onMeshIncident(incident),
     });
@@ -377,7 +380,8 @@ class Kiosk implements DriverListener {
   onFault(error: Error): void {
     this.hasFailed = true;
     this.options.log(`kiosk ${this.options.kiosk} has stopped voting: ${error.message}`);
-    void this.links.close();
+    this.status.onFault(error);
+    this.links.onFault();
     this.feed.scheduleUrgentUpdate();
   }
 

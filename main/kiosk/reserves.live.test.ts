@@ -228,6 +228,8 @@ describe('a reserve', () => {
     await expect.poll(async () => (await site.status(1)).members).toEqual([1, 2]);
     expect((await site.waitForConvergence([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
     await expectToRemember(/marked as stolen/);
+    expect(await site.status(3)).toMatchObject({ role: 'removed', warnings: [] });
+    expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
   });
 });
 

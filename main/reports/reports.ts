@@ -1,6 +1,7 @@
 import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
+import { SYSTEM_CLERK } from '../../shared/constants';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
@@ -21,7 +22,7 @@ export interface ReportsDeps extends SearchDeps, TotalsDeps {
 /** Looks up sales, reports, shifts and membership changes. Permissions are not checked here but in `routes/routes.ts`. */
 export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
-  private readonly changeCommands = new Map<Slot, LoggedCommand | undefined>();
+  private readonly changeCommands = new Map<Slot, readonly LoggedCommand[]>();
   private readonly cashMovements: CashMovements;
   private readonly salesTotals: SalesTotals;
 
@@ -59,17 +60,31 @@ export class Reports {
     const entries = [...this.deps.tickets().memberships].reverse().slice(0, CHANGES_MAX);
     return Promise.all(
       entries.map(async ({ slot, kind, members, generation }): Promise<MembershipChange> => {
-        const command = await this.findCommandAt(slot);
+        const [command] = await this.listCommandsAt(slot);
         const change = command?.op === 'change' ? command.change : null;
-        const { clerk = null, kiosk = null, at = null } = command ?? {};
-        return { slot, kind, change, members: members.map((member) => member.kiosk), generation, clerk, kiosk, at };
+        const { kiosk = null, at = null } = command ?? {};
+        const cause = await this.findCause(slot, change, command?.clerk);
+        const clerk = cause.clerk === SYSTEM_CLERK ? null : (cause.clerk ?? null);
+        return { slot, kind, change, members: members.map((member) => member.kiosk), generation, isTheft: cause.isTheft, clerk, kiosk, at };
       }),
     );
   }
 
-  private async findCommandAt(slot: Slot) {
+  /** Returns who is behind a change. A stolen kiosk is removed, and an enrolled one is added, by a command that no clerk has issued. */
+  private async findCause(slot: Slot, change: string | null, clerk: string | undefined) {
+    const { roster, epochs } = this.deps.tickets();
+    const [kind, id] = change?.split(' ') ?? [];
+    const kiosk = Number(id);
+    if (kind === 'add' && clerk === SYSTEM_CLERK) return { isTheft: false, clerk: roster.get(kiosk)?.clerk };
+    const theft = epochs.find(({ stolenCount }) => roster.stolenKiosks.slice(0, stolenCount).includes(kiosk));
+    if (kind !== 'remove' || theft === undefined || theft.slot > slot) return { isTheft: false, clerk };
+    const commands = await this.listCommandsAt(theft.slot);
+    return { isTheft: true, clerk: commands.find((command) => command.op === 'stolen' && command.kiosks.includes(kiosk))?.clerk };
+  }
+
+  private async listCommandsAt(slot: Slot): Promise<readonly LoggedCommand[]> {
     const [entry] = this.changeCommands.has(slot) ? [] : await this.deps.history.range(slot, slot);
-    if (entry?.slot === slot) this.changeCommands.set(slot, entry.commands[0]);
-    return this.changeCommands.get(slot);
+    if (entry?.slot === slot) this.changeCommands.set(slot, entry.commands);
+    return this.changeCommands.get(slot) ?? [];
   }
 }

@@ -32,5 +32,5 @@ export function findClockWarning(facts: ClockFacts): LocalizedMessage | null {
   const { time } = clocks.find(({ kiosk }) => kiosk === self)!;
   if (!isPossibleTime(time)) return localized('clock_impossible', format(time));
   const minutes = Math.round(Math.abs(clockOffMs) / MINUTE_MS);
-  return localized(clockOffMs > 0 ? 'clock_ahead' : 'clock_behind', Math.floor(minutes / 60), minutes % 60, format(time), format(siteTime));
+  return localized(clockOffMs > 0 ? 'clock_ahead' : 'clock_behind', minutes * 60, format(time), format(siteTime));
 }

@@ -1,9 +1,9 @@
 import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import type { Fault } from '../../shared/domain/faults';
+import type { Failure, Fault } from '../../shared/domain/faults';
 import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../shared/domain/site';
-import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Driver } from '../driver/driver';
 import type { Links } from '../driver/links';
 import { DISK_STALL_MS, type Engine } from '../engine';
@@ -16,7 +16,7 @@ import { APP_VERSION } from '../version';
 import { findClockWarning } from './clockWarning';
 import type { Incidents } from './incidents';
 import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
-import { buildClusterView } from './view';
+import { buildClusterView, listFaults } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
 /** The grace period after startup during which the screen shows "starting" instead of reporting missing links. */
@@ -26,6 +26,12 @@ const WRITE_STALLED_MS = 5_000;
 /** How long a link must be down before the kiosk shows a warning. */
 const UNLINKED_WARNING_MS = 10_000;
 const MINUTE_MS = 60_000;
+const DISK_FAILURES: Readonly<Record<string, Failure>> = {
+  ENOSPC: 'disk_full',
+  EDQUOT: 'disk_full',
+  EIO: 'disk_error',
+  EROFS: 'disk_error',
+};
 
 export interface StatusDeps {
   readonly self: KioskSpec;
@@ -61,6 +67,7 @@ export class Status {
   /** Until this time the screen shows "starting" instead of a lost connection. It is set to 0 as soon as the kiosk can sell. */
   private startingUntil = Number.POSITIVE_INFINITY;
   private printer: PrinterSummary | null = null;
+  private failure: Failure | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
 
   constructor(
@@ -88,6 +95,13 @@ export class Status {
     this.mode = mode;
   }
 
+  /** Tells the other kiosks why this one has failed. Call it before the links close, or they take it to be switched off. */
+  onFault(error: Error): void {
+    const { code, values } = describeError(error);
+    this.failure = (code === 'file_failed' ? DISK_FAILURES[values[2] as string] : undefined) ?? 'suspended';
+    this.announce();
+  }
+
   setPrinter(printer: PrinterSummary): void {
     if (printer.label === this.printer?.label && printer.state === this.printer.state) return;
     this.printer = printer;
@@ -109,6 +123,7 @@ export class Status {
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
       isClockInDoubt: clockDispute?.wrong.length === 0,
       disk: isDiskStalled ? 'silent' : this.disk.read(),
+      failure: this.failure,
       printer: this.printer,
       expectsReserve:
         members.length > 1 && [...reserves.computeFairShares(self.id, members.length, now).values()].some((share) => share > 0),
@@ -124,7 +139,7 @@ export class Status {
   /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
   tick(): void {
     // A kiosk that is switched off is no news, and every start would log one.
-    const faults = this.deps.driver.view().faults.filter(({ kind }) => kind !== 'silent');
+    const faults = listFaults(this.deps.driver.view(), this.deps.links.reports).filter(({ kind }) => kind !== 'silent');
     const warnings = [...this.listWarnings(), ...faults.map(describeFault)];
     // A warning about clocks shows times, and so changes every minute.
     const identify = (warning: LocalizedMessage) => (warning.code.startsWith('clock') ? warning.code : toEnglish(warning));
@@ -146,6 +161,7 @@ export class Status {
       reports: links.reports,
       msSinceHeard: (kiosk) => links.msSinceHeard(kiosk),
       reportedRemovedFrom: engine.fences.removedFrom,
+      isReportedStolen: engine.fences.reasonFor('revoked') !== null || files.keyring.trustLevel(self.id) === 'stolen',
       linkError: links.linkError,
       problem: engine.problem,
     });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
+import { FAILURES } from '../../shared/domain/faults';
 import type { SiteFile } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
@@ -23,6 +24,7 @@ const ISOLATED_KIOSK = {
   problem: null,
   isStarting: true,
   reportedRemovedFrom: null,
+  isReportedStolen: false,
 } as unknown as Parameters<typeof classifyConnection>[0];
 
 function connection(overrides: Partial<Omit<typeof ISOLATED_KIOSK, 'replica'>>, replica: Partial<EngineView> = {}, reached = [1]) {
@@ -105,6 +107,7 @@ describe('the list of kiosks', () => {
       problem: null,
       isStarting: false,
       reportedRemovedFrom: null,
+      isReportedStolen: false,
       linkError: null,
       ...overrides,
     });
@@ -150,7 +153,30 @@ describe('the list of kiosks', () => {
       bootstrap: { kind: 'founding', awaited: [2] },
     };
     expect(view({}, freshReplica).notSellingCause).toMatchObject({ kind: 'founding' });
-    expect(view({ reportedRemovedFrom: 40 }, freshReplica).notSellingCause).toEqual({ kind: 'removed', slot: 40 });
+    expect(view({ reportedRemovedFrom: 40 }, freshReplica).notSellingCause).toEqual({ kind: 'removed' });
+  });
+
+  it.each([
+    ['removed', { reportedRemovedFrom: 40 }, null],
+    ['stolen', { isReportedStolen: true }, 'here'],
+  ])('says everywhere that this kiosk is %s, although its own log lists it as a member', (kind, sources, stolen) => {
+    const { role, notSellingCause, kiosks } = view({ ...sources, isStarting: true }, { canPropose: false });
+    expect([role, notSellingCause, kiosks[0]]).toMatchObject(['removed', { kind }, { membership: 'removed', stolen }]);
+  });
+
+  it('does not call this kiosk stolen while a majority sells with it', () => {
+    expect(view({ isReportedStolen: true }, { canPropose: true })).toMatchObject({ role: 'follower', connection: 'selling' });
+  });
+
+  it.each(FAILURES)('names the failure %s of a silent member, until it answers again', (failure) => {
+    const reports = { get: () => ({ ...GOOD_REPORT, failure }) };
+    const faults = [
+      { kiosk: 2, kind: 'behind' },
+      { kiosk: 3, kind: 'silent' },
+    ];
+    const { kiosks, notSellingCause } = view({ reports }, { faults, canPropose: true, isStalled: true });
+    expect(kiosks.slice(0, 3).map(({ fault }) => fault)).toEqual([null, 'behind', failure]);
+    expect(notSellingCause).toEqual({ kind: 'stalled', faults: [faults[0], { kiosk: 3, kind: failure }] });
   });
 
   it('shows who lost its data, who is joining, and who was removed', () => {

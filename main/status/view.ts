@@ -1,5 +1,6 @@
 import type { ConnectionState, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
 import { formatBallot, type KioskId } from '../../shared/ballot';
+import type { Fault } from '../../shared/domain/faults';
 import type { KioskSpec } from '../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import type { KioskReports } from '../driver/kioskReports';
@@ -29,13 +30,15 @@ export interface ViewSources {
   readonly isStarting: boolean;
   /** The slot at which this kiosk was removed, according to its peers. */
   readonly reportedRemovedFrom: number | null;
+  /** True if a peer or the log has said that this kiosk was marked as stolen. */
+  readonly isReportedStolen: boolean;
   /** Why this kiosk can't reach the others, if known. */
   readonly linkError: LocalizedMessage | null;
 }
 
 /** Builds the part of a kiosk's view that describes the cluster and this kiosk's place in it. It only reads its sources. */
 export function buildClusterView(sources: ViewSources) {
-  const { replica, self, problem, reportedRemovedFrom } = sources;
+  const { replica, self, problem } = sources;
   const reached = listReachableMembers(replica, self.id);
   const connection = classifyConnection(sources, reached);
   const notSellingCause = connection === 'selling' ? null : explainNotSelling(sources, reached);
@@ -44,7 +47,7 @@ export function buildClusterView(sources: ViewSources) {
     connection,
     reason: notSellingCause === null ? null : formatNotSelling(notSellingCause, self.id),
     notSellingCause,
-    role: problem !== null ? 'faulty' : reportedRemovedFrom !== null ? 'removed' : replica.role,
+    role: problem !== null ? 'faulty' : isExcluded(sources) ? 'removed' : replica.role,
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
     reachableMemberCount: reached.length,
@@ -67,6 +70,23 @@ export function buildClusterView(sources: ViewSources) {
   } satisfies Partial<KioskView>;
 }
 
+type ExclusionSources = Pick<ViewSources, 'replica' | 'reportedRemovedFrom' | 'isReportedStolen'>;
+
+/** One member's word does not count against a kiosk that the majority still sells with. */
+function knowsItIsStolen({ replica, isReportedStolen }: ExclusionSources): boolean {
+  return isReportedStolen && !replica.canPropose;
+}
+
+/** Reports whether this kiosk knows, from its log or from a peer, that it was retired or stolen. Its log may still list it as a member. */
+function isExcluded(sources: ExclusionSources): boolean {
+  return sources.replica.role === 'removed' || sources.reportedRemovedFrom !== null || knowsItIsStolen(sources);
+}
+
+/** Returns what is wrong with each member. A member that is silent because it has failed has said why in its last report. */
+export function listFaults({ faults }: Pick<EngineView, 'faults'>, reports: ViewSources['reports']): readonly Fault[] {
+  return faults.map(({ kiosk, kind }) => ({ kiosk, kind: kind === 'silent' ? (reports.get(kiosk)?.failure ?? kind) : kind }));
+}
+
 function listReachableMembers(replica: EngineView, self: number): readonly number[] {
   const isReached = ({ kiosk, incarnation }: Member) =>
     replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.isReachable);
@@ -75,37 +95,42 @@ function listReachableMembers(replica: EngineView, self: number): readonly numbe
 
 /** Returns the connection state to display. `reached` lists the reachable members, including this kiosk if it is a member. */
 export function classifyConnection(
-  sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'isStarting' | 'reportedRemovedFrom'>,
+  sources: ExclusionSources & Pick<ViewSources, 'self' | 'problem' | 'isStarting'>,
   reached: readonly number[],
 ): ConnectionState {
-  const { replica, self, problem, isStarting, reportedRemovedFrom } = sources;
+  const { replica, self, problem, isStarting } = sources;
   if (problem !== null) return 'cut_off';
   if (replica.canPropose && !replica.isStalled && replica.role !== 'removed') return 'selling';
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
-  const isCertain = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
+  const isCertain = isExcluded(sources) || replica.bootstrap?.kind === 'disagreement';
   if (isStarting && !isCertain) return 'starting';
   const reachedPeers = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connectedPeers;
   return reachedPeers.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
 }
 
-function explainNotSelling({ replica, problem, reportedRemovedFrom, linkError }: ViewSources, reached: readonly number[]): NotSelling {
+function explainNotSelling(sources: ViewSources, reached: readonly number[]): NotSelling {
+  const { replica, reports, problem, reportedRemovedFrom, linkError } = sources;
   if (problem !== null) return { kind: 'problem', said: problem };
+  if (knowsItIsStolen(sources)) return { kind: 'stolen' };
   const isCutOff = !replica.reachesMajority && !replica.canPropose && replica.bootstrap?.kind !== 'disagreement';
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
   const removedFrom = reportedRemovedFrom ?? replica.removedFrom;
   // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.
-  if (removedFrom !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot: removedFrom };
+  if (removedFrom !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed' };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };
   const { faults, canPropose, reachesMajority, isStalled } = replica;
   // An election that a half-broken member holds up counts as a stall, because the member is what the operator has to know about.
   const halfBroken = faults.filter(({ kind }) => kind !== 'silent');
+  const silent = faults.filter(({ kind }) => kind === 'silent');
   if (canPropose || (isStalled && reachesMajority && halfBroken.length > 0))
-    return { kind: 'stalled', faults: [...halfBroken, ...faults.filter(({ kind }) => kind === 'silent')] };
+    return { kind: 'stalled', faults: listFaults({ faults: [...halfBroken, ...silent] }, reports) };
   return { kind: reachesMajority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
-function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard, self }: ViewSources): readonly KioskSummary[] {
+function listKiosks(sources: ViewSources): readonly KioskSummary[] {
+  const { replica, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
+  const faults = listFaults(replica, reports);
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
@@ -113,12 +138,13 @@ function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard
     const isSelf = kiosk === self.id;
     const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
     const by = keyring.get(kiosk)?.by ?? null;
+    const isMarkedHere = keyring.trustLevel(kiosk) === 'stolen' || (isSelf && knowsItIsStolen(sources));
     const { clerk = null, at = null } = roster.get(kiosk) ?? {};
     return {
       id: kiosk,
       name,
       address: `${host}:${port}`,
-      membership: classifyMembership(replica, kiosk, isSelf, peer?.incarnation),
+      membership: isSelf && isExcluded(sources) ? 'removed' : classifyMembership(replica, kiosk, isSelf, peer?.incarnation),
       isLeader: replica.leader === kiosk,
       isSelf,
       isConnected: isSelf || peer !== undefined,
@@ -129,11 +155,11 @@ function listKiosks({ replica, addresses, keyring, roster, reports, msSinceHeard
         ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.kiosk)
         : (reachedPeer?.reaches ?? null),
       report: reports.get(kiosk),
-      fault: replica.faults.find((fault) => fault.kiosk === kiosk)?.kind ?? null,
+      fault: faults.find((fault) => fault.kiosk === kiosk)?.kind ?? null,
       enrolment: by === null ? null : { by, clerk, at },
       enrolledKiosks: listEnrolledBy([kiosk], keyring, addresses, self.id),
       isJoining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',
-      stolen: roster.isStolen(kiosk) ? 'logged' : keyring.trustLevel(kiosk) === 'stolen' ? 'here' : null,
+      stolen: roster.isStolen(kiosk) ? 'logged' : isMarkedHere ? 'here' : null,
     };
   });
 }
@@ -169,7 +195,6 @@ function classifyMembership(
 ): KioskSummary['membership'] {
   const member = replica.members.find((other) => other.kiosk === kiosk);
   if (isSelf) {
-    if (replica.role === 'removed') return 'removed';
     if (replica.lostData) return 'lost';
     return replica.role === 'learner' ? 'learner' : replica.areMembersEffective || member === undefined ? 'member' : 'joining';
   }

@@ -136,6 +136,7 @@ function ConnectionStatus({ view, offlineText }: Pick<HeaderProps, 'view' | 'off
 }
 
 function describeConnection(view: KioskView): string {
+  if (view.notSellingCause?.kind === 'stolen') return messages.majority.stolen;
   if (view.role === 'removed') return messages.majority.notMember;
   if (view.role === 'faulty') return messages.majority.startAgain;
   if (view.connection === 'starting') return messages.majority.connecting;

@@ -61,7 +61,10 @@ export function listStateNotices(
   }
   if (view.role === 'founding' && !isStarting)
     return [{ id: 'founding', kind: 'waiting', title: messages.state.bootstrapping, text: reason, ...remedy }];
-  if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: reason, ...remedy }];
+  if (view.role === 'removed') {
+    const title = view.notSellingCause?.kind === 'stolen' ? messages.state.stolen : messages.state.removed;
+    return [{ id: 'removed', kind: 'problem', title, text: reason, ...remedy }];
+  }
   const notices: Notice[] = [];
   if (isOffline(view)) notices.push({ ...createOfflineNotice(view), ...remedy });
   else if (reason !== null && !isStarting)
@@ -102,7 +105,7 @@ export function listBackupNotices(
   onKiosks: () => void,
 ): readonly Notice[] {
   const { session, kiosks, site } = view;
-  if (session.state !== 'signed_in' || session.demo || !hasAccess(session, ['kiosks'])) return [];
+  if (session.state !== 'signed_in' || session.demo || view.role === 'removed' || !hasAccess(session, ['kiosks'])) return [];
   const ageMs = findNewestBackup(kiosks, now)?.ageMs ?? null;
   const { singleKiosk, singleKioskText, none, noneText, outdated, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;

@@ -1,6 +1,7 @@
-import { Crown, Link2, Link2Off, Plus, Printer, ScrollText, Snail } from 'lucide-react';
+import { Crown, Link2, Link2Off, OctagonAlert, Plus, Printer, ScrollText, Snail } from 'lucide-react';
 import { isPrinterUsable, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
+import { isFailure } from '../../shared/domain/faults';
 import { isMember, isOnline } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
@@ -19,6 +20,8 @@ interface KioskCardProps {
   readonly isRetired: boolean;
   /** True while the membership can't be changed. */
   readonly isBlocked: boolean;
+  /** True at a kiosk that was removed. It can change nothing but itself. */
+  readonly isReadOnly: boolean;
   readonly onChange: (request: ChangeRequest) => void;
   readonly onMore: () => void;
 }
@@ -55,10 +58,12 @@ export function KioskCard(props: KioskCardProps) {
       </div>
       <KioskDetails kiosk={kiosk} successor={props.successor} />
       <div className="kiosk-card-actions strip">
-        <MainAction {...props} />
-        <Button aria-label={messages.kiosks.moreLabel(kiosk.id)} onClick={props.onMore}>
-          {messages.kiosks.more}
-        </Button>
+        {!props.isReadOnly && <MainAction {...props} />}
+        {(!props.isReadOnly || kiosk.isSelf) && (
+          <Button aria-label={messages.kiosks.moreLabel(kiosk.id)} onClick={props.onMore}>
+            {messages.kiosks.more}
+          </Button>
+        )}
       </div>
     </li>
   );
@@ -133,7 +138,7 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
           {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
         </li>
       )}
-      {online && kiosk.lag !== null && (
+      {online && kiosk.lag !== null && kiosk.membership !== 'removed' && (
         <li className={kiosk.lag > 0 ? 'kiosk-card-warning' : ''}>
           <ScrollText aria-hidden="true" />
           {messages.kiosks.lag(kiosk.lag)}
@@ -143,6 +148,12 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
         <li className="kiosk-card-warning">
           <Snail aria-hidden="true" />
           {messages.ready.slow[kiosk.fault].what}
+        </li>
+      )}
+      {isFailure(kiosk.fault) && (
+        <li className="kiosk-card-warning">
+          <OctagonAlert aria-hidden="true" />
+          {messages.ready.failed[kiosk.fault].what}
         </li>
       )}
       <PrinterStatus kiosk={kiosk} />

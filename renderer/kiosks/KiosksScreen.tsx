@@ -9,7 +9,7 @@ import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { formatTime, formatTimestamp } from '../ui/format';
+import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ChangeStatus, UntrackedChanges } from './ChangeStatus';
 import { canWriteOff, describeFailureRisk, type Flow, findSuccessor, lacksMajority } from './flows/flow';
 import { KioskCard } from './KioskCard';
@@ -38,7 +38,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
       <div className="kiosks-head flex-row">
         <h2>{messages.kiosks.title}</h2>
         {view.generation > 1 && <span className="chip">{messages.kiosks.generation(view.generation)}</span>}
-        {blockedReason !== null && (
+        {blockedReason !== null && view.role !== 'removed' && (
           <p className="kiosks-blocked" id="kiosks-blocked">
             {blockedReason}
           </p>
@@ -60,6 +60,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
                 successor={findSuccessor(view, kiosk)?.id ?? null}
                 isRetired={isRetired(kiosk)}
                 isBlocked={blockedReason !== null}
+                isReadOnly={view.role === 'removed'}
                 onChange={change.run}
                 onMore={() => onFlowChange({ kind: 'menu', kiosk: kiosk.id })}
               />
@@ -94,18 +95,21 @@ function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity
 }
 
 /**
- * Shows the buttons for site-wide actions, and this machine's address. It also warns if the site is too small to survive a kiosk failure.
+ * Shows the buttons for site-wide actions, and this machine's address. It also warns if the site is too small to survive a kiosk failure,
+ * or says why this kiosk is no longer part of it.
  */
 function SiteActions({ view, onFlowChange, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlowChange' | 'onReady'>) {
   const machine = useRoute('machine').data;
   const { flows } = messages;
-  const failureRisk = describeFailureRisk(view.memberCount);
+  const isRemoved = view.role === 'removed';
+  const warning = isRemoved
+    ? view.notSellingCause && `${capitalize(messages.notSelling(view.notSellingCause, view.kiosk.id))}.`
+    : describeFailureRisk(view.memberCount);
   return (
     <section className="card site-actions cluster" aria-label={flows.site}>
-      {failureRisk !== null && <p className="dialog-warning">{failureRisk}</p>}
-      {lacksMajority(view) ? (
-        <Button onClick={() => onFlowChange({ kind: 'recover' })}>{flows.recover.offer}</Button>
-      ) : (
+      {warning !== null && <p className="dialog-warning">{warning}</p>}
+      {lacksMajority(view) && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{flows.recover.offer}</Button>}
+      {!lacksMajority(view) && !isRemoved && (
         <Button kind="primary" icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
           {messages.kiosks.add}
         </Button>
@@ -148,14 +152,15 @@ function MembershipHistory({ view }: { view: KioskView }) {
   );
 }
 
-function describeChange({ kind, change, generation }: MembershipChange): string {
+function describeChange({ kind, change, isTheft, generation }: MembershipChange): string {
   switch (kind) {
     case 'founding':
       return messages.membership.bootstrap;
     case 'recovery':
       return messages.kiosks.generation(generation);
     case 'configuration':
-      return change === null ? messages.membership.unknown : messages.log.change(change);
+      if (change === null) return messages.membership.unknown;
+      return isTheft ? messages.membership.theft(messages.log.change(change)) : messages.log.change(change);
   }
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { FAILURES } from '../domain/faults';
 import { incidentReportSchema } from '../domain/incidents';
 import { PRINTER_STATES } from './printing';
 
@@ -15,6 +16,8 @@ export const kioskReportSchema = z.object({
   isClockInDoubt: z.boolean(),
   /** The free space on the kiosk's data disk, in MB. It is `silent` if the disk hangs or fails, and null before the first measurement. */
   disk: z.union([z.number().min(0), z.literal('silent')]).nullable(),
+  /** Why the kiosk has stopped and closes its links, or null while it works. */
+  failure: z.enum(FAILURES).nullable(),
   /** The kiosk's printer, or null if the kiosk runs without a window. */
   printer: z.object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }).nullable(),
   /** True if the kiosk should currently hold a reserve of tickets for at least one event. */

@@ -91,6 +91,9 @@ export interface MembershipChange {
   readonly change: string | null;
   readonly members: readonly KioskId[];
   readonly generation: number;
+  /** True for the removal of a kiosk that was marked as stolen. */
+  readonly isTheft: boolean;
+  /** Who asked for the change, or for the theft or enrolment that a kiosk followed up by itself. It is null if the log does not say. */
   readonly clerk: string | null;
   readonly kiosk: KioskId | null;
   readonly at: number | null;

@@ -5,6 +5,7 @@ import { BACKUP_STALE_MS } from '../api/backups';
 import type { KioskReport } from '../api/kioskReport';
 import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
+import { isFailure } from '../domain/faults';
 import type { Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
 import type { Catalogue } from '../i18n/catalogue';
@@ -79,10 +80,8 @@ export function checkPrinter(printer: PrinterSummary | null, { ready, print }: R
 export function checkCanSell({ kiosk, kiosks, notSellingCause }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
   const members = kiosks.filter(isMember);
   if (notSellingCause === null) return goodFinding(sales.good(members.filter(isOnline).length, members.length));
-  return badFinding(
-    sales.stopped,
-    'said' in notSellingCause || notSellingCause.kind === 'stalled' ? notSelling(notSellingCause, kiosk.id) : sales.remedy,
-  );
+  const isSpecific = 'said' in notSellingCause || ['stalled', 'removed', 'stolen'].includes(notSellingCause.kind);
+  return badFinding(sales.stopped, isSpecific ? notSelling(notSellingCause, kiosk.id) : sales.remedy);
 }
 
 /**
@@ -120,8 +119,10 @@ function getBackupAgeMs({ backup, clockOffMs }: KioskReport, now: number): numbe
   return lastGoodAt === null ? null : Math.abs(now + clockOffMs - lastGoodAt);
 }
 
-function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow } }: ReadinessTexts): Finding {
+function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed } }: ReadinessTexts): Finding {
   if (kiosk.stolen !== null && isMember(kiosk)) return badFinding(links.stolen, links.stolenRemedy);
+  if (kiosk.membership === 'removed') return notApplicableFinding(links.notMember);
+  if (!isOnline(kiosk) && isFailure(kiosk.fault)) return { state: 'bad', ...failed[kiosk.fault] };
   if (!isOnline(kiosk))
     return badFinding(
       kiosk.msSinceHeard === null ? links.neverSeen : links.unreachable(formatDuration(kiosk.msSinceHeard)),

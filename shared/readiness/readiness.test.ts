@@ -39,10 +39,20 @@ it('finds no fault in a good site, even one of a single kiosk', () => {
   ).toBe('links version clock disk printer reserve backup');
 });
 
+it.each(['removed', 'stolen'] as const)('tells a %s kiosk only why it can’t sell, and blames no other', (kind) => {
+  const kiosks = [{ membership: 'removed' }, AWAY, AWAY] as const;
+  expect(listFaults(kiosks, { notSellingCause: { kind } })).toEqual(['sales, bad: This kiosk can’t sell together with the others']);
+  expect(assess(kiosks, { notSellingCause: { kind } })).toMatchObject({
+    site: [{ remedy: expect.stringContaining(kind) }],
+    kiosks: [{ switchOff: { kind: 'yes' } }],
+  });
+});
+
 it.each<[string, Differences]>([
   ['links, bad: Can’t be reached; last heard 3 min ago', AWAY],
   ['links, bad: Can’t be reached; not heard since this kiosk started', { ...AWAY, msSinceHeard: null, report: null }],
   ['links, bad: Marked as stolen, but still a member', { ...AWAY, stolen: 'here' }],
+  ['links, bad: Stopped: disk is full', { ...AWAY, fault: 'disk_full' }],
   ['links, bad: It has lost its data, and has no vote', { membership: 'lost' }],
   ['links, bad: Linked, but not selling', { report: { isSelling: false } }],
   ['links, warning: No link with kiosk 3', { reachablePeers: [1] }],

@@ -28,11 +28,15 @@ export interface Readiness {
 
 /** Runs all readiness checks against one kiosk's view of the site. `now` is the site's time, in ms since 1970. */
 export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTexts): Readiness {
-  const siteChecks = [
+  // The members refuse a kiosk that was removed, so it can't judge them or their backups.
+  const isRemoved = site.kiosks.some(({ membership }) => membership === 'removed');
+  const siteChecks: Readiness['site'] = [
     { name: 'sales', ...checkCanSell(site, texts) },
-    { name: 'backups', ...checkSiteBackup(site, now, texts) },
-  ] as const;
-  const kiosks = site.kiosks.filter((kiosk) => isMember(kiosk) || isOnline(kiosk)).map((kiosk) => assessKiosk(site, kiosk, now, texts));
+    ...(isRemoved ? [] : [{ name: 'backups', ...checkSiteBackup(site, now, texts) } as const]),
+  ];
+  const kiosks = site.kiosks
+    .filter((kiosk) => (isRemoved ? kiosk.isSelf : isMember(kiosk) || isOnline(kiosk)))
+    .map((kiosk) => assessKiosk(site, kiosk, now, texts));
   kiosks.sort(
     (a, b) =>
       STATES_WORST_FIRST.indexOf(a.state) - STATES_WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),

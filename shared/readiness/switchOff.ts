@@ -42,7 +42,8 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
   }
   // Wait for a membership change to finish, because the old and the new members may need different majorities.
   if (pending.some(({ op }) => op === 'change') || kiosks.some(hasPendingMembershipChange)) return { kind: 'changing' };
-  if (kiosk.report?.hasHistory && !others.some(hasWholeLog)) return { kind: 'onlyHistory' };
+  // A removed kiosk can't reach the members, and so can't see that they have the history.
+  if (kiosk.membership !== 'removed' && kiosk.report?.hasHistory && !others.some(hasWholeLog)) return { kind: 'onlyHistory' };
   return { kind: (kiosk.report?.unreported ?? 0) > 0 ? 'unreported' : 'yes' };
 }
 

@@ -8,6 +8,7 @@ export const GOOD_REPORT: KioskReport = {
   clockOffMs: 0,
   isClockInDoubt: false,
   disk: 50_000,
+  failure: null,
   printer: { label: 'Office', state: 'ready' },
   expectsReserve: false,
   unreported: 0,

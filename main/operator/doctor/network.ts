@@ -46,8 +46,7 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
       isInstalled() ? 'start Quorum Kiosk from the menu' : `start it: ${toolCommand('kiosk')} ${kiosk} --site ${siteFile}`,
     );
   if (status.problem !== null) return badCheck('kiosk', `it sells nothing: ${status.problem}`);
-  if (status.role === 'removed')
-    return badCheck('kiosk', 'it was removed from the site', `add it again: add_kiosk ${kiosk}, at a kiosk that sells`);
+  if (status.role === 'removed') return badCheck('kiosk', 'it was removed from the site', status.notSelling);
   if (!status.majority)
     return badCheck(
       'kiosk',

@@ -6,7 +6,7 @@ import { chooseRecoveryTime } from '../../engine';
 import { unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
-/** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or has been removed. */
+/** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or was retired or stolen. */
 export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
   const refuse = refusalFactory('recover');
   const problem = deps.engine.problem;

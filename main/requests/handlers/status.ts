@@ -5,6 +5,7 @@ import { describeIncident } from '../../../shared/i18n/incidentText';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listLocalChecks } from '../../../shared/readiness/readiness';
 import { describeFault } from '../../status/status';
+import { listFaults } from '../../status/view';
 import type { HandlerDeps } from './handler';
 
 /** Returns this kiosk's local view of its status. It contacts no other kiosk, so it also works without a majority. */
@@ -16,6 +17,8 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     const { title, detail } = describeIncident(incident, texts.incidents, (id) => id);
     return { ...incident, text: detail === null ? title : `${title}. ${detail}` };
   });
+  // A kiosk that has failed or was removed has no links, which says nothing about the others.
+  const faults = role === 'faulty' || role === 'removed' ? [] : listFaults(replica, deps.links.reports);
   return {
     ok: true,
     op: 'status',
@@ -36,7 +39,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     problem,
     notSelling: reason,
     lost: kiosks.filter(({ membership }) => membership === 'lost').map(({ id }) => id),
-    warnings: [...warnings, ...(problem === null ? replica.faults.map(describeFault) : [])].map(toEnglish),
+    warnings: [...warnings, ...faults.map(describeFault)].map(toEnglish),
     ...(incidents.length === 0 ? {} : { incidents }),
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(reserve === null ? {} : { reserve }),

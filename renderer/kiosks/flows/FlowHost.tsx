@@ -81,7 +81,7 @@ function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
     ['retire', isMember(kiosk) && !stolen],
     ['stolen', !isSelf],
     ['address', !isSelf && isMember(kiosk) && !stolen],
-    ['rejoin', isSelf && view.applied > 0],
+    ['rejoin', isSelf && view.applied > 0 && !stolen],
     ['leave', isSelf && isInstalled],
   ] as const;
   return (

@@ -43,10 +43,7 @@ export function LeaveFlow() {
   const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <RestartingDialog />;
   const isStillMember =
-    view.memberCount > 0 &&
-    findRemedyFlow(view)?.kind !== 'leave' &&
-    view.role !== 'removed' &&
-    view.kiosks.some((kiosk) => kiosk.isSelf && isMember(kiosk));
+    view.memberCount > 0 && findRemedyFlow(view)?.kind !== 'leave' && view.kiosks.some((kiosk) => kiosk.isSelf && isMember(kiosk));
   const membershipWarning = view.memberCount === 1 ? texts.onlyKiosk : texts.member;
   const warnings = [isStillMember ? membershipWarning : null, describeUnreportedSales(view, messages.flows.unreported)].filter(
     (text) => text !== null,

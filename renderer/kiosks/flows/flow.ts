@@ -43,7 +43,7 @@ export function findFlowForMessage({ code, values }: LocalizedMessage): Flow | n
 
 /** Returns a flow that could get this kiosk selling again, or null if there is none. */
 export function findRemedyFlow(view: KioskView): Flow | null {
-  if (view.notSellingCause?.kind === 'no_sales') return { kind: 'leave' };
+  if (view.notSellingCause?.kind === 'no_sales' || view.notSellingCause?.kind === 'stolen') return { kind: 'leave' };
   const flow = view.notSellingCause !== null && 'said' in view.notSellingCause ? findFlowForMessage(view.notSellingCause.said) : null;
   return flow ?? (lacksMajority(view) ? { kind: 'recover' } : null);
 }

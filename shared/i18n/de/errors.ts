@@ -2,6 +2,7 @@
 
 import type { FaultKind } from '../../domain/faults';
 import { formatPlainAmount } from '../../domain/money';
+import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
 import type { ZonedTime } from '../en/errors';
 import { formatWait } from '../formatters';
@@ -73,11 +74,13 @@ function joinNames(names: readonly string[], more: number): string {
 const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
   silent: { what: 'antwortet nicht', remedy: 'ihn starten oder sein Netzwerkkabel prüfen' },
   suspended: { what: 'stimmt nicht mehr mit ab', remedy: 'sein Bildschirm nennt den Grund und was zu tun ist' },
+  disk_full: { what: 'hat angehalten, weil seine Festplatte voll ist', remedy: 'dort Platz schaffen und ihn neu starten' },
+  disk_error: { what: 'hat angehalten, weil seine Festplatte einen Fehler meldet', remedy: 'sie prüfen oder ersetzen und ihn neu starten' },
   disk: { what: 'hat eine Festplatte, die langsam ist oder hängt', remedy: 'das Gerät neu starten, und es ersetzen, wenn es so bleibt' },
   processor: { what: 'hat einen überlasteten Prozessor', remedy: 'andere Programme auf diesem Gerät schließen' },
   link: {
-    what: 'hat eine Verbindung zu diesem Kiosk, die langsam ist oder Pakete verliert',
-    remedy: 'Kabel oder WLAN prüfen, und ob eines der Geräte überlastet ist',
+    what: 'antwortet langsam, wegen einer schlechten Verbindung oder eines überlasteten Geräts',
+    remedy: 'Kabel oder WLAN prüfen und auf beiden Geräten andere Programme schließen',
   },
   behind: { what: 'holt den Stand der anderen auf', remedy: 'ihn eingeschaltet lassen' },
 };
@@ -95,7 +98,9 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'founding':
       return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
-      return `Kiosk ${kiosk} wurde mit Eintrag ${cause.slot} vom Standort entfernt; zum Verkaufen wieder aufnehmen`;
+      return `Kiosk ${kiosk} wurde vom Standort entfernt; zum Verkaufen an einem verkaufenden Kiosk wieder aufnehmen`;
+    case 'stolen':
+      return errors.own_certificate_revoked(kiosk);
     case 'fetching':
       return `dieser Kiosk liegt weit zurück und lädt die Verkäufe (${cause.have} von ${cause.of})`;
     case 'no_majority':
@@ -355,7 +360,7 @@ export const errors: Catalogue['errors'] = {
   other_site: (ownSite, site) => `dieser Kiosk gehört zum Standort ${ownSite}, nicht zu ${site}; den Standort nennen, zu dem er gehört`,
   no_log: () => 'dieser Kiosk hat noch kein Protokoll zum Wiederherstellen; mit einem anderen Kiosk verbinden',
   recover_removed: () =>
-    'dieser Kiosk wurde entfernt und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
+    'dieser Kiosk wurde entfernt oder als gestohlen eingetragen und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
   recover_asks: () => 'nichts wurde geändert, weil für eine Veranstaltung die zuletzt gesehene Ticketnummer fehlt; für jede eine eingeben',
@@ -472,10 +477,10 @@ export const errors: Catalogue['errors'] = {
   recovered_twice: (kiosk, self) =>
     `die Kioske ${kiosk} und ${self} wurden jeder für sich wiederhergestellt, Kiosk ${kiosk} zuerst, darum verkauft Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen`,
 
-  clock_ahead: (hours, minutes, time, siteTime) =>
-    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. vor: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
-  clock_behind: (hours, minutes, time, siteTime) =>
-    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. nach: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
+  clock_ahead: (seconds, time, siteTime) =>
+    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${formatAge(seconds)} vor: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
+  clock_behind: (seconds, time, siteTime) =>
+    `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${formatAge(seconds)} nach: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
   clock_impossible: (time) =>
     `die Uhr dieses Rechners zeigt ${time}, was nicht stimmen kann, und wird nicht beachtet; bitte die Uhr stellen`,
   clock_of_other: (times, siteTime) =>

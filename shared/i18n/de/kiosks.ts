@@ -217,6 +217,7 @@ export const membership: Catalogue['membership'] = {
   title: 'Änderungsverlauf',
   bootstrap: 'Der Standort wurde eröffnet',
   unknown: 'Eine Änderung der Mitglieder',
+  theft: (removal) => `${removal} (gestohlen)`,
   members: (ids) => `Mitglieder: ${ids}`,
   entry: (slot) => `Eintrag ${slot}`,
 };

@@ -51,12 +51,20 @@ export const ready: Catalogue['ready'] = {
     notSelling: 'Verbunden, verkauft aber nicht',
     notSellingRemedy: 'Gehen Sie zu diesem Kiosk. Sein Bildschirm nennt den Grund und was zu tun ist.',
   },
+  failed: {
+    disk_full: { what: 'Angehalten: Festplatte voll', remedy: 'Löschen Sie dort andere Dateien, und starten Sie den Kiosk neu.' },
+    disk_error: {
+      what: 'Angehalten: Festplattenfehler',
+      remedy: 'Prüfen oder ersetzen Sie seine Festplatte, und starten Sie den Kiosk neu.',
+    },
+    suspended: { what: 'Angehalten', remedy: 'Gehen Sie zu diesem Kiosk. Sein Bildschirm nennt den Grund und was zu tun ist.' },
+  },
   slow: {
     disk: {
       what: 'Festplatte ist langsam oder hängt',
       remedy: 'Starten Sie dieses Gerät neu. Bleibt die Festplatte langsam, ersetzen Sie den Kiosk.',
     },
-    link: { what: 'Langsame Verbindung', remedy: 'Prüfen Sie Kabel oder WLAN, und ob eines der Geräte überlastet ist.' },
+    link: { what: 'Antwortet langsam', remedy: 'Prüfen Sie Kabel oder WLAN, und schließen Sie auf beiden Geräten andere Programme.' },
     processor: { what: 'Überlastet', remedy: 'Schließen Sie auf diesem Gerät andere Programme.' },
   },
   version: {

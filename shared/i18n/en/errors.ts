@@ -3,6 +3,7 @@
 
 import type { Fault, FaultKind } from '../../domain/faults';
 import { formatPlainAmount } from '../../domain/money';
+import { formatAge } from '../age';
 import { formatWait } from '../formatters';
 
 export type MessageCode = keyof typeof errors;
@@ -29,7 +30,8 @@ export type NotSelling =
   | { readonly kind: 'problem'; readonly said: LocalizedMessage }
   /** The kiosk can't connect to its peers until the network, the clock or a port is fixed. */
   | { readonly kind: 'linkError'; readonly said: LocalizedMessage }
-  | { readonly kind: 'removed'; readonly slot: number }
+  | { readonly kind: 'removed' }
+  | { readonly kind: 'stolen' }
   /** The kiosk is downloading a snapshot. `have` is the amount received so far, and `of` is the total. */
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
   | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
@@ -119,11 +121,13 @@ const PERMITTED_ACTIONS = {
 const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
   silent: { what: 'does not answer', remedy: 'start it, or check its network cable' },
   suspended: { what: 'has stopped voting', remedy: 'its screen says why, and what to do' },
+  disk_full: { what: 'has stopped because its disk is full', remedy: 'free some space there, then restart it' },
+  disk_error: { what: 'has stopped because its disk reports an error', remedy: 'check or replace that disk, then restart it' },
   disk: { what: 'has a disk that is slow or hangs', remedy: 'restart that computer, and replace it if this goes on' },
   processor: { what: 'has an overloaded processor', remedy: 'close other programs on that computer' },
   link: {
-    what: 'has a link to this kiosk that is slow or loses packets',
-    remedy: 'check the cables or the Wi-Fi, and that neither computer is overloaded',
+    what: 'answers slowly, because of a poor link or an overloaded computer',
+    remedy: 'check the cables or the Wi-Fi, and close other programs on both computers',
   },
   behind: { what: 'is catching up with the others', remedy: 'leave it on' },
 };
@@ -357,7 +361,7 @@ export const errors = {
   other_site: (ownSite: string, site: string) => `this is a kiosk of site ${ownSite}, not of ${site}; use that name`,
   no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
   recover_removed: () =>
-    'this kiosk was removed, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
+    'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
   recover_asks: (site: string, events: readonly { readonly id: string; readonly downward: boolean }[], absentIds: readonly number[]) =>
     `nothing was changed: tickets that others have sold without this kiosk would be sold again; give ${events
@@ -478,10 +482,10 @@ export const errors = {
     `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}`,
 
   // Warnings.
-  clock_ahead: (hours: number, minutes: number, time: string, siteTime: string) =>
-    `this machine's clock is ${hours} h ${minutes} min ahead of the other kiosks: it says ${time}, and they say ${siteTime}. Their time applies until the clocks agree; check the clock and the time zone`,
-  clock_behind: (hours: number, minutes: number, time: string, siteTime: string) =>
-    `this machine's clock is ${hours} h ${minutes} min behind the other kiosks: it says ${time}, and they say ${siteTime}. Their time applies until the clocks agree; check the clock and the time zone`,
+  clock_ahead: (seconds: number, time: string, siteTime: string) =>
+    `this machine's clock is ${formatAge(seconds)} ahead of the other kiosks: it says ${time}, and they say ${siteTime}. Their time applies until the clocks agree; check the clock and the time zone`,
+  clock_behind: (seconds: number, time: string, siteTime: string) =>
+    `this machine's clock is ${formatAge(seconds)} behind the other kiosks: it says ${time}, and they say ${siteTime}. Their time applies until the clocks agree; check the clock and the time zone`,
   clock_impossible: (time: string) => `this machine's clock says ${time}, which can't be right, so it is ignored; correct the clock`,
   clock_of_other: (times: string, siteTime: string) =>
     `another kiosk's clock is ignored (kiosk ${times}), because the site's time is ${siteTime}; check the clock and the time zone there`,
@@ -574,7 +578,9 @@ export function notSelling(why: NotSelling, kiosk: number): string {
     case 'founding':
       return `waiting for kiosk ${why.awaited.join(' and ')} to open the site`;
     case 'removed':
-      return `kiosk ${kiosk} was removed from the site at slot ${why.slot}; add it again to sell here`;
+      return `kiosk ${kiosk} was removed from the site; to sell here, add it again at a kiosk that sells`;
+    case 'stolen':
+      return errors.own_certificate_revoked(kiosk);
     case 'fetching':
       return `this kiosk is far behind and is loading the sales (${why.have} of ${why.of})`;
     case 'no_majority':

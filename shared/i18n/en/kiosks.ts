@@ -207,6 +207,7 @@ export const membership = {
   title: 'Membership changes',
   bootstrap: 'The site was opened',
   unknown: 'A membership change',
+  theft: (removal: string) => `${removal} (stolen)`,
   members: (ids: string) => `Members: ${ids}`,
   entry: (slot: number) => `Log entry ${slot}`,
 };

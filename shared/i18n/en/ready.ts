@@ -50,9 +50,14 @@ export const ready = {
     notSelling: 'Linked, but not selling',
     notSellingRemedy: 'Go to that kiosk. Its screen says why, and what to do.',
   },
+  failed: {
+    disk_full: { what: 'Stopped: disk is full', remedy: 'Delete other files from that computer, then restart the kiosk.' },
+    disk_error: { what: 'Stopped: disk error', remedy: 'Check or replace its disk, then restart the kiosk.' },
+    suspended: { what: 'Stopped', remedy: 'Go to that kiosk. Its screen says why, and what to do.' },
+  },
   slow: {
     disk: { what: 'Disk is slow or hangs', remedy: 'Restart that computer. If the disk stays slow, replace the kiosk.' },
-    link: { what: 'Slow link', remedy: 'Check the cables or the Wi-Fi, and that neither computer is overloaded.' },
+    link: { what: 'Answers slowly', remedy: 'Check the cables or the Wi-Fi, and close other programs on both computers.' },
     processor: { what: 'Overloaded', remedy: 'Close other programs on that computer.' },
   },
   version: {
