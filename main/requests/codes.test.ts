@@ -157,6 +157,13 @@ const STANDINGS: Readonly<Record<string, Standing>> = {
     valid: [...PRINTED, ...RESERVE, "another kiosk's earlier sale"],
   },
   stolen: { steps: [steal, retire], valid: PRINTED },
+  'stolen, but not removed yet': { steps: [steal], valid: PRINTED },
+  // The log does not say whose claim a copy was.
+  'only in the site file, and stolen': {
+    signer: 3,
+    steps: [(office) => office.execute({ op: 'stolen', kiosk: 2, kiosks: [3] })],
+    valid: ['a copy that it printed', 'a replacement that it printed'],
+  },
   'stolen and imported': { steps: [steal, retire, importSale], valid: [...PRINTED, 'its offline sale'] },
 };
 
@@ -208,6 +215,13 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(await scan('its own sale', { stolen: [1] })).toBe('admitted');
     expect(await scan('its offline sale', { stolen: [1] })).toBe('ticket_of_thief');
     expect(await scan('its offline sale', { lost: [1] })).toBe('admitted');
+  });
+
+  it('refuses new tickets of a kiosk that was only in the site file before a restore', async () => {
+    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)] }));
+    const scan = (kind: Kind) => openGate(site, mode, { lost: [3] }).scan(sign(site.tickets[kind], 3));
+    expect(await scan('a copy that it printed')).toBe('admitted');
+    for (const kind of ['a later sale', 'a later replacement'] as const) expect(await scan(kind)).toBe('ticket_of_retired');
   });
 
   it('says why it refuses a signer', async () => {

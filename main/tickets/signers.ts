@@ -1,4 +1,4 @@
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
 import { getFirstGovernedSlot, type MembershipEntry } from '../log/snapshot';
 import type { State } from './commands/handler';
@@ -45,7 +45,7 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
     const holder = sale === null ? (reserve?.kiosk ?? signer) : signer;
     return holder === signer ? null : refuse('admit', 'bad_code', 'not_reported_by', holder, signer);
   }
-  if (sale !== null && mayHavePrinted(state, sale, code, signer)) return null;
+  if (sale !== null && mayHavePrinted(state, sale, code, signer, standing)) return null;
   if (standing === 'stolen')
     return sale === null ? refuse('admit', 'bad_code', 'ticket_of_thief', signer) : refuse('admit', 'bad_code', 'ticket_forged', code.sale);
   const isOwnReserve = sale === null && reserve?.kiosk === signer && reserve.state !== 'stolen';
@@ -55,20 +55,39 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
 }
 
 /** Reports whether the log allows that `signer` printed this code before it left the site. */
-function mayHavePrinted(state: State, sale: Sale, { event, number, secret }: TicketCode, signer: KioskId): boolean {
+function mayHavePrinted(
+  state: State,
+  sale: Sale,
+  { event, number, secret }: TicketCode,
+  signer: KioskId,
+  standing: SignerStanding,
+): boolean {
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
   if (ticketIndex === -1 || generation === -1) return false;
   // An offline sale may enter the log after its kiosk has left.
   if (sale.kiosk === signer && generation === 0) return true;
-  const removal = findRemoval(state, signer);
-  if (removal === null) return state.wasEverMember(signer) || state.roster.get(signer) === undefined;
+  // A kiosk that never finished joining has printed nothing. One that is only in the site file sells and prints without being a member.
+  if (!state.wasEverMember(signer) && state.roster.get(signer) !== undefined) return false;
+  const leftAt = findDepartureSlot(state, signer, standing);
   const secretSlot = (listReplacements(sale, ticketIndex)[generation - 1] ?? sale).slot;
-  if (secretSlot >= getFirstGovernedSlot(removal)) return false;
+  if (secretSlot >= leftAt) return false;
   // A kiosk claims another kiosk's ticket in the log before it prints it, and the first claim is the owner's. A recovery may lose claims.
   const wasClaimed = sale.claims[ticketIndex]! > (state.findOwner(sale) === null ? 0 : 1);
-  const mayHaveLostClaims = state.memberships.findLast(({ slot }) => slot <= sale.slot)!.generation !== removal.generation;
-  return sale.kiosk === signer || wasClaimed || mayHaveLostClaims;
+  const findGeneration = (at: Slot) => state.memberships.findLast(({ slot }) => slot <= at)!.generation;
+  return sale.kiosk === signer || wasClaimed || findGeneration(sale.slot) !== findGeneration(leftAt);
+}
+
+/** Returns the slot from which a kiosk that is retired or stolen has printed nothing, or infinity if the log does not say yet. */
+function findDepartureSlot(state: State, kiosk: KioskId, standing: SignerStanding): Slot {
+  const removal = findRemoval(state, kiosk);
+  if (removal !== null) return getFirstGovernedSlot(removal);
+  const theftIndex = state.roster.stolenKiosks.indexOf(kiosk);
+  if (theftIndex !== -1) return state.epochs.find(({ stolenCount }) => stolenCount > theftIndex)?.slot ?? Number.POSITIVE_INFINITY;
+  // Only a restore retires a kiosk that was never a member.
+  const restore =
+    standing === 'retired' && !state.wasEverMember(kiosk) ? state.memberships.findLast(({ kind }) => kind === 'recovery') : undefined;
+  return restore?.slot ?? Number.POSITIVE_INFINITY;
 }
 
 /** Returns the configuration that last removed a kiosk, or null if the kiosk is a member or never was one. */

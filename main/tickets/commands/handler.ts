@@ -4,7 +4,7 @@ import type { Clerk } from '../../../shared/domain/clerks';
 import type { TicketCode } from '../../../shared/domain/codes';
 import type { RequestId } from '../../../shared/domain/ids';
 import type { VenueSettings } from '../../../shared/domain/site';
-import type { MembershipEntry } from '../../log/snapshot';
+import type { EpochRecord, MembershipEntry } from '../../log/snapshot';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
 import type { Inventory } from '../pool';
@@ -37,6 +37,8 @@ export interface State {
   readonly roster: Roster;
   /** Every list of members that the site has had, oldest first. */
   readonly memberships: readonly MembershipEntry[];
+  /** Oldest first; see `epochs.ts`. */
+  readonly epochs: readonly EpochRecord[];
   /** The members of the newest configuration. */
   readonly members: readonly Member[];
   /** Returns every secret that a ticket has had, oldest first. The list is empty if the sale is unknown. */
