@@ -269,8 +269,6 @@ export class Links {
       return { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, ...notice };
     if (standing !== 'vouched')
       return { reason: 'retired', message: `kiosk ${kiosk} was removed from the site; add it again with add_kiosk ${kiosk}`, ...notice };
-    // Note the address, so that the operator can see that kiosk and add it.
-    this.addresses.learn([hello]);
     return {
       reason: 'unlisted',
       message: `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`,
@@ -322,7 +320,8 @@ export class Links {
     const { self, files, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
-    this.addresses.learn([hello]);
+    // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
+    if (engine.peers.standing(hello.kiosk, hello) !== 'vouched') this.addresses.learn([hello]);
     driver.dispatch({ type: 'handshake', from: hello, status: hello, linked: true });
     const observedVote = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
     driver.dispatch({ type: 'connected', peer: { ...hello, keys: files.keyring.get(hello.kiosk), observedVote }, epochs: hello });

@@ -61,6 +61,9 @@ describe('kiosks that are missing from the site file', () => {
     await site.startAll([4, 5]);
     for (const kiosk of [4, 5]) {
       await expect.poll(() => site.stderr(1)).toContain(`kiosk ${kiosk} is neither in the site file nor in the log`);
+      // Its address is not learned from a hello that was refused.
+      const refusal = await site.ask(1, { op: 'add_kiosk', kiosk: 99 });
+      expect(refusal).toMatchObject({ said: { values: [99, 'add_kiosk', [1, 2, 3, 4].filter((other) => other < kiosk)] } });
       expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ ok: true });
     }
     expect(await site.changeMembership(2, 'remove', 1)).toMatchObject({ ok: true });

@@ -30,11 +30,12 @@ export class MembershipHandler {
     if (kind === 'add') {
       if (host === undefined) await files.refreshSite();
       const address = host === undefined ? links.addresses.get(kiosk) : { host, port };
-      if (address === undefined) {
+      // A vouched kiosk needs no address, because it keeps dialling this one, and gets its link once it is being added.
+      if (address === undefined && files.keyring.trustLevel(kiosk) !== 'vouched') {
         const knownKiosks = links.addresses.all().map((other) => other.kiosk);
         return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, knownKiosks));
       }
-      change = address.port === undefined ? { kind, kiosk } : { kind, kiosk, host: address.host, port: address.port };
+      change = address?.port === undefined ? { kind, kiosk } : { kind, kiosk, host: address.host, port: address.port };
     } else if (kind === 'address') {
       if (host === undefined || port === undefined) return refuse('bad_request', messageFields('say_where', kiosk));
       change = { kind, kiosk, host, port };
