@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { kioskReportSchema } from '../../shared/api/kioskReport';
 import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
-import { portSchema } from '../../shared/domain/site';
+import { hostSchema, portSchema } from '../../shared/domain/site';
 import { createMessageSchema } from '../paxos';
 import { epochListSchema } from './epochs';
 import { SHOP_SCHEMAS } from './values';
@@ -69,7 +69,7 @@ export const helloSchema = logStatusSchema.extend({
   kiosk: kioskIdSchema,
   incarnation: z.string().max(32),
   /** Where the kiosk listens, according to its site file. */
-  host: z.string().min(1).max(253),
+  host: hostSchema,
   port: portSchema,
   name: z.string().max(80),
   priority: z.int().min(0).max(255),

@@ -20,6 +20,7 @@ import {
   MESSAGE_BYTES_MAX,
   PROBE_INTERVAL_MS,
   PROBE_TIMEOUT_MS,
+  PROBES_MAX,
   RECONNECT_JITTER,
   RECONNECT_MAX_MS,
   RECONNECT_MIN_MS,
@@ -27,6 +28,7 @@ import {
   SELECT_LINK_EVENT,
 } from './settings';
 import { connectTls, createAgent, type TlsConnection } from './tls';
+import { StrictWebSocket } from './transport';
 
 const NOT_A_KIOSK_MESSAGE = 'the program that answers there is not a kiosk: correct the address, or end that program';
 
@@ -55,6 +57,8 @@ export class Dialer {
     private readonly resolver: HostResolver,
     /** The processor time for connections that do not become links. All dialers share it. */
     private readonly budget: Budget,
+    /** The open probes of all dialers. */
+    private readonly allProbes: Set<net.Socket>,
   ) {}
 
   private get group(): AddressGroup {
@@ -131,9 +135,9 @@ export class Dialer {
   private probe(): void {
     const { kiosk, host, port, isUnverified } = this.peer;
     this.dialAfter(PROBE_INTERVAL_MS);
-    // Probe an unverified address with one socket at a time. Such addresses can be forged, so an attacker could otherwise exhaust our
-    // file descriptors.
-    if (isUnverified === true && !this.wasLinked && this.probes.size > 0) return;
+    // Probe with one socket at a time if the address may be forged, or if there are very many. An attacker could otherwise exhaust our file
+    // descriptors.
+    if (this.probes.size > 0 && ((isUnverified === true && !this.wasLinked) || this.allProbes.size >= PROBES_MAX)) return;
     const addresses = this.resolver.find(host);
     if (this.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
     for (const address of addresses) this.callbacks.onResolved(address, this.group);
@@ -143,8 +147,12 @@ export class Dialer {
     if (address === undefined) return;
     const probe = net.connect({ host: address, port, timeout: PROBE_TIMEOUT_MS }).unref();
     this.probes.add(probe);
+    this.allProbes.add(probe);
     probe.on('timeout', () => probe.destroy());
-    probe.on('close', () => this.probes.delete(probe));
+    probe.on('close', () => {
+      this.probes.delete(probe);
+      this.allProbes.delete(probe);
+    });
     probe.on('error', ({ code }: NodeJS.ErrnoException) => {
       // Nothing is listening at this address, and it has never worked before, so back off. If the peer starts later, it will dial us.
       if (code === 'ECONNREFUSED' && !this.wasLinked && addresses.length === 1 && this.probes.has(probe)) this.fail();
@@ -186,9 +194,10 @@ export class Dialer {
   private sendHello({ socket: tlsSocket, peer: key }: TlsConnection, address: string): void {
     const { peer, options } = this;
     const { kiosk } = peer;
-    // engine.io passes `agent` and `maxPayload` on to the WebSocket, but its type definitions do not allow them.
+    // engine.io passes `agent`, `perMessageDeflate` and `maxPayload` on to the WebSocket, but its types do not allow these values.
     const settings: Partial<ManagerOptions & SocketOptions> & { readonly maxPayload: number } = {
-      transports: ['websocket'],
+      transports: [StrictWebSocket],
+      perMessageDeflate: false as never,
       forceNew: true,
       autoConnect: false,
       reconnection: false,

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import type net from 'node:net';
+import net from 'node:net';
 import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
 import {
@@ -11,7 +11,7 @@ import {
   PLAIN_FLOODS,
 } from '../../e2e/harness/floods';
 import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
-import { UNAUTHENTICATED_BURST_MS } from './settings';
+import { PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
@@ -53,8 +53,7 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     const answers = await flood(one, kind, 40);
     expect(answers.filter((bytes) => bytes > 0).length).toBeLessThanOrEqual(UNAUTHENTICATED_BURST_MS / STEP_MS);
     expect(Math.max(...answers)).toBeLessThan(2_000);
-    // One line says that there is a flood, and another may say that its key is unknown.
-    expect(one.refusals.length).toBeOneOf([1, 2]);
+    expect(one.refusals).toHaveLength(1);
     fixCosts(0);
     const two = await network.startMesh(2, keys[1], { peers: [at(1, one)] });
     await two.waitForLinks('+1');
@@ -102,6 +101,18 @@ describe('a long chain of certificates is not read', () => {
     const target = { host: '127.0.0.1', port: await listen(server), keys: keys[0], signal: new AbortController().signal };
     await expect(connectTls(target)).rejects.toMatchObject({ code: 'ERR_SSL_PACKET_LENGTH_TOO_LONG' });
   });
+});
+
+it('many addresses that never answer take a bounded number of sockets', async () => {
+  const one = await network.startMesh(1, keys[0]);
+  const peers = Array.from({ length: 100 }, (_, index) => ({ kiosk: 2 + index, host: '127.0.0.1', port: 1 }));
+  const connect = vi.spyOn(net, 'connect').mockImplementation(() => new net.Socket());
+  vi.useFakeTimers();
+  one.mesh.setPeers(peers);
+  vi.advanceTimersByTime(PROBE_TIMEOUT_MS);
+  one.mesh.setPeers([]);
+  vi.useRealTimers();
+  expect(connect.mock.calls.length).toBe(PROBES_MAX);
 });
 
 it('a kiosk stops shaking hands with forged addresses, and still dials the true one', async () => {

@@ -22,7 +22,8 @@ export class HostResolver {
 
   private async lookUp(host: string): Promise<void> {
     this.dueAt.set(host, Number.POSITIVE_INFINITY);
-    const results = await lookup(host, { all: true }).catch(() => null);
+    // `lookup` throws at once if it does not accept the name.
+    const results = await (async () => lookup(host, { all: true }))().catch(() => null);
     this.cache.set(host, results?.slice(0, RESOLVED_ADDRESSES_MAX).map(({ address }) => address) ?? this.cache.get(host) ?? []);
     this.dueAt.set(host, performance.now() + LOOKUP_INTERVAL_MS);
   }

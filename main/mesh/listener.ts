@@ -27,6 +27,8 @@ import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 /** The first byte that every TLS client sends. */
 const HANDSHAKE_RECORD = 22;
+/** All refusals of strangers share this key, so a flood gets one line in the log, whatever it sends and wherever it comes from. */
+const STRANGER = 'stranger';
 
 /**
  * Accepts connections from other kiosks. A peer must pass the connection limiter, authenticate with a known key, and send a valid hello.
@@ -51,7 +53,7 @@ export class Listener {
     private readonly callbacks: LinkCallbacks,
   ) {
     this.limiter = new ConnectionLimiter((address) => {
-      callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`, 'no-key');
+      callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`, STRANGER);
       callbacks.onIncident({ kind: 'refused-link', reason: 'too-many-connections', address });
     });
     this.secureContext = tls.createSecureContext({ ...tlsOptions(options.keys), sessionIdContext: PAIRING_PROTOCOL });
@@ -169,8 +171,7 @@ export class Listener {
 
   private refuse(socket: TcpSocket, { reason, message }: LinkRefusal): void {
     const address = peerAddress(socket);
-    // Log each reason once, however many addresses a flood comes from.
-    this.callbacks.onRefused(`refused a link from ${address}: ${message}`, reason);
+    this.callbacks.onRefused(`refused a link from ${address}: ${message}`, reason === 'before-restore' ? reason : STRANGER);
     this.callbacks.onIncident({ kind: 'refused-link', reason, address });
     socket.destroy();
   }

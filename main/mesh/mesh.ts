@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import type { KioskId } from '../../shared/ballot';
 import { describeIssue } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
@@ -10,7 +11,7 @@ import { HostResolver } from './hostResolver';
 import { Listener } from './listener';
 import { createWorkBudget } from './meter';
 import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
-import { RefusalLog, sanitizeForLog } from './refusals';
+import { RefusalLog, sanitizeForLog, sanitizeTexts } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
@@ -36,6 +37,7 @@ export class Mesh {
   });
   private readonly resolver = new HostResolver();
   private readonly dialBudget = createWorkBudget();
+  private readonly probes = new Set<Socket>();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
     onResolved: (address, group) => this.listener.setAddressGroup(address, group),
@@ -108,7 +110,7 @@ export class Mesh {
       const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.hasAddress(address)));
       const newDialers = addresses
         .filter((address) => !oldDialers.some((dialer) => dialer.hasAddress(address)))
-        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, this.dialBudget));
+        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, this.dialBudget, this.probes));
       const link = this.links.get(kiosk);
       for (const dialer of oldDialers) if (!keptDialers.includes(dialer)) dialer.stop();
       if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.start();
@@ -168,7 +170,7 @@ export class Mesh {
   private onRefusedBy(kiosk: KioskId, value: unknown): void {
     if (this.closed) return;
     const notice = refusalNoticeSchema.safeParse(value);
-    if (notice.success) this.options.onRefusedBy(kiosk, notice.data);
+    if (notice.success) this.options.onRefusedBy(kiosk, sanitizeTexts(notice.data));
   }
 
   /** Closes all links without calling `onDisconnected`. The peers see closed sockets. */
@@ -231,7 +233,10 @@ export class Mesh {
     if (isKnownType(type) && !this.options.believes(kiosk, type)) return;
     const parsed = messageSchema.safeParse(value);
     if (parsed.success) {
-      this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, parsed.data);
+      const message = parsed.data;
+      // The other messages carry the log, which must arrive unchanged.
+      const isForDisplay = message.t === 'report' || message.t === 'addresses';
+      this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, isForDisplay ? sanitizeTexts(message) : message);
       return;
     }
     this.options.onIncident({ kind: 'refused-message', reason: 'unreadable', kiosk });
@@ -242,7 +247,7 @@ export class Mesh {
     } else {
       // The peer may run a newer version that has additional message types.
       this.refusals.add(
-        `ignored a message "${type}" of kiosk ${kiosk}, which this version does not know; kiosk ${kiosk} has version ${sanitizeForLog(link.hello.version)}, this one ${this.options.hello.version}`,
+        `ignored a message "${type}" of kiosk ${kiosk}, which this version does not know; kiosk ${kiosk} has version ${link.hello.version}, this one ${this.options.hello.version}`,
       );
     }
   }

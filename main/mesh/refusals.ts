@@ -17,12 +17,20 @@ export class RefusalLog {
   }
 }
 
-/** Makes text from a peer safe to log, by replacing control characters and truncating it. */
+/** The characters with which a text could start a line of its own, control a terminal, or reverse the text around it. */
+const CONTROL_PATTERN = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]+/gu;
+
+/** Returns a copy of a peer's validated JSON in which no text has control characters, so that it is safe to log and to show. */
+export function sanitizeTexts<T>(value: T): T {
+  if (typeof value === 'string') return value.replace(CONTROL_PATTERN, ' ') as T;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(sanitizeTexts) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, sanitizeTexts(item)])) as T;
+}
+
+/** Sanitizes and truncates a peer's text whose length no schema limits. */
 export function sanitizeForLog(text: string): string {
-  return text
-    .replace(/\p{C}+/gu, ' ')
-    .trim()
-    .slice(0, PEER_TEXT_CHARS_MAX);
+  return sanitizeTexts(text.slice(0, PEER_TEXT_CHARS_MAX)).trim();
 }
 
 interface DisconnectDetails {

@@ -22,6 +22,8 @@ export const LOOKUP_INTERVAL_MS = 1_000;
  */
 export const PROBE_INTERVAL_MS = 150;
 export const PROBE_TIMEOUT_MS = 4_000;
+/** Once this many probes are open in all, each address gets only one at a time. */
+export const PROBES_MAX = 256;
 export const LISTEN_RETRY_MS = 1_000;
 export const RECONNECT_MIN_MS = 200;
 export const RECONNECT_MAX_MS = 2_000;

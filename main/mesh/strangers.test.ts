@@ -5,6 +5,7 @@ import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
+import type { Hello } from '../log/messages';
 import { admit } from './admission';
 import { at, generateSiteKeys, listen, makeHello, makeMessage, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
 import { RefusalLog } from './refusals';
@@ -119,6 +120,18 @@ describe('strangers', () => {
       message: `kiosk 1 speaks protocol version 9, kiosk 2 version ${PROTOCOL_VERSION}: update the older one`,
     });
   });
+
+  it.each(Object.keys(makeHello(1)).filter((name) => Array.isArray(makeHello(1)[name as keyof Hello])))(
+    'the list %s of a hello is read only up to its first bad item',
+    (name) => {
+      const read = vi.fn();
+      const list = Object.defineProperty([{}, {}], 1, { get: read });
+      expect(admit({ hello: makeHello(2) }, { ...makeHello(1), [name]: list }, { ok: true, kiosk: 1 })).toMatchObject({
+        reason: 'bad-hello',
+      });
+      expect(read).not.toHaveBeenCalled();
+    },
+  );
 
   it('the log tells another kiosk at an address from another program', async () => {
     const three = await network.startMesh(3, keys[2]);
