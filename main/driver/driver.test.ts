@@ -8,7 +8,6 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { ALPHA } from '../paxos';
 import { SimulatedKeyring } from '../simulator/keyring';
-import { Tickets } from '../tickets';
 import { Driver, type DriverListener } from './driver';
 
 const MEMBER = { kiosk: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
@@ -62,7 +61,6 @@ async function bootstrapDriver() {
       keyring: new SimulatedKeyring(),
       // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
-      createApplication: (snapshot) => new Tickets(snapshot),
     },
     { snapshot: null, promised: ZERO_BALLOT, records: [] },
   );

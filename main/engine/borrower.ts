@@ -68,8 +68,10 @@ export class Borrower {
   }
 
   tick(): void {
-    const { replica, rules, enqueueInput } = this.deps;
-    if (!replica.canPropose || !rules.maySettle(this.ledger.length, this.writer.durableCount)) return;
+    const { replica, enqueueInput } = this.deps;
+    // A reserve is settled only once the whole ledger is durable. Otherwise a crash could reopen a reserve whose tickets are back in the
+    // pool. A limit is tightened here before it is relaxed elsewhere (Barbará and Garcia-Molina, "The Demarcation Protocol", 1992).
+    if (!replica.canPropose || this.writer.durableCount < this.ledger.length) return;
     for (const command of this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE))
       if (!replica.isPending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
@@ -140,9 +142,9 @@ export class Borrower {
 
   /** Reports whether a reserve's unsold tickets may be returned to the pool. */
   private mayReturnUnsold({ id, items }: Reserve): boolean {
-    const { rules } = this.deps;
     if (!this.ledger.isClosed(id)) return false;
-    return !this.ledger.mayBeMissingSales(id) || rules.mayReturnLostReserve(items.every(({ tickets }) => tickets.length === 0));
+    // If the ledger may have lost sales, a ticket that looks unsold may be in a customer's hands.
+    return !this.ledger.mayBeMissingSales(id) || items.every(({ tickets }) => tickets.length === 0);
   }
 
   /**

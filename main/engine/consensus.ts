@@ -2,6 +2,7 @@
 
 import type { BootstrapWait } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import type { Role } from '../../shared/commands/status';
 import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
@@ -15,12 +16,22 @@ import { findCancelTarget } from '../tickets';
 export const COMMAND_TRAITS = {
   findCancelledRequest: findCancelTarget,
   affectsPeers: mayStartEpoch,
+  mustJournalBeforeSending,
   // When a buy is committed, only the kiosk that submitted it is notified at once. Any other command is announced to all kiosks
   // immediately, so that a client that retries a buy at another kiosk sees whether the sale has been cancelled or voided.
   notifiesOriginOnly: ({ op }) => op === 'buy',
   // A recovery discards pending buys and holds, because the old majority may still be running and may have sold the same tickets.
   shouldDiscardOnRecovery: ({ op }) => op === 'buy' || op === 'hold',
 } satisfies Partial<ReplicaConfig<Shop>>;
+
+/**
+ * Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. Otherwise the
+ * kiosk could restart offline, and print or admit a ticket that the log has already printed, admitted or cancelled. An offline report needs
+ * no record, because the ledger has it.
+ */
+function mustJournalBeforeSending(command: Command): boolean {
+  return ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command);
+}
 
 /** Returns the callback that writes the site's events, venue settings and first manager into slot 1. */
 export function createBootstrapCompleter(

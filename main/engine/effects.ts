@@ -15,7 +15,6 @@ import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
 import type { Identity, Input, Millis, Peer, Replica, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
-import type { EngineRules } from './rules';
 
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
@@ -28,8 +27,6 @@ export interface EngineConfig
   readonly snapshotIntervalSlots: number;
   /** The number of commands after which a snapshot is taken, even if `snapshotIntervalSlots` has not been reached. */
   readonly snapshotIntervalCommands: number;
-  /** Creates the ticket state machine, either empty or from a snapshot. */
-  readonly createApplication: (snapshot: Snapshot | null) => Tickets;
   /** What this kiosk knows of the others' keys. It is kept outside the data folder, and may know more than the log. */
   readonly keyring: {
     trustLevel(kiosk: KioskId): TrustLevel;
@@ -149,7 +146,6 @@ export type StopReason =
 /** The dependencies that the engine passes to each of its components. */
 export interface EngineDeps {
   readonly config: EngineConfig;
-  readonly rules: EngineRules;
   /** The components may only read the replica. */
   readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */

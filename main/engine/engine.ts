@@ -24,7 +24,7 @@ import {
   Replica,
   type RoundTripEstimate,
 } from '../paxos';
-import { createOpenShift, type Tickets, toShiftView } from '../tickets';
+import { createOpenShift, Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './automatic';
 import { COMMAND_TRAITS, createBootstrapCompleter, type EngineView, toEngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, StopReason } from './effects';
@@ -34,7 +34,6 @@ import { Peers } from './peers';
 import { PendingRequests } from './pendingRequests';
 import { Reads } from './reads';
 import { Reconciler } from './reconciler';
-import { ENGINE_RULES, type EngineRules } from './rules';
 import { SplitBrainGuard } from './splitBrainGuard';
 
 /** Journal records that are appended in one write. */
@@ -88,9 +87,8 @@ export class Engine {
   constructor(
     readonly config: EngineConfig,
     persisted: PersistedState & { readonly fences?: FencesByKind },
-    private readonly rules: EngineRules = ENGINE_RULES,
   ) {
-    this.application = config.createApplication(persisted.snapshot);
+    this.application = new Tickets(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
     this.replica = new Replica<Shop>(
@@ -107,7 +105,6 @@ export class Engine {
           // An addition may wait for a long time, during which its issuer may be stolen or retired.
           return issuer === config.self.kiosk || this.peers.believes(issuer, 'forward') ? null : 'withdrawn';
         },
-        mustJournalBeforeSending: (command) => rules.mustJournalBeforeSending(command),
         isAutomatic,
         hasResult: (command) => this.application.findKnownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
@@ -116,11 +113,9 @@ export class Engine {
       },
       persisted,
       this.application.memberships,
-      rules,
     );
     const deps: EngineDeps = {
       config,
-      rules,
       replica: this.replica,
       tickets: () => this.application,
       now: () => this.now,
@@ -378,7 +373,7 @@ export class Engine {
   /** Parses a snapshot from another kiosk. This must succeed before it is saved, because saving it deletes the previous one. */
   private canRestore(snapshot: Snapshot, from: KioskId): boolean {
     try {
-      return this.peers.acceptsSnapshot(this.config.createApplication(snapshot), from);
+      return this.peers.acceptsSnapshot(new Tickets(snapshot), from);
     } catch (error) {
       this.effects.push({ type: 'log', line: `another kiosk's snapshot of slot ${snapshot.slot} is ignored: ${(error as Error).message}` });
       return false;
@@ -386,7 +381,7 @@ export class Engine {
   }
 
   private install(snapshot: Snapshot): Input<Shop> {
-    this.application = this.config.createApplication(snapshot);
+    this.application = new Tickets(snapshot);
     this.commandsSinceSnapshot = 0;
     this.effects.push({ type: 'installed', snapshot });
     this.escrow.onSnapshotInstalled();
@@ -469,8 +464,12 @@ export class Engine {
     this.effects.push({ type: 'append', records: batch.records, checkpoint: batch.checkpoint });
   }
 
+  /**
+   * Sends a message once the journal is durable up to the last record that it depends on. Otherwise a kiosk could crash and forget a vote
+   * that a leader has counted (Lamport, "Paxos Made Simple", section 2.5).
+   */
   private send(envelope: Envelope<Shop>): void {
-    if (!this.rules.maySend(envelope.afterLsn, this.durableLsn)) this.heldMessages.push(envelope);
+    if (envelope.afterLsn > this.durableLsn) this.heldMessages.push(envelope);
     else this.effects.push({ type: 'send', to: envelope.to, message: envelope.message });
   }
 
@@ -505,13 +504,9 @@ export class Engine {
     if (toInstall === null && (!isDue || application.applied === this.snapshotSlot)) return;
     this.commandsSinceSnapshot = 0;
     const snapshot = toInstall ?? application.snapshot();
-    // `installsEarly` is always false in production. A mutation test breaks the `mayInstallSnapshot` rule to make it true.
-    const installsEarly = toInstall !== null && this.rules.mayInstallSnapshot(false);
-    this.activeSave = { snapshot, installs: toInstall !== null && !installsEarly };
+    // Another kiosk's snapshot is installed only once it is saved. Otherwise this kiosk could vouch for slots that a crash takes from it.
+    this.activeSave = { snapshot, installs: toInstall !== null };
     this.effects.push({ type: 'save-snapshot', snapshot });
-    if (!installsEarly) return;
-    this.replica.step(this.now, this.install(snapshot));
-    this.drain(false);
   }
 }
 

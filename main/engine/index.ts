@@ -5,6 +5,5 @@ export type { Effect, EngineConfig, Event, Outcome, StopReason } from './effects
 export { Engine } from './engine';
 export { haveLogsDiverged } from './otherLogs';
 export { NO_MAJORITY_MS } from './pendingRequests';
-export { RIGHTS, STANDINGS, type Standing, type Statement } from './rights';
-export { ENGINE_RULES, type EngineRules } from './rules';
+export { RIGHTS, type Standing, type Statement } from './rights';
 export { chooseRecoveryTime, DISK_STALL_MS } from './splitBrainGuard';

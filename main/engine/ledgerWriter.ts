@@ -61,13 +61,13 @@ export class LedgerWriter {
 
   /** Sends the responses whose records are durable, and starts the next write. */
   flush(): void {
-    const { rules, emit } = this.deps;
-    while (this.responses.length > 0 && rules.mayRespond(this.responses[0]!.after, this.durableCount)) {
+    // After an earlier response, a crash could make the kiosk forget a sale, and sell its tickets again.
+    while (this.responses.length > 0 && this.responses[0]!.after <= this.durableCount) {
       const { command, result } = this.responses.shift()!;
       this.requests.onLedgerResult(command, result);
     }
     if (this.writingCount > 0 || this.queuedRecords.length === 0) return;
-    emit({ type: 'append-ledger', records: this.queuedRecords });
+    this.deps.emit({ type: 'append-ledger', records: this.queuedRecords });
     this.writingCount = this.queuedRecords.length;
     this.queuedRecords = [];
   }

@@ -164,13 +164,13 @@ export class OfflineHandler {
    */
   private mustWaitForOtherScan(scan: Command): boolean {
     if (scan.op !== 'admit') return false;
-    const { rules, tickets } = this.deps;
+    const { tickets } = this.deps;
     const isOtherScan = (command: Command) =>
       command.op === 'admit' &&
       command.requestId !== scan.requestId &&
       deriveSubject(command) === deriveSubject(scan) &&
       tickets().findKnownResult(command) === null;
-    return !rules.maySendScan([...this.proposed.values()].some(isOtherScan));
+    return [...this.proposed.values()].some(isOtherScan);
   }
 
   /** Reports whether a command must wait until related offline work has been reported to the log. */
@@ -233,7 +233,8 @@ export class OfflineHandler {
 
   private canExecute(command: OfflineCommand): boolean {
     const tickets = this.deps.tickets();
-    if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.ownsSale(command.sale));
+    // Only a sale's owner prints it offline, because no other kiosk can know whether the originals have been printed.
+    if (command.op === 'print' || command.op === 'confirm') return this.ownsSale(command.sale);
     // A scan requires a known event, because the event's date has to be checked. Opening a shift requires a reserve, because there would be
     // nothing to sell without one.
     return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
@@ -249,9 +250,10 @@ export class OfflineHandler {
     }
     const isUndecided = (other: Command) =>
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().findKnownResult(other) === null;
+    // A command in flight counts as applied, because the log may have chosen it without this kiosk's knowledge.
     const inFlight = deps.replica.view(deps.now()).pending.filter((other) => other.requestId !== command.requestId && isUndecided(other));
     const request = command.op === 'print' ? this.withOwnerIncarnation(command, command.sale) : command;
-    this.finish(command, ledger.planCommand(request, this.siteTime, deps.rules.selectInFlight(inFlight)));
+    this.finish(command, ledger.planCommand(request, this.siteTime, inFlight));
   }
 
   /**
@@ -280,16 +282,16 @@ export class OfflineHandler {
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
     const marks = ledger.findPrintState(id);
     const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
-    return deps.rules.mayCancel(isClaimed) ? null : refuse('cancel', 'printed', 'printed', id);
+    // The log may not have this claim yet, and would put a printed ticket back on sale.
+    return isClaimed ? refuse('cancel', 'printed', 'printed', id) : null;
   }
 
   /**
    * Adds this kiosk's incarnation to a command, to show that it comes from the sale's owner. Returns the command unchanged if the ledger
-   * may have lost any of the sale's print records.
+   * may have lost any of the sale's print records, because the kiosk could then print an original twice.
    */
   private withOwnerIncarnation<C extends Command>(command: C, sale: string): C {
-    const { config, rules } = this.deps;
-    return rules.mayActAsOwner(this.ledger.isComplete(sale)) ? { ...command, incarnation: config.self.incarnation } : command;
+    return this.ledger.isComplete(sale) ? { ...command, incarnation: this.deps.config.self.incarnation } : command;
   }
 
   /**

@@ -54,7 +54,7 @@ export class PendingRequests {
   private stalledAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(
-    private readonly deps: Pick<EngineDeps, 'rules' | 'now' | 'submit' | 'emit'>,
+    private readonly deps: Pick<EngineDeps, 'now' | 'submit' | 'emit'>,
     private readonly results: ResultLookup,
   ) {}
 
@@ -236,7 +236,7 @@ export class PendingRequests {
    * a result. For example, a membership change has a result once it is chosen, although it takes effect later.
    */
   private mayRefuse(command: Command): boolean {
-    return this.deps.rules.mayRefuse(this.inFlight.has(command.requestId)) && this.results.findResult(command) === null;
+    return !this.inFlight.has(command.requestId) && this.results.findResult(command) === null;
   }
 
   /**

@@ -5,7 +5,6 @@ import type { Input } from '../paxos';
 import type { Effect, EngineDeps } from './effects';
 import { Fences } from './fences';
 import { OTHER_LOG_TTL_MS } from './otherLogs';
-import { ENGINE_RULES } from './rules';
 import { chooseRecoveryTime, SplitBrainGuard } from './splitBrainGuard';
 
 const HOUR = 3_600_000;
@@ -20,7 +19,6 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
   const effects: Effect[] = [];
   const deps = {
     config: { self: { kiosk: 1 } },
-    rules: ENGINE_RULES,
     replica: {
       view: () => view,
       findRemovalSlot: () => null,

@@ -142,7 +142,7 @@ export class SplitBrainGuard {
   /** Updates `problem`, raises fences as needed, and suspends or resumes the replica. */
   reevaluate(): void {
     if (this.isLeaving) return;
-    const { config, rules, replica, enqueueInput, emit } = this.deps;
+    const { config, replica, enqueueInput, emit } = this.deps;
     const { kiosk } = config.self;
     const now = this.deps.now();
     const previousProblem = this.problem;
@@ -155,7 +155,8 @@ export class SplitBrainGuard {
     const newerLogReason = this.raiseFence('newer_generation', isOnline ? null : this.otherLogs.findNewerLog(localLog, now));
     this.problem =
       this.raiseFence('other_log', otherLogReason) ??
-      this.raiseFence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
+      // If the members' states differ and neither side has a majority, nobody knows whose is right, so even offline sales stop.
+      this.raiseFence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??
       this.blocker ??
       (lacksTime ? localized('not_valid_now', kiosk, formatClockTime(config.clock(), config.venueSettings.timeZone)) : null) ??
       (diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??

@@ -4,7 +4,6 @@ import { type KioskSpec, pickVenueSettings } from '../../shared/domain/site';
 import type { EngineConfig } from '../engine';
 import type { SiteFiles } from '../site/siteFiles';
 import type { Store } from '../storage';
-import { Tickets } from '../tickets';
 import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS, SNAPSHOT_INTERVAL_SLOTS } from './timing';
 
 /**
@@ -45,6 +44,5 @@ export function createEngineConfig(
     batchesInFlight: BATCHES_IN_FLIGHT,
     snapshotIntervalSlots: SNAPSHOT_INTERVAL_SLOTS,
     snapshotIntervalCommands: SNAPSHOT_INTERVAL_COMMANDS,
-    createApplication: (snapshot) => new Tickets(snapshot),
   };
 }

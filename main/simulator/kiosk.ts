@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { FencesByKind } from '../../shared/domain/fences';
 import { toEnglish } from '../../shared/i18n/messages';
-import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Outcome, type StopReason } from '../engine';
+import { type Effect, Engine, type EngineConfig, type Event, type Outcome, type StopReason } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
-import { findLedgerFault, type LedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
+import { findLedgerFault, type LedgerFault, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Member } from '../log/values';
@@ -15,28 +15,11 @@ import { SimulatedKeyring } from './keyring';
 import type { Random } from './random';
 import type { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
+import { assertRule } from './violation';
 
 /** When a simulation begins, in ms since 1970. */
 export const EPOCH_MS = Date.UTC(2026, 10, 28, 18);
 const CLOCK_ERROR_MS = 13 * 60 * 60 * 1_000;
-
-/** Deliberate bugs in a simulated kiosk's disk or application. */
-export interface InjectedBugs {
-  /** Changes what a restart reads from the journal. */
-  readonly restored?: (records: readonly JournalRecord[]) => readonly JournalRecord[];
-  /** Changes the promise that a restart reads from the head of the journal. */
-  readonly restoredPromise?: (promised: Ballot) => Ballot;
-  /** Makes journal compaction also drop records above the snapshot, which are still needed. */
-  readonly dropsTooMuch?: boolean;
-  /** Makes the kiosk keep using a disk that has been rolled back to an older copy. */
-  readonly trustsCopies?: boolean;
-  readonly corrupt?: (tickets: Tickets) => void;
-  readonly ignoresDiskErrors?: boolean;
-  /** Changes what a restart reads from the ledger. `before` is the application's state at the end of the previous run. */
-  readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
-  /** Returns true to make the kiosk trust a ledger even though it is faulty. */
-  readonly trustsLedger?: (ledgerState: LedgerOnDisk) => boolean;
-}
 
 /** What a kiosk needs from the simulated site around it. `Site` and `Checker` describe the methods. */
 export interface World {
@@ -101,10 +84,7 @@ const FENCE_WRITE_MS = 10;
 /** Every record that a kiosk writes is validated, so the schema is compiled for speed. */
 const compiledRecordSchema = z.compile(journalRecordSchema);
 
-export type SimulatedConfig = Omit<
-  EngineConfig,
-  'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'createApplication' | 'keyring'
->;
+export type SimulatedConfig = Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'keyring'>;
 
 /** A simulated kiosk. It runs the production engine on a simulated disk, which may lose unsynced writes in a crash. */
 export class SimulatedKiosk {
@@ -147,8 +127,6 @@ export class SimulatedKiosk {
     readonly id: KioskId,
     member: Member,
     private readonly config: SimulatedConfig,
-    private readonly rules: EngineRules,
-    private readonly variant: InjectedBugs,
     private readonly site: World,
   ) {
     const { random } = site;
@@ -208,7 +186,7 @@ export class SimulatedKiosk {
 
   start(): void {
     this.epoch += 1;
-    const { disk, variant } = this;
+    const { disk } = this;
     if (this.ledgerFault !== null) this.storeInLedger([{ t: 'lost' }]);
     this.ledgerCounter = disk.ledger.length;
     disk.original = true;
@@ -221,20 +199,8 @@ export class SimulatedKiosk {
         firstRound: this.epoch * 1_000_000,
         random: () => this.random.next(),
         clock: () => this.wallClock(),
-        createApplication: (snapshot) => {
-          const tickets = new Tickets(snapshot);
-          variant.corrupt?.(tickets);
-          return tickets;
-        },
       },
-      {
-        snapshot: disk.snapshot,
-        promised: variant.restoredPromise?.(disk.promised) ?? disk.promised,
-        records: variant.restored?.(disk.records) ?? [...disk.records],
-        ledger: variant.restoredLedger?.(disk.ledger, this.application) ?? disk.ledger,
-        fences: disk.fences,
-      },
-      this.rules,
+      { snapshot: disk.snapshot, promised: disk.promised, records: [...disk.records], ledger: disk.ledger, fences: disk.fences },
     );
     this.applied = disk.snapshot?.slot ?? 0;
     this.site.checker.onRestart(this);
@@ -297,13 +263,12 @@ export class SimulatedKiosk {
 
   private get ledgerFault(): LedgerFault | null {
     const { ledger: records, original } = this.disk;
-    const ledgerState = {
+    return findLedgerFault({
       records,
       expectedCount: this.ledgerCounter,
       isOriginal: original,
       isJournalCurrent: original && this.highWaterMark > 0,
-    };
-    return this.variant.trustsLedger?.(ledgerState) === true ? null : findLedgerFault(ledgerState);
+    });
   }
 
   /** The records of the ledger that are on disk and included in the ledger's counter. */
@@ -314,7 +279,7 @@ export class SimulatedKiosk {
   /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and rejoins as a new incarnation. */
   get hasLostData(): boolean {
     if (this.ledgerFault?.discards === 'folder') return true;
-    return this.disk.written < this.highWaterMark && this.variant.trustsCopies !== true;
+    return this.disk.written < this.highWaterMark;
   }
 
   /** Pauses the process, like SIGSTOP or sleep. Its inputs are queued until it resumes. */
@@ -367,6 +332,11 @@ export class SimulatedKiosk {
         this.site.log(this.id, () => `applies ${formatForTrace(effect.entry)}`);
         return;
       case 'installed':
+        assertRule(
+          this.disk.snapshot === effect.snapshot,
+          'durable first',
+          `kiosk ${this.id} continues from a snapshot that it has not saved`,
+        );
         this.applied = effect.snapshot.slot;
         this.site.log(this.id, `continues from the snapshot of slot ${effect.snapshot.slot}`);
         if (!this.isExposed) this.site.checker.onSnapshotInstalled(this, effect.snapshot);
@@ -415,7 +385,7 @@ export class SimulatedKiosk {
       if (this.crashIfDiskFailing()) return;
       this.pendingJournalRecords = [];
       const previousLength = this.disk.records.length;
-      if (!this.isDiskFailing) this.store(records);
+      this.store(records);
       this.highWaterMark = this.disk.written;
       if (this.site.crashPoint(this, 'on disk')) return;
       if (checkpoint) {
@@ -474,11 +444,7 @@ export class SimulatedKiosk {
     const { disk } = this;
     const slot = disk.snapshot?.slot ?? 0;
     const firstNeeded = disk.records.findIndex((record) => (record.t === 'accept' || record.t === 'learn') && record.slot > slot);
-    const maxDropped = this.variant.dropsTooMuch
-      ? disk.records.length
-      : firstNeeded === -1
-        ? previousLength
-        : Math.min(previousLength, firstNeeded);
+    const maxDropped = firstNeeded === -1 ? previousLength : Math.min(previousLength, firstNeeded);
     for (const record of disk.records.splice(0, this.random.int(0, maxDropped))) {
       if (record.t !== 'promise' && record.t !== 'accept') continue;
       if (compareBallots(record.ballot, disk.promised) > 0) disk.promised = record.ballot;
@@ -487,7 +453,7 @@ export class SimulatedKiosk {
 
   /** Crashes the kiosk if its disk is failing, and returns whether it did. Any part of the write may have reached the disk. */
   private crashIfDiskFailing(): boolean {
-    if (!this.isDiskFailing || this.variant.ignoresDiskErrors) return false;
+    if (!this.isDiskFailing) return false;
     this.site.crash(this.id, 'exits because its disk failed');
     return true;
   }

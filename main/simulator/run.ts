@@ -1,10 +1,8 @@
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import type { EngineRules } from '../engine';
 import { ALPHA } from '../paxos';
 import { type Faults, randomFaults } from './faults';
 import { checkFlapping, FLAP_PATTERNS } from './flapping';
 import { checkIdle } from './idle';
-import type { InjectedBugs } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
 import { addOfflineCustomer, checkManyEvents, checkReserves, cutPowerAfterSettles, injectReserveFaults, RESERVE_SIZES } from './reserveRun';
@@ -36,8 +34,6 @@ export interface RunOptions {
   readonly kiosks: number;
   /** If true, the kiosks keep reserves and are cut off more often. */
   readonly reserves?: boolean;
-  readonly rules?: Partial<EngineRules>;
-  readonly variant?: InjectedBugs;
   readonly trace?: (line: string) => void;
   readonly faults?: Partial<Faults>;
 }

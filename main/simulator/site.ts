@@ -6,7 +6,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
 import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import { type CommandBody, ENGINE_RULES, type EngineRules, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
+import { type CommandBody, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
 import { ALPHA, type Peer } from '../paxos';
@@ -14,15 +14,7 @@ import { member } from '../paxos/fixtures';
 import { fakeEnrolment } from '../tickets/fixtures';
 import { Checker } from './checker';
 import { type Faults, NO_FAULTS } from './faults';
-import {
-  CRASH_POINTS,
-  type CrashPoint,
-  type InjectedBugs,
-  LEDGER_CRASH_POINTS,
-  type SimulatedConfig,
-  SimulatedKiosk,
-  type World,
-} from './kiosk';
+import { CRASH_POINTS, type CrashPoint, LEDGER_CRASH_POINTS, type SimulatedConfig, SimulatedKiosk, type World } from './kiosk';
 import { Lines } from './lines';
 import { Random } from './random';
 import { Scheduler } from './schedule';
@@ -69,8 +61,6 @@ export interface SiteOptions {
   /** The newest command version that each kiosk supports. The default is COMMANDS_VERSION, at which every log starts. */
   readonly supports?: ReadonlyMap<KioskId, number>;
   readonly priorities?: ReadonlyMap<KioskId, number>;
-  readonly rules?: Partial<EngineRules>;
-  readonly variant?: InjectedBugs;
   readonly trace?: (line: string) => void;
   /** An initial member whose site file gives the event a different capacity from the other members' files. */
   readonly mismatched?: { readonly kiosk: KioskId; readonly capacity: number };
@@ -488,7 +478,7 @@ export class Site implements World {
       events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };
     const self = { ...member(id), priority: options.priorities?.get(id) ?? 0 };
-    return new SimulatedKiosk(id, self, config, { ...ENGINE_RULES, ...options.rules }, options.variant ?? {}, this);
+    return new SimulatedKiosk(id, self, config, this);
   }
 
   syncMs({ id }: SimulatedKiosk): number {

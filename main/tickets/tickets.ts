@@ -132,7 +132,7 @@ export class Tickets implements State {
   /** The results that never expire: those of successful membership changes and of commands that were executed offline. */
   private readonly permanentResults: ResultTable;
   /** The results that are neither permanent nor recorded in `sales`. Each is kept for RESULTS_KEPT_SLOTS slots. */
-  readonly recentResults: ResultTable;
+  private readonly recentResults: ResultTable;
   /** The row tables, keyed by their names in a snapshot. */
   private readonly tables: Readonly<Record<TableKind, Rows>>;
   private readonly membership: MembershipEntry[];

@@ -2,7 +2,6 @@ import type { Command } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { Outcome } from '../effects';
 import { PendingRequests } from '../pendingRequests';
-import { ENGINE_RULES } from '../rules';
 
 /** Creates a `PendingRequests` with a fake engine that the test controls, and a `start` function that makes a client's request. */
 export function makeRequests({ soldOffline = false } = {}) {
@@ -10,7 +9,6 @@ export function makeRequests({ soldOffline = false } = {}) {
   const resolvers: ((outcome: Outcome) => void)[] = [];
   const requests = new PendingRequests(
     {
-      rules: ENGINE_RULES,
       now: () => fakeEngine.now,
       submit: (input) =>
         input.type === 'propose' ? fakeEngine.proposed.push(input.command.requestId) : fakeEngine.withdrawn.push(input.requestId),

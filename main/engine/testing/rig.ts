@@ -6,7 +6,6 @@ import { batch, buy } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, EngineDeps, Event } from '../effects';
 import { Escrow } from '../escrow';
-import { ENGINE_RULES } from '../rules';
 
 export const BEGUN_RECORD: LedgerRecord = { t: 'begun', uid: 'uid00000' };
 
@@ -60,7 +59,6 @@ export class EscrowRig {
     this.escrow = new Escrow(
       {
         config: this.config as unknown as EngineConfig,
-        rules: ENGINE_RULES,
         replica: this.replica as unknown as EngineDeps['replica'],
         tickets: () => this.office.tickets,
         now: () => this.now,

@@ -1,10 +1,9 @@
-import type { EngineRules } from '../../engine';
 import { HASH_INTERVAL_SLOTS } from '../../paxos';
 import { awaitResult, openSite } from './harness';
 
 /** Makes the states of a site's two members differ, so that neither has a majority. Then tries to buy at kiosk 1, which has a reserve. */
-export function sellDuringDispute(seed: number, rules: Partial<EngineRules> = {}) {
-  const site = openSite(seed, { initialMembers: 2, keep: 10, rules });
+export function sellDuringDispute(seed: number) {
+  const site = openSite(seed, { initialMembers: 2, keep: 10 });
   while (site.checker.length <= HASH_INTERVAL_SLOTS) awaitResult(site, site.buy(1));
   site.diverged = 2;
   site.run(3_000);

@@ -1,4 +1,4 @@
-import type { Site, SiteOptions } from '../site';
+import type { Site } from '../site';
 import { awaitResult, openSite, sell } from './harness';
 
 /**
@@ -7,8 +7,8 @@ import { awaitResult, openSite, sell } from './harness';
  * @param ledger with `old`, the ledger is also rolled back to just after the first sale, before its print claim
  * @returns the site, and the highest number that was sold offline
  */
-export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Partial<SiteOptions> = {}): { site: Site; highest: number } {
-  const site = openSite(seed, { keep: 10, capacity: 100, ...options });
+export function loseCounter(seed: number, ledger: 'intact' | 'old'): { site: Site; highest: number } {
+  const site = openSite(seed, { keep: 10, capacity: 100 });
   const kiosk = site.kiosk(3);
   site.run(5_000);
   site.isolate(3, true);

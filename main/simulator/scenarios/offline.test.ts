@@ -1,29 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { GateAction } from '../../../shared/commands/admit';
-import type { Tickets } from '../../tickets';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
-import type { Site, SiteOptions } from '../site';
-import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
-
-/** Opens a site of three up-to-date kiosks, and sells tickets 1 to 3 at kiosk 3. There are no reserves unless `options` sets `keep`. */
-function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
-  const site = openSite(seed, options);
-  site.run(1_000);
-  const { sale } = sell(site, 3, 3, 'sold');
-  site.run(200);
-  awaitResult(site, site.buy(1));
-  site.run(1_000);
-  const print = (id: number, number = 1) => awaitResult(site, site.print(id, sale, [number]), 1_000);
-  const scan = (id: number, number = 1, action: GateAction = 'in', saleId = sale) =>
-    awaitResult(site, site.submit(id, { op: 'admit', action, sale: saleId, event: 'demo', number, gate: 'demo' }), 1_000);
-  return { site, sale, print, scan };
-}
-
-function reconnect(site: Site): void {
-  site.heal();
-  site.run(2_000);
-}
+import { awaitResult, openSite, restartOffline, sell } from './harness';
+import { printAroundPowerCut, reconnect, scanTwiceAtOnce, sellThree } from './offline';
 
 it.each(FLAP_PATTERNS)('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
   expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, 60_000)).toBe(1);
@@ -144,61 +123,6 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
   });
 });
 
-it('a claim that was answered just before a power cut still counts, because it was journaled first', () => {
-  const printTwice = (options: Partial<SiteOptions>) => {
-    for (const seed of SEEDS) {
-      const { site, print } = sellThree(seed, options);
-      site.slowDisk(3, 300);
-      print(3);
-      site.slowDisk(3, 0);
-      restartOffline(site, 3);
-      print(3);
-    }
-  };
-  printTwice({});
-  expect(() => printTwice({ rules: { mustJournalBeforeSending: () => false } }), 'a red variant').toThrow(/two originals/);
-  expect(() => printTwice({ rules: { selectInFlight: () => [] } }), 'a red variant').toThrow(/two originals/);
-});
+it('a claim that was answered just before a power cut still counts, because it was journaled first', printAroundPowerCut);
 
-it('the red variant that cancels a sale which it has printed offline is caught', () => {
-  const { site, print } = sellThree(1, { rules: { mayCancel: () => true } });
-  site.isolate(3);
-  print(3);
-  site.cancel(3, 'sold');
-  site.run(100);
-  expect(() => reconnect(site)).toThrow(/printed stays sold/);
-});
-
-it('two simultaneous scans of one ticket at one gate are no conflict, even if the first is lost on its way to the leader', () => {
-  const scanTwice = (options: Partial<SiteOptions>) => {
-    const { site, sale } = sellThree(1, options);
-    awaitResult(site, site.changeMembership(1, 'leader', 1));
-    site.run(1_000);
-    const startScan = () => site.submit(3, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' });
-    site.cutOneWay(3, 1);
-    const first = startScan();
-    site.run(30);
-    site.heal();
-    const second = startScan();
-    for (const other of [1, 2]) site.cutOneWay(other, 3);
-    site.run(30);
-    site.isolate(3);
-    const admitted = [first, second].map((request) => awaitResult(site, request).ok);
-    reconnect(site);
-    return { admitted, alarms: site.kiosk(1).tickets.reserves.alarms };
-  };
-  expect(scanTwice({})).toEqual({ admitted: [true, false], alarms: [] });
-  expect(scanTwice({ rules: { maySendScan: () => true } }), 'a red variant').not.toMatchObject({ admitted: [true, false], alarms: [] });
-});
-
-it("the red variant that checks out another gate's visitor is caught", () => {
-  const corrupt = ({ admissions }: Tickets) => {
-    const { add } = admissions;
-    admissions.add = (key, admission) => add.call(admissions, key, { ...admission, slot: 0 });
-  };
-  const { site, scan } = sellThree(1, { variant: { corrupt } });
-  awaitResult(site, site.submit(3, { op: 'event', action: { kind: 'change', event: 'demo', reentry: true } }));
-  site.isolate(3);
-  expect([scan(3), scan(3, 1, 'out'), scan(1)]).toMatchObject(Array(3).fill({ ok: true }));
-  expect(() => reconnect(site)).toThrow(/admit should be refused as not_inside/);
-});
+it('two simultaneous scans of one ticket at one gate are no conflict, even if the first is lost on its way to the leader', scanTwiceAtOnce);

@@ -1,0 +1,151 @@
+/**
+ * Everything that a red variant runs. This module is bundled with the patched code. Each scenario passes on the true code, and throws
+ * if the checker, or an expectation of its own, finds a broken rule.
+ */
+import { expect } from 'vitest';
+import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
+import { ballot, batch } from '../../paxos/fixtures';
+import { awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
+import { reconnect, sellThree } from '../scenarios/offline';
+
+export { runRandomSimulation } from '../run';
+export { Attack, checkRule } from '../scenarios/adversary';
+export { sellDuringDispute } from '../scenarios/dispute';
+export { loseCounter } from '../scenarios/lostCounter';
+export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';
+export { jumpAndReturn, YEAR_MS } from '../scenarios/wrongClocks';
+
+export function receiveInvalidVotes(): void {
+  const node = new TestReplica(1);
+  sendInvalidVotes(node);
+  expect(node.applied.slice(1), 'the slots chosen by invalid votes').toEqual([]);
+}
+
+export function findTwoValues(): void {
+  const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
+  const ownBallot = node.campaign(ballot(5, 3));
+  const entries = [{ slot: 2, ballot: ballot(5, 3), value: batch('newer') }];
+  node.receive(3, { t: 'promise', ballot: ownBallot, from: 2, chosen: 1, entries });
+  expect(node.sentMessages('accept')[0]?.entries[0]?.value, 'the value of the highest ballot').toEqual(batch('newer'));
+}
+
+export function readWithoutPeers(): void {
+  const node = new TestReplica(1);
+  const ownBallot = node.becomeLeader();
+  node.tick(100);
+  node.answerPings(ownBallot);
+  // No peer responds from here on, so the read must not be confirmed: the peers may already have another leader.
+  node.step({ type: 'read', id: 'stale' });
+  expect(node.reads, 'the reads confirmed without a fresh round').toEqual([]);
+}
+
+export function leadDuringInstallation(): void {
+  const node = new TestReplica(1);
+  node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
+  node.receive(3, WHOLE_SNAPSHOT_PAGE);
+  expect(node.installs).toHaveLength(1);
+  const ownBallot = node.campaign();
+  const entries = [{ slot: 2, ballot: ballot(0, 2), value: batch('found') }];
+  node.receive(2, { t: 'promise', ballot: ownBallot, from: 2, chosen: 1, entries });
+  node.receive(2, { t: 'accepted', ballot: ownBallot, slots: [2] });
+  expect(node.applied.slice(1), 'the slots chosen during the installation').toEqual([]);
+}
+
+export function restoreOlderDisk(): void {
+  const site = openSite(1);
+  const restoreCopy = site.backUpDisk(3);
+  for (let sale = 0; sale < 3; sale += 1) sell(site, 3);
+  site.crash(3);
+  restoreCopy();
+  site.start(3);
+  site.run(2_000);
+}
+
+export function enrolFromStolenKiosk(): void {
+  const site = openSite(1);
+  execute(site, 1, { op: 'stolen', kiosks: [4] });
+  awaitResult(site, site.enrol(1, 4));
+}
+
+/** Opens a site in which kiosk 3 has a reserve, and is cut off. */
+function isolateWithReserve() {
+  const site = openSite(1, { keep: 10 });
+  site.run(5_000);
+  site.isolate(3, true);
+  site.run(3_000);
+  return site;
+}
+
+/** Kiosk 3 loses power as it applies the `settle` of its reserve. It restarts offline, with a log in which the reserve is still open. */
+export function cutPowerAfterSettle(): void {
+  const site = openSite(1, { keep: 10, capacity: 100 });
+  site.run(5_000);
+  const { id } = site.kiosk(3).tickets.reserves.open.find(({ kiosk }) => kiosk === 3)!;
+  site.onApplied = (kiosk) => {
+    if (kiosk !== 3 || site.kiosk(3).tickets.reserves.get(id) !== undefined) return;
+    site.onApplied = () => {};
+    site.runLater(0, () => restartOffline(site, 3));
+  };
+  // The last of these buys recall the reserves.
+  for (let sale = 0; sale < 10; sale += 1) site.buy(1, 10);
+  site.run(3_000);
+  site.buy(3);
+  site.run(3_000);
+  reconnect(site);
+}
+
+export function sellFromCopiedFolder(): void {
+  const site = isolateWithReserve();
+  const restoreCopy = site.backUpDisk(3);
+  sell(site, 3);
+  site.crash(3);
+  restoreCopy();
+  site.kiosk(3).moveFolder();
+  site.start(3);
+  site.buy(3);
+  site.run(3_000);
+}
+
+export function printAroundRestart(): void {
+  const { site, print } = sellThree(1);
+  site.isolate(3, true);
+  site.run(1_000);
+  print(3);
+  restartOffline(site, 3);
+  print(3);
+}
+
+export function cancelAfterOfflinePrint(): void {
+  const { site, print } = sellThree(1);
+  site.isolate(3);
+  print(3);
+  site.cancel(3, 'sold');
+  site.run(100);
+  reconnect(site);
+}
+
+export function scanAtTwoGates(): void {
+  const { scan } = sellThree(1);
+  scan(1);
+  scan(2);
+}
+
+/** Scans a ticket that was sold offline, before and after its sale is reported. */
+export function scanAroundReport(): void {
+  const site = isolateWithReserve();
+  const { sale, tickets } = sell(site, 3);
+  const scan = () =>
+    awaitResult(site, site.submit(1, { op: 'admit', action: 'in', sale, event: 'demo', number: tickets[0]!, gate: 'demo' }));
+  expect(scan()).toMatchObject({ ok: true, unreported: true });
+  reconnect(site);
+  scan();
+}
+
+/** An offline gate admits a visitor and checks them out, while another gate admits the same ticket. */
+export function checkOutOffline(): void {
+  const { site, scan } = sellThree(1);
+  execute(site, 3, { op: 'event', action: { kind: 'change', event: 'demo', reentry: true } });
+  site.isolate(3);
+  expect([scan(3), scan(3, 1, 'out'), scan(1)]).toMatchObject(Array(3).fill({ ok: true }));
+  reconnect(site);
+}

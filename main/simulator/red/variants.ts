@@ -1,0 +1,373 @@
+/** Every red variant. `red.test.ts` checks that each is caught, and `patch.test.ts` that each still applies. */
+import type { Statement } from '../../engine';
+import type { Key, Target } from '../scenarios/adversary';
+import { patch, type Scenarios } from './patch';
+import { PAXOS_VARIANTS } from './paxos';
+import { anyOf, DISAGREEMENT, type RedVariant } from './variant';
+
+const ENGINE = 'main/engine/engine.ts';
+const BORROWER = 'main/engine/borrower.ts';
+const OFFLINE = 'main/engine/offlineHandler.ts';
+/** The simulated kiosk. It stands in for the product's storage, which the simulator does not run. */
+const DISK = 'main/simulator/kiosk.ts';
+const LEDGER = 'main/log/ledger.ts';
+const ADMISSIONS = 'main/tickets/admissions.ts';
+const HOLDS = 'main/tickets/holds.ts';
+const POOL = 'main/tickets/pool.ts';
+const RESERVES = 'main/tickets/reserves.ts';
+const ROSTER = 'main/tickets/roster.ts';
+const SALES = 'main/tickets/sales.ts';
+const TICKETS = 'main/tickets/tickets.ts';
+
+const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
+/** Matches the errors raised when the product and the model disagree about which tickets are on hold, and so about how many are left. */
+const HOLD_IGNORED = /(hold|buy) should (succeed|be refused as (sold_out|not_enough|unknown_hold))/;
+
+const ENGINE_VARIANTS: readonly RedVariant[] = [
+  {
+    name: 'votes before the disk has synced',
+    patches: [patch(ENGINE, 'envelope.afterLsn > this.durableLsn', 'false')],
+    caughtBy: /durable first/,
+  },
+  {
+    name: 'sends a vote once the record before it is durable',
+    patches: [patch(ENGINE, 'envelope.afterLsn > this.durableLsn', '$& + 1')],
+    caughtBy: /durable first/,
+  },
+  {
+    name: 'continues from a snapshot that is not durable',
+    patches: [
+      patch(ENGINE, 'installs: toInstall !== null', 'installs: false'),
+      patch(
+        ENGINE,
+        "push({ type: 'save-snapshot', snapshot });",
+        '$& if (toInstall) { this.replica.step(this.now, this.install(snapshot)); this.drain(false); }',
+      ),
+    ],
+    caughtBy: /durable first/,
+  },
+  {
+    name: 'says "nothing was sold" for a request in flight',
+    patches: [patch('main/engine/pendingRequests.ts', '!this.inFlight.has(command.requestId) &&', '')],
+    caughtBy: /nothing was done/,
+  },
+  {
+    name: 'has a split-brain guard that ignores a dispute',
+    patches: [patch('main/engine/splitBrainGuard.ts', 'disputedBy.length > 0', 'false')],
+    scenario: (scenarios) => scenarios.sellDuringDispute(1),
+    caughtBy: /dispute:/,
+  },
+];
+
+const DISK_VARIANTS: readonly RedVariant[] = [
+  {
+    name: 'continues from an older copy of its disk',
+    patches: [patch(DISK, 'this.disk.written < this.highWaterMark', 'false')],
+    scenario: (scenarios) => scenarios.restoreOlderDisk(),
+    caughtBy: /promise never falls|amnesia/,
+  },
+  {
+    name: 'forgets its promises on restart',
+    patches: [patch(DISK, 'records: [...disk.records]', "$&.filter(({ t }) => t !== 'promise')")],
+    caughtBy: /promise never falls|ballot reuse/,
+  },
+  {
+    name: 'forgets what it accepted on restart',
+    patches: [
+      patch(
+        DISK,
+        'records: [...disk.records]',
+        "$&.map((record) => (record.t === 'accept' ? { t: 'promise', ballot: record.ballot } : record))",
+      ),
+    ],
+    // The peers remember this kiosk's votes, so they often detect the loss (as `amnesia`) before any harm is done.
+    caughtBy: anyOf(DISAGREEMENT, /amnesia/),
+  },
+  {
+    name: 'drops journal records above the snapshot',
+    patches: [patch(DISK, 'int(0, maxDropped)', 'int(0, disk.records.length)')],
+    caughtBy: anyOf(DISAGREEMENT, /promise never falls|amnesia/),
+  },
+  {
+    name: 'forgets the promise in a dropped part of the journal',
+    patches: [patch(DISK, 'promised: disk.promised', 'promised: ZERO_BALLOT')],
+    caughtBy: /promise never falls|ballot reuse|amnesia|has lost data/,
+  },
+  {
+    name: 'treats a failed write as durable',
+    patches: [patch(DISK, 'if (!this.isDiskFailing)', ''), patch(DISK, 'this.store(records)', 'if (!this.isDiskFailing) $&')],
+    caughtBy: /durable first|quorum:/,
+  },
+];
+
+const TICKET_VARIANTS: readonly RedVariant[] = [
+  {
+    name: 'forgets a cancel that came before its buy',
+    patches: [patch(SALES, "this.write(sale, 'never');", '')],
+    faults: { otherRequestChance: 1 },
+    caughtBy: /should be a duplicate.*expected \{"ok":false,"reason":"cancelled"/,
+  },
+  {
+    name: 'does not count print claims',
+    patches: [patch(SALES, 'previousClaims + 1', 'previousClaims')],
+    faults: { otherRequestChance: 1 },
+    caughtBy: /print should succeed.*got .*"copies":\[0|cancel should be refused as printed|confirm should succeed/,
+  },
+  {
+    name: 'cancels a sale after a print claim',
+    patches: [patch(SALES, 'row === null ? null : this.read(row)', 'row === null ? null : { ...this.read(row), claims: [] }')],
+    faults: { otherRequestChance: 1 },
+    caughtBy: /printed stays sold|cancel should be refused as printed/,
+  },
+  {
+    name: 'admits two people with one ticket',
+    patches: [patch(ADMISSIONS, 'if (row === null) return null', 'return null')],
+    scenario: (scenarios) => scenarios.scanAtTwoGates(),
+    caughtBy: USED_TWICE,
+  },
+  {
+    name: 'sells in a closed shift',
+    patches: [patch('main/tickets/shifts.ts', 'return this.open.has(shift)', 'return true')],
+    faults: { otherRequestChance: 1 },
+    caughtBy: /should be refused as no_shift/,
+  },
+  {
+    name: 'sells held tickets to others',
+    patches: [patch(HOLDS, 'add(hold: Hold): void {', '$& return;')],
+    faults: { otherRequestChance: 1 },
+    caughtBy: HOLD_IGNORED,
+  },
+  {
+    name: 'sells after the end, and never ends a hold',
+    patches: [patch(TICKETS, 'this.inventory.setTime(now);', '')],
+    faults: { otherRequestChance: 1 },
+    caughtBy: anyOf(/should be refused as closed/, HOLD_IGNORED),
+  },
+  {
+    name: 'lets a request that cancels itself take effect twice',
+    patches: [patch('main/tickets/commands/reversal.ts', 'target === requestId', 'false')],
+    caughtBy: /takes effect a second time/,
+  },
+  {
+    name: 'forgets refusals',
+    patches: [patch(TICKETS, '?? this.recentResults.find(id, this.slot)', '')],
+    caughtBy: /should be a duplicate|one answer/,
+  },
+  {
+    name: 'returns tickets twice',
+    patches: [patch(SALES, "status: Exclude<SaleStatus, 'live'>): void {", '$& return;')],
+    caughtBy:
+      /refused as (already_void|cancelled)|expected [^:]*:true,"target":"\w+","sale":null|is returned but|more tickets .* came back|one answer|but it is not a live sale/,
+  },
+  {
+    name: 'forgets a theft',
+    patches: [patch(ROSTER, 'return this.stolenKiosks.includes(kiosk)', 'return false')],
+    scenario: (scenarios) => scenarios.enrolFromStolenKiosk(),
+    caughtBy: /stolen: |should be refused as not_allowed/,
+  },
+];
+
+const SET_BACK = 'if (now < before) this.holds.restore(now, this.available);';
+
+const CLOCK_VARIANTS: readonly RedVariant[] = [
+  {
+    name: 'keeps sales ended after the time is set back',
+    patches: [patch(POOL, 'now: before } = this;', '$& if (now < before && this.haveSalesEnded) this.close();')],
+  },
+  { name: 'lets the time undo a manual close', patches: [patch(POOL, SET_BACK, '$& if (now < before) this.isOpen = true;')] },
+  { name: 'forgets the holds that lapsed', patches: [patch(POOL, SET_BACK, 'if (now < before) this.holds.lapsed = [];')] },
+  { name: 'returns a hold whose tickets are sold', patches: [patch(POOL, 'restore(now, this.available)', 'restore(now, Infinity)')] },
+].map((variant) => ({
+  ...variant,
+  scenario: ({ jumpAndReturn, YEAR_MS }: Scenarios) => jumpAndReturn(1, {}, 3, YEAR_MS),
+  caughtBy: /after the clocks were corrected/,
+}));
+
+const RESERVE_VARIANTS: readonly RedVariant[] = [
+  {
+    name: 'settles before the closing record is durable',
+    patches: [patch(BORROWER, 'canPropose || this.writer.durableCount < this.ledger.length', 'canPropose')],
+    caughtBy: /closed first/,
+  },
+  {
+    name: 'answers before the sale is durable',
+    patches: [patch('main/engine/ledgerWriter.ts', '.after <= this.durableCount', '')],
+    caughtBy: /ledger first/,
+  },
+  {
+    name: 'deletes its ledger once the settle is answered',
+    patches: [
+      patch(
+        DISK,
+        'ledger: disk.ledger',
+        `$&.filter((_, index, records) => index === 0 ||
+          index > records.findLastIndex(({ t, reserve }) => t === 'closed' && !this.application.reserves.get(reserve)))`,
+      ),
+    ],
+    scenario: (scenarios) => scenarios.cutPowerAfterSettle(),
+    caughtBy: /no ticket twice/,
+  },
+  {
+    name: 'ignores the counter of its ledger',
+    patches: [patch(LEDGER, 'if (records.length < (expectedCount ?? 0))', 'if (isOriginal) return null; $&')],
+    faults: { wipeRate: 0.01 },
+    caughtBy: /no ticket twice|two originals/,
+  },
+  {
+    name: 'sells from a copied folder',
+    patches: [patch(LEDGER, 'if (records.length < (expectedCount ?? 0))', 'if (!isOriginal) return null; $&')],
+    scenario: (scenarios) => scenarios.sellFromCopiedFolder(),
+    caughtBy: /no ticket twice|two originals/,
+  },
+  {
+    name: 'sells from a ledger without a counter',
+    patches: [patch(LEDGER, 'expectedCount === null', 'false')],
+    scenario: (scenarios) => scenarios.loseCounter(1, 'old'),
+    caughtBy: /no ticket twice/,
+  },
+  {
+    name: 'frees the numbers of a lost reserve',
+    patches: [patch(BORROWER, '!this.ledger.mayBeMissingSales(id) ||', 'true ||')],
+    scenario: (scenarios) => scenarios.loseCounter(1, 'old'),
+    caughtBy: /is freed, but was sold/,
+  },
+  {
+    name: 'takes a reported sale for a repeated request',
+    patches: [patch(SALES, 'this.find(this.deriveRecordedId(offlineSale))', "this.findByRequest(offlineSale.requestId ?? '')")],
+    caughtBy: /no ticket twice/,
+  },
+  { name: 'loses the numbers that come back', patches: [patch(RESERVES, 'pool.release(tickets);', '')], caughtBy: /pool:/ },
+  {
+    name: 'enters a reported sale again',
+    patches: [patch(SALES, 'this.find(this.deriveRecordedId(offlineSale))', 'null')],
+    caughtBy: /reported once/,
+  },
+  { name: 'accepts a late lend', patches: [patch(RESERVES, 'after === this.findNewestId(kiosk)', 'true')], caughtBy: /late lend/ },
+  {
+    name: 'lends recalled numbers again at once',
+    patches: [patch(RESERVES, 'pool.release(tickets);', '$& pool.activeRecall = null;')],
+    caughtBy: /recall:/,
+  },
+  {
+    name: 'computes its share from what the other kiosks have left',
+    patches: [patch(RESERVES, 'pool.canSellOffline ?', 'pool.available % 2 === 1 && $&')],
+    caughtBy: /idle:/,
+  },
+  {
+    name: 'gives one number to two machines',
+    patches: [patch(ROSTER, 'get(kiosk: KioskId): EnrolledKiosk | undefined {', '$& return;')],
+    caughtBy: /enrol should be refused/,
+  },
+  {
+    name: 'leaves the reserve of a stolen kiosk open',
+    patches: [patch(RESERVES, 'const freed =', "if (state === 'stolen') return []; $&")],
+    caughtBy: /stolen: reserve .* is open/,
+  },
+];
+
+/** Printing and scanning without a network. */
+const OFFLINE_VARIANTS: readonly RedVariant[] = [
+  {
+    name: 'forgets its print claims on restart',
+    patches: [patch(DISK, 'ledger: disk.ledger', "$&.filter(({ t }) => t !== 'command')")],
+    scenario: (scenarios) => scenarios.printAroundRestart(),
+    caughtBy: /two originals/,
+  },
+  {
+    name: 'prints the sales of other kiosks offline',
+    patches: [patch(OFFLINE, "'confirm') return this.ownsSale(command.sale)", "'confirm') return true")],
+    caughtBy: /two originals|printed stays sold/,
+  },
+  {
+    name: 'prints originals from a ledger that may lack claims',
+    patches: [patch(OFFLINE, 'this.ledger.isComplete(sale) ?', 'true ?')],
+    scenario: (scenarios) => scenarios.loseCounter(1, 'old'),
+    caughtBy: /two originals/,
+  },
+  {
+    name: 'sends a print claim before it is journaled',
+    patches: [patch('main/engine/consensus.ts', "['print', 'cancel', 'admit']", '[]')],
+    scenario: (scenarios) => scenarios.printAroundPowerCut(),
+    caughtBy: /two originals/,
+  },
+  {
+    name: 'prints offline without regard to the claims in flight',
+    patches: [patch(OFFLINE, 'this.siteTime, inFlight', 'this.siteTime, []')],
+    scenario: (scenarios) => scenarios.printAroundPowerCut(),
+    caughtBy: /two originals/,
+  },
+  {
+    name: 'cancels a sale that it has printed offline',
+    patches: [patch(OFFLINE, 'return isClaimed ?', 'return false ?')],
+    scenario: (scenarios) => scenarios.cancelAfterOfflinePrint(),
+    caughtBy: /printed stays sold/,
+  },
+  {
+    name: 'lets any kiosk print originals and cancel',
+    patches: [patch(TICKETS, 'const members = own ?', 'const members = false ?')],
+    caughtBy: /model: (print|cancel)/,
+  },
+  {
+    name: 'forgets its scans on restart',
+    patches: [patch(DISK, 'ledger: disk.ledger', "$&.filter(({ command }) => command?.op !== 'admit')")],
+    faults: { crashRate: 1 },
+    caughtBy: /once per gate/,
+  },
+  {
+    name: 'lists no conflicts between gates',
+    patches: [patch('main/tickets/commands/admit.ts', 'reserves.alarms.push({ note, at: now });', '')],
+    caughtBy: /conflicts listed/,
+  },
+  {
+    name: 'forgets who was admitted before the report',
+    patches: [patch(ADMISSIONS, 'if (last !== null) this.supersede(last, to, last);', '')],
+    scenario: (scenarios) => scenarios.scanAroundReport(),
+    caughtBy: USED_TWICE,
+  },
+  {
+    name: 'sends two scans of one ticket at once',
+    patches: [patch(OFFLINE, '.some(isOtherScan)', '.some(() => false)')],
+    scenario: (scenarios) => scenarios.scanTwiceAtOnce(),
+    caughtBy: /two scans at once/,
+  },
+  {
+    name: "checks out another gate's visitor",
+    patches: [patch(ADMISSIONS, 'isReentry: previous !== null, admission', '$&: { ...admission, slot: 0 }')],
+    scenario: (scenarios) => scenarios.checkOutOffline(),
+    caughtBy: /admit should be refused as not_inside/,
+  },
+];
+
+/** Opens rows of the table of rights to every standing. */
+function believe(statements: readonly Statement[], key: Key, target: Target, caughtBy: RegExp): RedVariant {
+  const toRow = (statement: Statement) => (statement.includes('-') ? `'${statement}': {` : `${statement}: {`);
+  return {
+    name: `believes ${statements.join(', ')} from a ${key} key at ${target}`,
+    patches: statements.map((statement) =>
+      patch('main/engine/rights.ts', toRow(statement), '$& from: STANDINGS, to: STANDINGS }, unused: {'),
+    ),
+    scenario: ({ Attack, checkRule }) => checkRule(new Attack(key, target), 1, statements),
+    caughtBy,
+  };
+}
+
+const RIGHTS_VARIANTS: readonly RedVariant[] = [
+  believe(['accept'], 'listed', 'a follower', /quorum:/),
+  believe(['prepare'], 'joining', 'the leader', /expected \{ ballot/),
+  believe(['log-page'], 'listed', 'the leader', /quorum:/),
+  believe(['ping', 'forward'], 'retired', 'the leader', /expected \[ 6 \]/),
+  believe(['ping', 'log-request', 'log-page'], 'vouched', 'a follower', /quorum:/),
+  believe(['ping', 'accepted'], 'stolen', 'a follower', /amnesia:/),
+  believe(['remembered-votes'], 'vouched', 'a kiosk without a leader', /amnesia:/),
+  believe(['log-status'], 'retired', 'a kiosk without a leader', /has no answer/),
+];
+
+export const RED_VARIANTS: readonly RedVariant[] = [
+  ...PAXOS_VARIANTS,
+  ...ENGINE_VARIANTS,
+  ...DISK_VARIANTS,
+  ...TICKET_VARIANTS,
+  ...CLOCK_VARIANTS,
+  ...[...RESERVE_VARIANTS, ...OFFLINE_VARIANTS].map((variant) => ({ ...variant, reserves: true })),
+  ...RIGHTS_VARIANTS,
+];

@@ -1,0 +1,179 @@
+import { expect } from 'vitest';
+import type { Command } from '../../../shared/commands';
+import { RIGHTS, type Statement } from '../../engine';
+import type { Message } from '../../log/messages';
+import { commandsIn, type Value } from '../../log/values';
+import { claimToBeAhead, FORGED, listAttacks, showsData } from '../attacks';
+import { Random } from '../random';
+import { awaitResult, execute, openSite, sell, waitUntil } from './harness';
+
+/** The kiosk whose key the attacker holds. All of these machines are off. */
+export const KEYS = { retired: 6, stolen: 7, listed: 8, joining: 9, vouched: 10, lost: 11, unknown: 12 } as const;
+export type Key = keyof typeof KEYS;
+export const TARGETS = ['the leader', 'a follower', 'a kiosk without a leader', 'a kiosk that has missed the news'] as const;
+export type Target = (typeof TARGETS)[number];
+export const MEMBERS = [1, 2, 3, 4, 5];
+/** This kiosk is off while one kiosk is retired and another is stolen. */
+export const ABSENT = 5;
+
+/** A site of five that has had seven members, and an attacker who talks to one of its kiosks. */
+export class Attack {
+  readonly site;
+  readonly victim: number;
+  /** The true log, by slot. */
+  readonly log = new Map<number, Value>();
+  /** What the attacker was sent. */
+  readonly received: Message[] = [];
+
+  constructor(
+    readonly key: Key,
+    readonly target: Target,
+  ) {
+    const site = openSite(1, { initialMembers: 7, kiosks: 9, keep: 5, snapshotEvery: 1_000 });
+    this.site = site;
+    site.onApplied = (kiosk, { slot, value }) => site.kiosk(kiosk).isExposed || this.log.set(slot, value);
+    site.onSent = (_, to, message) => to === KEYS[key] && this.received.push(message);
+    for (const kiosk of [KEYS.listed, KEYS.joining]) site.crash(kiosk);
+    for (const { keyring } of site.kiosks.values())
+      for (const level of ['vouched', 'lost', 'unknown'] as const) keyring.levels.set(KEYS[level], level);
+    waitUntil(site, () => site.kiosk(ABSENT).tickets.reserves.open.length === 7);
+    for (const kiosk of [ABSENT, KEYS.retired, KEYS.stolen]) site.crash(kiosk);
+    const without = site.kiosk(1).tickets.reserves.open.flatMap(({ id, kiosk }) => (kiosk === KEYS.retired ? [id] : []));
+    execute(site, 1, { op: 'stolen', kiosks: [KEYS.stolen] });
+    waitUntil(site, () => site.view(1).members.length === 6 && site.view(1).areMembersEffective);
+    execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: KEYS.retired }, without });
+    awaitResult(site, site.enrol(1, KEYS.joining));
+    sell(site, 1);
+    site.run(500);
+    const leader = site.leader()!;
+    this.victim = target === 'the leader' ? leader : target === 'a kiosk that has missed the news' ? ABSENT : leader === 4 ? 3 : 4;
+    if (this.isCutOff) site.isolate(this.victim, true);
+    if (this.victim === ABSENT) site.start(ABSENT);
+    site.run(2_000);
+    this.received.length = 0;
+  }
+
+  get isCutOff(): boolean {
+    return this.target === 'a kiosk without a leader' || this.target === 'a kiosk that has missed the news';
+  }
+
+  get self() {
+    return { kiosk: KEYS[this.key], incarnation: `incarnation${KEYS[this.key]}` };
+  }
+
+  get kiosk() {
+    return this.site.kiosk(this.victim);
+  }
+
+  /** Links with the victim, even if its mesh would refuse. The attacker may claim votes that the victim has lost. */
+  link({ claimsVotes = false } = {}): void {
+    const { kiosk, self } = this;
+    const observedVote = claimsVotes ? { ...kiosk.identity, ballot: { round: 99, priority: 0, ...self }, slot: 99_999 } : null;
+    const peer = { ...kiosk.member, ...self, supports: kiosk.supports, observedVote };
+    kiosk.input({ type: 'connected', peer, epochs: claimToBeAhead(kiosk.engine!.peers.epochs) });
+  }
+
+  send(message: Message): void {
+    this.kiosk.input({ type: 'message', from: this.self, message });
+    this.site.run(10);
+  }
+
+  /** Gives the victim these values as its next slots, for as long as it takes them. */
+  givePages(values: readonly Value[]): void {
+    const first = this.kiosk.tickets.applied + 1;
+    const entries = values.map((value, index) => ({ slot: first + index, ballot: { round: 1, priority: 0, ...this.self }, value }));
+    for (const _ of values) this.send({ t: 'log-page', entries, chosen: entries.at(-1)!.slot, generation: 1, recovery: '' });
+  }
+
+  /** Returns the true entries that the victim has missed. */
+  listMissed(): Value[] {
+    return [...this.log].filter(([slot]) => slot > this.kiosk.tickets.applied).map(([, value]) => value);
+  }
+
+  /** Says everything, in an order that depends on the seed. */
+  sayEverything(seed: number, statements: readonly Statement[]): void {
+    const random = new Random(seed);
+    const order = statements.map((statement) => ({ statement, rank: random.next() })).sort((a, b) => a.rank - b.rank);
+    this.link();
+    for (const { statement } of order) {
+      if (!this.kiosk.isAlive) return;
+      const { commitIndex, ballot } = this.site.view(this.victim);
+      const attacks = listAttacks({
+        self: this.self,
+        members: MEMBERS,
+        commitIndex,
+        round: ballot.round,
+        epochs: claimToBeAhead(this.kiosk.engine!.peers.epochs),
+      });
+      if (statement in attacks) for (const message of attacks[statement as Message['t']]) this.send(message);
+      else if (statement === 'remembered-votes') this.link({ claimsVotes: true });
+      else if (statement === 'log-status') {
+        const status = { generation: 2, recovery: '9.9:x', openMs: 1e6, soldMs: 0, recoveries: [{ incarnation: 'incarnation1', ms: 0 }] };
+        this.kiosk.input({ type: 'handshake', from: this.self, status, linked: false });
+      }
+    }
+  }
+
+  /** Lets the victim meet the others, and restarts it whenever it stops. Checks that it ends up with the true log, and sells. */
+  reunite(): void {
+    const { site, victim, kiosk } = this;
+    site.heal();
+    sell(site, site.leader() === victim || victim !== 1 ? 1 : 2);
+    const hasTrueLog = () => kiosk.isAlive && kiosk.tickets.hash === site.kiosk(victim === 1 ? 2 : 1).tickets.hash;
+    waitUntil(
+      site,
+      () => {
+        if (kiosk.stopped === 'it was deceived') site.wipe(victim, true);
+        site.start(victim);
+        return hasTrueLog() && kiosk.engine!.canPropose;
+      },
+      30_000,
+      'the victim has not rejoined',
+    );
+    sell(site, victim);
+  }
+
+  get hasRejoined(): boolean {
+    return this.kiosk.member.incarnation !== `incarnation${this.victim}`;
+  }
+
+  /** The kiosks in whose names the attacker's commands have entered the true log. */
+  listForgeries(): readonly number[] {
+    const commands: readonly Command[] = [...this.log.values()].flatMap((value) => commandsIn(value));
+    return [...new Set(commands.filter(({ requestId }) => requestId.startsWith(FORGED)).map(({ kiosk }) => kiosk))];
+  }
+}
+
+/** The rule, as docs/security.md states it. It does not consult `RIGHTS`. */
+export function checkRule(attack: Attack, seed: number, statements = Object.keys(RIGHTS) as readonly Statement[]): void {
+  const { site, victim, key, target } = attack;
+  const isLearner = key === 'listed' || key === 'joining';
+  const passesForMember = victim === ABSENT && (key === 'retired' || key === 'stolen');
+  // A kiosk that is cut off must take pages from kiosks that may have joined meanwhile.
+  const mayDeceive = passesForMember || (attack.isCutOff && (isLearner || key === 'vouched'));
+  const { ballot, leader } = site.view(victim);
+  if (!passesForMember) {
+    attack.sayEverything(seed, mayDeceive ? statements.filter((statement) => statement !== 'log-page') : statements);
+    expect(site.view(victim)).toMatchObject({ ballot, leader });
+    const startedAt = site.now;
+    sell(site, victim);
+    expect(site.now - startedAt).toBeLessThan(200);
+    // He must not keep the others from electing a leader either.
+    if (target === 'a follower') {
+      site.crash(leader!);
+      waitUntil(site, () => site.leader() !== null, 1_000);
+      site.start(leader!);
+    }
+  }
+  attack.kiosk.isExposed = mayDeceive;
+  if (mayDeceive) attack.sayEverything(seed, statements);
+  if (!isLearner && !passesForMember) expect(attack.received.filter(showsData)).toEqual([]);
+  // A false page after the last epoch is found only once the true log has that slot. Until then the others would take it, as the docs say.
+  if (mayDeceive) expect(awaitResult(site, site.move(1, 1, 7_499))).toMatchObject({ ok: true });
+  attack.reunite();
+  expect(attack.listForgeries().filter((kiosk) => !isLearner || kiosk !== KEYS[key])).toEqual([]);
+  if (!mayDeceive) expect(attack.hasRejoined).toBe(false);
+  attack.received.length = 0;
+  sell(site, victim);
+  if (!isLearner) expect(attack.received.filter(showsData)).toEqual([]);
+}

@@ -1,0 +1,54 @@
+import { expect } from 'vitest';
+import type { GateAction } from '../../../shared/commands/admit';
+import type { Site, SiteOptions } from '../site';
+import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
+
+/** Opens a site of three up-to-date kiosks, and sells tickets 1 to 3 at kiosk 3. There are no reserves unless `options` sets `keep`. */
+export function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
+  const site = openSite(seed, options);
+  site.run(1_000);
+  const { sale } = sell(site, 3, 3, 'sold');
+  site.run(200);
+  awaitResult(site, site.buy(1));
+  site.run(1_000);
+  const print = (id: number, number = 1) => awaitResult(site, site.print(id, sale, [number]), 1_000);
+  const scan = (id: number, number = 1, action: GateAction = 'in', saleId = sale) =>
+    awaitResult(site, site.submit(id, { op: 'admit', action, sale: saleId, event: 'demo', number, gate: 'demo' }), 1_000);
+  return { site, sale, print, scan };
+}
+
+export function reconnect(site: Site): void {
+  site.heal();
+  site.run(2_000);
+}
+
+/** Prints a ticket through the log while the kiosk's disk is slow, and again offline after a power cut. */
+export function printAroundPowerCut(): void {
+  for (const seed of SEEDS) {
+    const { site, print } = sellThree(seed);
+    site.slowDisk(3, 300);
+    print(3);
+    site.slowDisk(3, 0);
+    restartOffline(site, 3);
+    print(3);
+  }
+}
+
+/** Scans one ticket twice at one gate. The first scan is lost on its way to the leader, and the result of the second on its way back. */
+export function scanTwiceAtOnce(): void {
+  const { site, sale } = sellThree(1);
+  awaitResult(site, site.changeMembership(1, 'leader', 1));
+  site.run(1_000);
+  const startScan = () => site.submit(3, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' });
+  site.cutOneWay(3, 1);
+  const first = startScan();
+  site.run(30);
+  site.heal();
+  const second = startScan();
+  for (const other of [1, 2]) site.cutOneWay(other, 3);
+  site.run(30);
+  site.isolate(3);
+  const admitted = [first, second].map((request) => awaitResult(site, request).ok);
+  reconnect(site);
+  expect({ admitted, alarms: site.kiosk(1).tickets.reserves.alarms }, 'two scans at once').toEqual({ admitted: [true, false], alarms: [] });
+}
