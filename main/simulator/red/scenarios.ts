@@ -5,7 +5,7 @@
 import { expect } from 'vitest';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
 import { ballot, batch } from '../../paxos/fixtures';
-import { awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
+import { awaitResult, execute, openSite, restartOffline, SEEDS, sell } from '../scenarios/harness';
 import { reconnect, sellThree } from '../scenarios/offline';
 
 export { runRandomSimulation } from '../run';
@@ -61,7 +61,16 @@ export function restoreOlderDisk(): void {
   site.run(2_000);
 }
 
-export function enrolFromStolenKiosk(): void {
+export function enrolTwoMachines(): void {
+  const site = openSite(1);
+  for (const inviter of [1, 2]) awaitResult(site, site.enrol(inviter, 4));
+}
+
+export function stealKioskWithReserve(): void {
+  execute(isolateWithReserve(), 1, { op: 'stolen', kiosks: [3] });
+}
+
+export function enrolStolenKiosk(): void {
   const site = openSite(1);
   execute(site, 1, { op: 'stolen', kiosks: [4] });
   awaitResult(site, site.enrol(1, 4));
@@ -76,22 +85,24 @@ function isolateWithReserve() {
   return site;
 }
 
-/** Kiosk 3 loses power as it applies the `settle` of its reserve. It restarts offline, with a log in which the reserve is still open. */
+/**
+ * Kiosk 3 loses power as it applies the `settle` of its reserve. It restarts offline, with a log in which the reserve is still open. The
+ * seed decides whether the ledger's `ended` record has reached the disk.
+ */
 export function cutPowerAfterSettle(): void {
-  const site = openSite(1, { keep: 10, capacity: 100 });
-  site.run(5_000);
-  const { id } = site.kiosk(3).tickets.reserves.open.find(({ kiosk }) => kiosk === 3)!;
-  site.onApplied = (kiosk) => {
-    if (kiosk !== 3 || site.kiosk(3).tickets.reserves.get(id) !== undefined) return;
-    site.onApplied = () => {};
-    site.runLater(0, () => restartOffline(site, 3));
-  };
-  // The last of these buys recall the reserves.
-  for (let sale = 0; sale < 10; sale += 1) site.buy(1, 10);
-  site.run(3_000);
-  site.buy(3);
-  site.run(3_000);
-  reconnect(site);
+  for (const seed of SEEDS) {
+    const site = openSite(seed, { keep: 10 });
+    site.run(2_000);
+    site.onApplied = (kiosk) => {
+      if (kiosk !== 3 || site.kiosk(3).tickets.reserves.open.some((reserve) => reserve.kiosk === 3)) return;
+      site.onApplied = () => {};
+      site.runLater(0, () => restartOffline(site, 3));
+    };
+    execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', keep: 0 } });
+    site.run(2_000);
+    site.buy(3);
+    site.run(2_000);
+  }
 }
 
 export function sellFromCopiedFolder(): void {
@@ -122,6 +133,11 @@ export function cancelAfterOfflinePrint(): void {
   site.cancel(3, 'sold');
   site.run(100);
   reconnect(site);
+}
+
+export function refundTwice(): void {
+  const { site, sale } = sellThree(1);
+  for (const kiosk of [1, 2]) awaitResult(site, site.void(kiosk, sale));
 }
 
 export function scanAtTwoGates(): void {

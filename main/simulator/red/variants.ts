@@ -156,13 +156,13 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   {
     name: 'returns tickets twice',
     patches: [patch(SALES, "status: Exclude<SaleStatus, 'live'>): void {", '$& return;')],
-    caughtBy:
-      /refused as (already_void|cancelled)|expected [^:]*:true,"target":"\w+","sale":null|is returned but|more tickets .* came back|one answer|but it is not a live sale/,
+    scenario: (scenarios) => scenarios.refundTwice(),
+    caughtBy: /refused as already_void|is returned but/,
   },
   {
     name: 'forgets a theft',
     patches: [patch(ROSTER, 'return this.stolenKiosks.includes(kiosk)', 'return false')],
-    scenario: (scenarios) => scenarios.enrolFromStolenKiosk(),
+    scenario: (scenarios) => scenarios.enrolStolenKiosk(),
     caughtBy: /stolen: |should be refused as not_allowed/,
   },
 ];
@@ -256,11 +256,13 @@ const RESERVE_VARIANTS: readonly RedVariant[] = [
   {
     name: 'gives one number to two machines',
     patches: [patch(ROSTER, 'get(kiosk: KioskId): EnrolledKiosk | undefined {', '$& return;')],
+    scenario: (scenarios) => scenarios.enrolTwoMachines(),
     caughtBy: /enrol should be refused/,
   },
   {
     name: 'leaves the reserve of a stolen kiosk open',
     patches: [patch(RESERVES, 'const freed =', "if (state === 'stolen') return []; $&")],
+    scenario: (scenarios) => scenarios.stealKioskWithReserve(),
     caughtBy: /stolen: reserve .* is open/,
   },
 ];
