@@ -8,9 +8,10 @@ import { startDisplay, windowEnvironment } from './start/display.mjs';
 
 const HELP = `npm run nightly [-- --minutes 30]
 
-Long versions of the tests and the benches, one after another. They take about 145 minutes, of which 90 are simulation:
+Long versions of the tests and the benches, one after another. They take up to 205 minutes, of which 90 are simulation:
 
   simulation  random seeds for this many minutes, then as long with reserves, and as long with gray failures
+  spec        every state of the specifications in large bounds, for at most an hour
   nemesis     20 runs of 20 s with real kiosks, cuts of every minority of three and of five kiosks, and 10 runs with reserves
   fuzz        1,000,000 malformed frames and messages to a running kiosk
   clicks      15 minutes of random clicks and keys in a kiosk's window
@@ -27,6 +28,7 @@ function listParts(minutes) {
     ['simulation', builtProgramPath('simulate'), '--minutes', minutes],
     ['simulation with reserves', builtProgramPath('simulate'), '--reserves', '--minutes', minutes],
     ['simulation of gray failures', builtProgramPath('simulate'), '--gray', '--minutes', minutes],
+    ['specification', builtProgramPath('simulate'), '--spec'],
     ['nemesis', builtProgramPath('nemesis'), '--runs', '20', '--seconds', '20'],
     ['cuts of three', builtProgramPath('nemesis'), '--cuts', '3'],
     ['cuts of five', builtProgramPath('nemesis'), '--cuts', '5'],

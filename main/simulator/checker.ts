@@ -13,11 +13,14 @@ import { ALPHA } from '../paxos';
 import { Model, matches } from '../tickets/testing/model';
 import type { SimulatedKiosk } from './kiosk';
 import { ReserveChecker } from './reserveChecker';
-import { assertRule, Violation } from './violation';
+import { isMajority } from './spec/paxos';
+import { nameOf, PaxosConformance } from './spec/paxosConformance';
+import { assertRule } from './violation';
 
 interface ChosenEntry {
-  readonly value: string;
   readonly hash: string;
+  /** The members that the entry names, if any. */
+  readonly members: readonly Member[];
 }
 
 interface DurableState {
@@ -26,14 +29,20 @@ interface DurableState {
   commitIndex: number;
 }
 
-/** Observes the whole site and checks the rules of `docs/protocol.md` after every step, independently of the replica's own logic. */
+/**
+ * Observes the whole site, independently of the replica's own logic. It checks every step against the specification in `spec/`, and adds
+ * the rules that the specification leaves out: those about messages, restarts, the bootstrap, the application's state and clients.
+ */
 export class Checker {
+  private readonly paxos = new PaxosConformance();
   private readonly chosen: ChosenEntry[] = [];
-  private configurations: { readonly from: number; readonly members: readonly Member[]; readonly isMembershipChange: boolean }[] = [];
   /** The kiosk that is being recovered, and therefore decides without a majority. */
   private recoveringKiosk: SimulatedKiosk | null = null;
-  /** The acceptances that are on disk. For each slot, it maps a ballot and value to the voters that accepted them. */
-  private readonly acceptances = new Map<number, Map<string, Set<string>>>();
+  /**
+   * For each incarnation, the records of a write that a crash cut short, and the journal's length with them. The high-water mark does not
+   * cover them, so an older copy of the disk may take them back unnoticed. They become steps once the kiosk writes or votes again.
+   */
+  private readonly tornWrites = new Map<string, { readonly records: readonly JournalRecord[]; readonly written: number }>();
   private readonly durableStates = new Map<string, DurableState>();
   private readonly signatures = new Set<string>();
   private readonly sentPromises = new Map<string, Ballot>();
@@ -41,8 +50,6 @@ export class Checker {
   private readonly ballotOwners = new Map<string, object>();
   /** For each request id, how many attempts may still take effect. An attempt is counted until its client is told that it failed. */
   private readonly attemptCounts = new Map<string, number>();
-  /** The commit index that each incarnation has on disk. */
-  private readonly commitIndexes = new Map<string, number>();
   private version = 0;
   readonly model = new Model();
   readonly reserves = new ReserveChecker(this.model);
@@ -63,6 +70,13 @@ export class Checker {
     return this.configurations.at(-1)?.members ?? [];
   }
 
+  /** The configurations in the slots that some kiosk has applied, oldest first. */
+  private get configurations() {
+    return this.paxos.configurations
+      .filter(({ slot }) => slot <= this.length)
+      .map(({ slot, from }) => ({ slot, from, members: this.chosen[slot - 1]!.members }));
+  }
+
   /** Whether a kiosk is stolen, or is no member although it has been one. */
   isBarred(id: number): boolean {
     const includes = (members: readonly Member[]) => members.some(({ kiosk }) => kiosk === id);
@@ -77,58 +91,50 @@ export class Checker {
   canDecide(kiosks: readonly SimulatedKiosk[]): boolean {
     const voters = new Set(kiosks.map(voterKey));
     const activeConfigurations = this.configurations.filter(
-      (_, index) => (this.configurations[index + 1]?.from ?? Number.POSITIVE_INFINITY) > this.length,
+      (_, index, all) => (all[index + 1]?.from ?? Number.POSITIVE_INFINITY) > this.length,
     );
-    return this.length > 0 && activeConfigurations.every(({ members }) => hasMajority(members, voters));
+    return this.length > 0 && activeConfigurations.every(({ members }) => isMajority(members.map(nameOf), (node) => voters.has(node)));
   }
 
-  onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[]): void {
+  /** @param isTorn whether a crash has cut the write short, so that the kiosk was not told of it */
+  onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[], isTorn: boolean): void {
     const voter = voterKey(kiosk);
     const durable = this.durableState(kiosk);
     for (const record of records) {
       if (record.t === 'sign') this.signatures.add(`${voter} ${canonicalJson(record.founding)}`);
       if (record.t === 'promise' || record.t === 'accept') durable.promised = maxBallot(durable.promised, record.ballot);
-      if (record.t === 'chosen') {
-        durable.commitIndex = Math.max(durable.commitIndex, record.slot);
-        this.raiseCommitIndex(voter, record.slot);
-      }
+      if (record.t === 'chosen') durable.commitIndex = Math.max(durable.commitIndex, record.slot);
       if (record.t === 'accept' || record.t === 'learn') durable.acceptedBallots.set(record.slot, record.ballot);
-      if (record.t !== 'accept') continue;
-      if (record.value.kind === 'configuration') this.proposedChanges.add(`${record.slot} ${canonicalJson(record.value)}`);
-      const votersByProposal = this.acceptances.get(record.slot) ?? new Map<string, Set<string>>();
-      this.acceptances.set(record.slot, votersByProposal);
-      const key = `${ballotKey(record.ballot)} ${canonicalJson(record.value)}`;
-      votersByProposal.set(key, (votersByProposal.get(key) ?? new Set()).add(voter));
+      if (record.t === 'accept' && record.value.kind === 'configuration')
+        this.proposedChanges.add(`${record.slot} ${canonicalJson(record.value)}`);
     }
+    this.tornWrites.set(voter, { records: [...(this.tornWrites.get(voter)?.records ?? []), ...records], written: kiosk.disk.written });
+    if (!isTorn) this.takeSteps(kiosk);
+  }
+
+  private takeSteps(kiosk: SimulatedKiosk): void {
+    for (const record of this.tornWrites.get(voterKey(kiosk))?.records ?? []) this.paxos.onDurable(kiosk, record);
+    this.tornWrites.delete(voterKey(kiosk));
   }
 
   onApplied(kiosk: SimulatedKiosk, entry: AppliedEntry): void {
-    const { slot, results, hash } = entry;
-    const value = canonicalJson(entry.value);
+    const { slot, value, results, hash } = entry;
+    if (kiosk === this.recoveringKiosk) this.paxos.onRecovered(kiosk, slot, value);
+    else this.paxos.onApplied(kiosk, slot, value);
     const chosenEntry = this.chosen[slot - 1];
-    if (chosenEntry === undefined) {
-      assertRule(
-        slot === this.chosen.length + 1,
-        'order',
-        `kiosk ${kiosk.id} is the first to apply slot ${slot}, before slot ${this.chosen.length + 1}`,
-      );
-      this.checkQuorum(kiosk, entry, value);
-      this.chosen.push({ value, hash });
-      this.learn(entry);
-      this.checkResults(entry, results);
-      if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
+    if (chosenEntry !== undefined) {
+      assertRule(chosenEntry.hash === hash, 'equal state', `kiosk ${kiosk.id} has another state hash at slot ${slot}`);
       return;
     }
-    assertRule(
-      chosenEntry.value === value,
-      'one value per slot',
-      `slot ${slot} was ${chosenEntry.value}, and kiosk ${kiosk.id} applies ${value}`,
-    );
-    assertRule(chosenEntry.hash === hash, 'equal state', `kiosk ${kiosk.id} has another state hash at slot ${slot}`);
+    if (value.kind === 'founding') this.checkSignatures(kiosk, value);
+    if ('version' in value) this.version = value.version;
+    this.chosen.push({ hash, members: 'members' in value ? value.members : [] });
+    this.checkResults(entry, results);
+    if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {
-    this.reserves.onSend(kiosk, message);
+    this.reserves.onSend(message);
     switch (message.t) {
       case 'promise':
       case 'prepare':
@@ -158,6 +164,7 @@ export class Checker {
         );
         return;
       case 'held':
+        this.takeSteps(kiosk);
         assertRule(
           Math.max(this.durableState(kiosk).commitIndex, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
           'durable first',
@@ -166,8 +173,7 @@ export class Checker {
         return;
       case 'accept':
         for (const { slot, value } of message.entries) {
-          assertRule(slot <= kiosk.applied + ALPHA, 'window', `kiosk ${kiosk.id} proposes slot ${slot} with ${kiosk.applied} applied`);
-          this.checkBarrier(kiosk, slot);
+          this.paxos.onProposed(kiosk, slot, message.ballot, value);
           if (value.kind === 'configuration') this.checkSingleChange(kiosk, message.ballot, slot, canonicalJson(value));
         }
         return;
@@ -177,7 +183,6 @@ export class Checker {
 
   /** Checks that an installed snapshot has the same state hash as the log had at the snapshot's slot. */
   onSnapshotInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
-    this.raiseCommitIndex(voterKey(kiosk), snapshot.slot);
     assertRule(
       this.chosen[snapshot.slot - 1]?.hash === snapshot.hash,
       'equal state',
@@ -185,7 +190,7 @@ export class Checker {
     );
   }
 
-  /** Runs `recover`, which begins a new generation, with the quorum check suspended for this kiosk. */
+  /** Runs `recover`, which begins a new generation, and so is exempt from the specification. */
   runRecovery(kiosk: SimulatedKiosk, recover: () => void): void {
     assertRule(kiosk.tickets.applied === this.length, 'recovery', `kiosk ${kiosk.id} does not have everything that was chosen`);
     this.recoveringKiosk = kiosk;
@@ -210,6 +215,11 @@ export class Checker {
 
   /** A restarted kiosk must remember every promise that it sent. */
   onRestart(kiosk: SimulatedKiosk): void {
+    this.reserves.onLedger(kiosk);
+    const torn = this.tornWrites.get(voterKey(kiosk));
+    const { written } = kiosk.disk;
+    if (torn !== undefined && written < torn.written)
+      this.tornWrites.set(voterKey(kiosk), { records: torn.records.slice(0, written - torn.written), written });
     if (this.votersWithLostData.has(voterKey(kiosk))) return;
     const sentPromise = this.sentPromises.get(voterKey(kiosk)) ?? ZERO_BALLOT;
     const currentPromise = kiosk.engine!.view(0).ballot;
@@ -277,25 +287,9 @@ export class Checker {
   }
 
   /**
-   * Checks the barrier before a new configuration. Nothing may be proposed in the configuration's first slot until a majority of its
-   * members has recorded on disk that all earlier slots are chosen.
-   */
-  private checkBarrier(kiosk: SimulatedKiosk, slot: number): void {
-    const configuration = this.configurations.find(({ from, isMembershipChange }) => isMembershipChange && from === slot);
-    if (configuration === undefined) return;
-    const upToDateMembers = configuration.members.filter(
-      (member) => (this.commitIndexes.get(`${member.kiosk}:${member.incarnation}`) ?? 0) >= slot - 1,
-    );
-    assertRule(
-      2 * upToDateMembers.length > configuration.members.length,
-      'held first',
-      `kiosk ${kiosk.id} proposes slot ${slot}, the first of new members, but only ${upToDateMembers.length} of them hold all earlier slots`,
-    );
-  }
-
-  /**
    * Checks that a leader proposes no new membership change while another is pending, that is, proposed by the same leader or chosen
-   * but not yet in force. Changes adopted from earlier leaders are exempt, because they must be proposed again.
+   * but not yet in force. Changes adopted from earlier leaders are exempt, because they must be proposed again. The specification
+   * does not need this rule, but without it a change would be chosen only to be ignored.
    */
   private checkSingleChange(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
     const proposedSlots = this.changeSlots.get(ballotKey(ballot)) ?? new Set();
@@ -312,8 +306,7 @@ export class Checker {
       `kiosk ${kiosk.id} proposes a change in slot ${slot} while the one in slot ${overlappingSlot} is pending`,
     );
     const newestConfiguration = this.configurations.at(-1);
-    const overlapsChosenChange =
-      newestConfiguration?.isMembershipChange === true && slot > newestConfiguration.from - ALPHA && slot < newestConfiguration.from;
+    const overlapsChosenChange = newestConfiguration !== undefined && slot > newestConfiguration.slot && slot < newestConfiguration.from;
     assertRule(
       !overlapsChosenChange,
       'one change at a time',
@@ -329,6 +322,7 @@ export class Checker {
   }
 
   private checkVote(kiosk: SimulatedKiosk, messageType: string, ballot: Ballot): void {
+    this.takeSteps(kiosk);
     assertRule(!this.votersWithLostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${messageType} after its disk lost data`);
     assertRule(
       compareBallots(this.durableState(kiosk).promised, ballot) >= 0,
@@ -349,45 +343,17 @@ export class Checker {
     if (compareBallots(ballot, previousPromise) > 0) this.sentPromises.set(voter, ballot);
   }
 
-  /** Every slot needs a durable majority of its own configuration in one ballot. Slot 1 needs the signatures of all initial members. */
-  private checkQuorum(kiosk: SimulatedKiosk, { slot, value: entry }: Entry<Shop>, value: string): void {
-    if (entry.kind === 'founding') {
-      for (const member of entry.members) {
-        // The kiosk's own signature need not be on disk yet, because the last member to sign may write it together with slot 1.
-        const hasSigned = this.signatures.has(`${member.kiosk}:${member.incarnation} ${value}`) || member.kiosk === kiosk.id;
-        assertRule(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
-      }
-      return;
+  /** Slot 1 needs the signatures of all initial members. */
+  private checkSignatures(kiosk: SimulatedKiosk, entry: Shop['bootstrap']): void {
+    for (const member of entry.members) {
+      // The kiosk's own signature need not be on disk yet, because the last member to sign may write it together with slot 1.
+      const hasSigned = this.signatures.has(`${nameOf(member)} ${canonicalJson(entry)}`) || member.kiosk === kiosk.id;
+      assertRule(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
     }
-    if (kiosk === this.recoveringKiosk) return;
-    const members = [...this.configurations].reverse().find(({ from }) => from <= slot)?.members ?? [];
-    for (const [key, voters] of this.acceptances.get(slot) ?? []) {
-      if (key.endsWith(` ${value}`) && hasMajority(members, voters)) return;
-    }
-    throw new Violation(
-      `quorum: kiosk ${kiosk.id} applies slot ${slot} (${value.slice(0, 160)}), which no majority of its members ${members.map((member) => member.kiosk).join(' ')} has accepted in one ballot`,
-    );
   }
 
   onSnapshot(kiosk: SimulatedKiosk, slot: number): void {
-    this.raiseCommitIndex(voterKey(kiosk), slot);
-  }
-
-  private raiseCommitIndex(voter: string, slot: number): void {
-    this.commitIndexes.set(voter, Math.max(slot, this.commitIndexes.get(voter) ?? 0));
-  }
-
-  private learn({ slot, value }: Entry<Shop>): void {
-    if ('version' in value) this.version = value.version;
-    if (value.kind === 'founding') this.configurations.push({ from: 1, members: value.members, isMembershipChange: false });
-    // A configuration that was chosen while another was pending changes nothing.
-    if (value.kind === 'configuration' && slot >= this.configurations.at(-1)!.from)
-      this.configurations.push({ from: slot + ALPHA, members: value.members, isMembershipChange: true });
-    if (value.kind === 'recovery') {
-      // A recovery drops the membership changes that were not yet in force.
-      this.configurations = this.configurations.filter(({ from }) => from <= slot);
-      this.configurations.push({ from: slot + 1, members: value.members, isMembershipChange: false });
-    }
+    this.paxos.onSaved(kiosk, slot);
   }
 
   private checkResults({ slot, value }: Entry<Shop>, results: readonly CommandResult[]): void {
@@ -402,16 +368,12 @@ export class Checker {
   }
 }
 
-function hasMajority(members: readonly Member[], voters: ReadonlySet<string>): boolean {
-  return 2 * members.filter((member) => voters.has(`${member.kiosk}:${member.incarnation}`)).length > members.length;
-}
-
 function maxBallot(a: Ballot, b: Ballot): Ballot {
   return compareBallots(a, b) >= 0 ? a : b;
 }
 
 function voterKey(kiosk: SimulatedKiosk): string {
-  return `${kiosk.id}:${kiosk.member.incarnation}`;
+  return nameOf(kiosk.identity);
 }
 
 function ballotKey(ballot: Ballot): string {

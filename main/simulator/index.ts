@@ -3,8 +3,10 @@ import { createIntegerParser } from '../cli/options';
 import { CELLS, describeCell, pickCell, runGray } from './gray';
 import { runRandomSimulation } from './run';
 import { shrink } from './shrink';
+import { exploreLargeBounds } from './spec/exploreLarge';
 
 const DEFAULT_RUNS = 100;
+const DEFAULT_SPEC_MINUTES = 60;
 const TRACE_TAIL_LINES = 60;
 
 interface Options {
@@ -14,6 +16,7 @@ interface Options {
   readonly minutes?: number;
   readonly reserves?: true;
   readonly gray?: true;
+  readonly spec?: true;
   readonly trace?: true;
   readonly shrink?: true;
 }
@@ -109,10 +112,12 @@ const program = createProgram('npm run simulate --')
     '--gray',
     'combine faults that stay on, and check that healthy kiosks serve their customers meanwhile (default: every combination)',
   )
+  .option('--spec', `explore the specifications in large bounds instead, for at most --minutes (default: ${DEFAULT_SPEC_MINUTES})`)
   .option('--trace', 'print the trace of every run')
   .option('--shrink', "with a failing --seed: leave out each kind of fault that isn't needed to break the same rule, and print the rest")
   .action((options: Options) => {
-    process.exitCode = options.gray ? simulateGray(options) : simulate(options);
+    if (options.spec) process.exitCode = exploreLargeBounds(options.minutes ?? DEFAULT_SPEC_MINUTES);
+    else process.exitCode = options.gray ? simulateGray(options) : simulate(options);
   });
 
 void runProgram(program);

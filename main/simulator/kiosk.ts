@@ -27,8 +27,9 @@ export interface World {
   readonly random: Random;
   readonly schedule: Scheduler;
   readonly checker: {
+    readonly reserves: { onLedger(kiosk: SimulatedKiosk): void };
     onRestart(kiosk: SimulatedKiosk): void;
-    onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[]): void;
+    onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[], isTorn: boolean): void;
     onApplied(kiosk: SimulatedKiosk, entry: AppliedEntry): void;
     onSnapshot(kiosk: SimulatedKiosk, slot: Slot): void;
     onSnapshotInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void;
@@ -210,7 +211,7 @@ export class SimulatedKiosk {
 
   /** Simulates a power cut. Any prefix of the current write may have reached the disk. */
   crash(): void {
-    this.store(this.pendingJournalRecords.slice(0, this.random.int(0, this.pendingJournalRecords.length)));
+    this.store(this.pendingJournalRecords.slice(0, this.random.int(0, this.pendingJournalRecords.length)), true);
     if (this.pendingLedgerRecords.length > 0)
       this.storeInLedger(this.pendingLedgerRecords.slice(0, this.random.int(0, this.pendingLedgerRecords.length)));
     this.application = this.tickets;
@@ -405,6 +406,7 @@ export class SimulatedKiosk {
       this.later(this.site.syncMs(this), () => {
         if (this.crashIfDiskFailing()) return;
         this.ledgerCounter = this.disk.ledger.length;
+        this.site.checker.reserves.onLedger(this);
         if (!this.site.crashPoint(this, 'counted')) this.input({ type: 'ledger-appended' });
       });
     });
@@ -480,13 +482,13 @@ export class SimulatedKiosk {
     });
   }
 
-  private store(records: readonly JournalRecord[]): void {
+  private store(records: readonly JournalRecord[], isTorn = false): void {
     if (records.length === 0) return;
     // Pass the records through JSON and the real journal's schema, as writing and reading them would.
     const parsedRecords = records.map((record) => compiledRecordSchema.parse(JSON.parse(JSON.stringify(record))));
     this.disk.records.push(...parsedRecords);
     this.disk.written += parsedRecords.length;
-    this.site.checker.onDurable(this, parsedRecords);
+    this.site.checker.onDurable(this, parsedRecords, isTorn);
   }
 }
 

@@ -4,18 +4,19 @@ import type { LendCommand, LendResult } from '../../shared/commands/lend';
 import type { PrintCommand, PrintResult } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
-import type { ReserveSale, TicketNumbers } from '../../shared/domain/reserves';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import type { Message } from '../log/messages';
 import { commandsIn } from '../log/values';
 import type { Tickets } from '../tickets';
-import { listTickets, type Model } from '../tickets/testing/model';
+import type { Model } from '../tickets/testing/model';
 import type { SimulatedKiosk } from './kiosk';
+import { ReservesConformance, ticketNames } from './spec/reservesConformance';
 import { assertRule } from './violation';
 
 /**
- * Checks the rules of docs/reserves.md that involve a kiosk's ledger. Rules that involve only the log are checked by `Model`. This class
- * sees the results that clients get from ledgers, and each command in log order. The simulated operator writes off only unsold numbers, so
- * no number may ever be sold twice.
+ * Checks the rules of docs/reserves.md that involve a kiosk's ledger. Ticket numbers are checked against the specification in `spec/`, and
+ * rules that involve only the log are checked by `Model`. This class sees the results that clients get from ledgers, and each command in
+ * log order. The simulated operator writes off only unsold numbers, so no number may ever be sold twice.
  */
 export class ReserveChecker {
   /** The offline sales that a client was told about, and those that have reached the log, by sale id. */
@@ -27,10 +28,7 @@ export class ReserveChecker {
   readonly commands: Command[] = [];
   /** The number of commands that were refused with `lent`, which starts a recall. */
   recalls = 0;
-  /** The incarnation that holds each reserve. */
-  private readonly holders = new Map<string | undefined, string>();
-  /** Maps each ticket that was sold offline, but not yet reported to the log, to its sale. */
-  private readonly unreportedTickets = new Map<string, string>();
+  private readonly spec = new ReservesConformance();
   private readonly newestReserves = new Map<number, string>();
   /**
    * Maps "sale event number" to the request that printed the original of that ticket. `printedSales` lists the sales with a printed ticket.
@@ -49,6 +47,10 @@ export class ReserveChecker {
   onRequest(command: Command): void {
     if (command.op === 'confirm' && command.missing !== undefined) this.repeatableActions.add(`print ${command.sale}`);
     if (command.op === 'admit' && command.action !== 'in') this.repeatableActions.add(`admit ${command.sale}`);
+  }
+
+  onLedger(kiosk: SimulatedKiosk): void {
+    this.spec.onLedger(kiosk.member.incarnation, kiosk.durableLedger);
   }
 
   onResult(kiosk: SimulatedKiosk, command: Command, result: CommandResult, fromLedger: boolean): void {
@@ -77,19 +79,14 @@ export class ReserveChecker {
     if (!this.admissions.has(ticket)) this.admissions.set(ticket, requestId);
   }
 
-  onSend(kiosk: SimulatedKiosk, message: Message): void {
+  onSend(message: Message): void {
     const commands =
       message.t === 'forward' ? message.commands : message.t === 'accept' ? message.entries.flatMap(({ value }) => commandsIn(value)) : [];
-    for (const command of commands) {
-      if (command.op !== 'settle' || !command.last || command.incarnation !== kiosk.member.incarnation) continue;
-      const isClosed = kiosk.durableLedger.some(
-        (record) => record.t === 'lost' || (record.t === 'closed' && record.reserve === command.reserve),
-      );
-      assertRule(isClosed, 'closed first', `kiosk ${kiosk.id} gives back reserve ${command.reserve} before it has durably closed it`);
-    }
+    for (const command of commands) if (command.op === 'settle') this.spec.onSettleSent(command);
   }
 
   onCommandApplied(command: Command, result: CommandResult): void {
+    this.spec.onApplied(command, result);
     if (command.op === 'lend' || command.op === 'settle') this.commands.push(command);
     if (!result.ok) {
       if (result.reason === 'lent') this.recalls += 1;
@@ -101,7 +98,6 @@ export class ReserveChecker {
     if (result.op === 'cancel') this.onCancelled(result.sale);
     if (result.op === 'settle' || result.op === 'import')
       for (const note of result.notes) if (note.kind === 'replaced') this.onCancelled(note.other);
-    if (result.op === 'settle' || result.op === 'write-off') this.onFreed(result.freed);
   }
 
   /** Checks that free, lent, sold and held-back numbers are disjoint and add up to the capacity, and that gate conflicts raise alarms. */
@@ -144,13 +140,7 @@ export class ReserveChecker {
     const { disputedBy } = kiosk.engine!.view(kiosk.clock());
     assertRule(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
     this.answered.set(sale, { incarnation, requestId, result });
-    for (const { event, number } of listTickets(result.items)) {
-      const ticket = `${event} ${number}`;
-      const isInReserve =
-        this.holders.get(this.model.events.get(event)?.lent.get(number)) === incarnation && !this.unreportedTickets.has(ticket);
-      assertRule(isInReserve, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} offline, but has sold it or given it back`);
-      this.unreportedTickets.set(ticket, sale);
-    }
+    this.spec.onSold(sale, result.items);
   }
 
   private onPrinted({ requestId, sale, tickets }: PrintCommand, { copies }: PrintResult): void {
@@ -173,11 +163,10 @@ export class ReserveChecker {
     assertRule(!isPrinted, 'printed stays sold', `sale ${sale} is both printed and cancelled`);
   }
 
-  private onLend({ kiosk, incarnation, after }: LendCommand, { reserve }: LendResult): void {
+  private onLend({ kiosk, after }: LendCommand, { reserve }: LendResult): void {
     if (reserve === null) return;
     assertRule(after === (this.newestReserves.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
     this.newestReserves.set(kiosk, reserve);
-    this.holders.set(reserve, incarnation);
   }
 
   private onReport(reportedSales: readonly ReserveSale[], { sales }: OfflineSalesReport): void {
@@ -192,21 +181,6 @@ export class ReserveChecker {
       );
       this.reported.set(sale, reserveSale);
       this.requests.add(reserveSale.requestId);
-      for (const ticket of tickets) this.unreportedTickets.delete(ticket);
     }
   }
-
-  private onFreed(freed: readonly TicketNumbers[]): void {
-    for (const ticket of ticketNames(freed)) {
-      assertRule(
-        !this.unreportedTickets.has(ticket),
-        'no ticket twice',
-        `ticket ${ticket} is freed, but was sold as ${this.unreportedTickets.get(ticket)}`,
-      );
-    }
-  }
-}
-
-function ticketNames(items: readonly TicketNumbers[]): readonly string[] {
-  return listTickets(items).map(({ event, number }) => `${event} ${number}`);
 }

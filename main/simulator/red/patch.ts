@@ -62,7 +62,12 @@ export async function loadPatched(patches: readonly Patch[]): Promise<Scenarios>
     configFile: false,
     logLevel: 'error',
     plugins: [{ name: 'patches', enforce: 'pre', load: (id) => sources.get(id) }],
-    build: { ssr: 'main/simulator/red/scenarios.ts', write: false, target: 'esnext', rolldownOptions: { treeshake: false, output: { format: 'cjs' } } },
+    build: {
+      ssr: 'main/simulator/red/scenarios.ts',
+      write: false,
+      target: 'esnext',
+      rolldownOptions: { treeshake: false, output: { format: 'cjs' } },
+    },
   })) as Rolldown.RolldownOutput;
   const [{ code, imports }] = output;
   // An imported module would stay in memory for good, so the bundle is run as a function. It shares the packages with the test.

@@ -25,12 +25,12 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
   {
     name: 'votes below its promise',
     patches: [patch(RULES, 'compare(ballot, promised) >= 0', 'true')],
-    caughtBy: anyOf(DISAGREEMENT, /durable first|promise never falls|would fall/),
+    caughtBy: anyOf(DISAGREEMENT, /promise kept:|durable first|promise never falls|would fall/),
   },
   {
     name: 'reuses a ballot after a restart',
     patches: [patch(RULES, 'highestRound + 1', 'Math.max(1, highestRound)')],
-    caughtBy: /ballot reuse|two values in ballot|after it promised|would change its value|one value per slot|promise never falls/,
+    caughtBy: /ballot reuse|one proposal per ballot:|two values in ballot|after it promised|would change its value|one value per slot|promise never falls/,
   },
   {
     name: "counts a leader's own vote before it is durable",
@@ -94,7 +94,7 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
   {
     name: 'proposes in the new configuration before its members hold all earlier slots',
     patches: [patch(RULES, 'hasAppliedEarlierSlots && isBarrierComplete', 'true')],
-    caughtBy: /held first:/,
+    caughtBy: /barrier:/,
   },
   {
     name: 'opens the site with a majority of the initial members',

@@ -12,7 +12,7 @@ export interface RedVariant extends Pick<RunOptions, 'faults' | 'reserves'> {
 }
 
 export const DISAGREEMENT =
-  /one value per slot|would change its value|two values in ballot|another value than the chosen one|equal state|quorum:|no ticket twice|should be a duplicate|one answer|nothing is held there/;
+  /safe value:|one value per slot|would change its value|two values in ballot|another value than the chosen one|equal state|quorum:|no ticket twice|should be a duplicate|one answer|nothing is held there/;
 
 export function anyOf(...patterns: readonly RegExp[]): RegExp {
   return new RegExp(patterns.map(({ source }) => source).join('|'));

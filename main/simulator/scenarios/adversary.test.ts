@@ -128,6 +128,7 @@ it('a kiosk that the thief has elected does not propose what he promised, once i
   for (const kiosk of [1, 3, 4]) site.crash(kiosk);
   site.start(2);
   const victim = site.kiosk(2);
+  victim.isExposed = true;
   const thief = site.kiosk(3).identity;
   const say = (message: Message) => site.runLater(1, () => victim.input({ type: 'message', from: thief, message }));
   const { commitIndex } = site.view(2);

@@ -1,0 +1,24 @@
+/** The bounds within which the specifications are explored. docs/testing.md lists the number of states in each. */
+import type { PaxosBounds } from './paxosModel';
+
+/** `npm test` explores these completely. */
+export const QUICK_PAXOS_BOUNDS: readonly PaxosBounds[] = [
+  // Competing leaders.
+  { members: 'abc', changes: [], slots: 1, ballots: 4, alpha: 1 },
+  // New members, whose majorities need not overlap with the old ones.
+  { members: 'abc', changes: ['cd'], slots: 2, ballots: 2, alpha: 1 },
+  // Pipelining, and two pending changes.
+  { members: 'abc', changes: ['ab', 'c'], slots: 3, ballots: 2, alpha: 2 },
+];
+export const QUICK_LOANS = 3;
+
+/** The nightly run explores these in turn, as far as its time allows. */
+export const LARGE_PAXOS_BOUNDS: readonly PaxosBounds[] = [
+  { members: 'abcde', changes: [], slots: 1, ballots: 4, alpha: 1 },
+  { members: 'abc', changes: ['def'], slots: 2, ballots: 3, alpha: 1 },
+  { members: 'abc', changes: ['abcd', 'ab'], slots: 4, ballots: 2, alpha: 2 },
+  { members: 'ab', changes: ['bc', 'c'], slots: 4, ballots: 2, alpha: 3 },
+  { members: 'ab', changes: ['b', 'a'], slots: 4, ballots: 3, alpha: 2 },
+  { members: 'abc', changes: ['ab', 'c'], slots: 3, ballots: 3, alpha: 2 },
+];
+export const LARGE_LOANS = 5;
