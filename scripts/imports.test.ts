@@ -61,7 +61,7 @@ const RULES: readonly Rule[] = [
   {
     why: 'Paxos knows nothing of the application, and neither do its tests',
     files: 'main/paxos',
-    only: 'main/(paxos|hash)|shared/(ballot|clocks|invariant)|zod|vitest|fast-check',
+    only: 'main/(paxos|hash)|shared/(ballot|clocks|invariant)|zod|vitest|fast-check|node:fs',
     testsToo: true,
   },
   { why: 'the engine uses the interfaces of its two halves', files: 'main/engine', never: 'main/(paxos|tickets)/.+' },

@@ -73,7 +73,7 @@ export class Borrower {
     // pool. A limit is tightened here before it is relaxed elsewhere (Barbará and Garcia-Molina, "The Demarcation Protocol", 1992).
     if (!replica.canPropose || this.writer.durableCount < this.ledger.length) return;
     for (const command of this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE))
-      if (!replica.isPending(command.requestId)) enqueueInput({ type: 'propose', command });
+      if (!this.deps.forwarder.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
     if (this.inFlight !== null) return;
     const shares = this.fairShares;
     const body = this.nextCommand(shares);

@@ -15,6 +15,8 @@ import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
 import type { Identity, Input, Millis, Peer, Replica, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
+import type { Forwarder } from './forwarder';
+import type { ProgressMonitor } from './progress';
 
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
@@ -56,10 +58,18 @@ export interface ReadEvent {
 }
 
 /** The types of replica input that the engine generates itself. Callers can't pass them in as events. */
-type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' | 'read' | 'withdraw-read' | 'suspend';
+type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' | 'read' | 'write' | 'hand-over' | 'suspend';
+
+/** Starts sending a command to the leader, or stops sending it; see `Forwarder`. */
+export type CommandInput =
+  | { readonly type: 'propose'; readonly command: Command }
+  | { readonly type: 'withdraw'; readonly requestId: RequestId };
+
+/** An input of the replica, or of the `Forwarder` in front of it. */
+export type LogInput = Input<Shop> | CommandInput;
 
 export type Event =
-  | Exclude<Input<Shop>, { readonly type: InternalInput | 'message' | 'connected' }>
+  | Exclude<LogInput, { readonly type: InternalInput | 'message' | 'connected' }>
   | { readonly type: 'connected'; readonly peer: Peer; readonly epochs: EpochList }
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
   | RequestEvent
@@ -148,12 +158,14 @@ export interface EngineDeps {
   readonly config: EngineConfig;
   /** The components may only read the replica. */
   readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
+  readonly forwarder: Pick<Forwarder, 'pendingCommands' | 'isSending' | 'listAdditions'>;
+  readonly progress: Readonly<Omit<ProgressMonitor, 'update'>>;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
   readonly tickets: () => Tickets;
   readonly now: () => Millis;
-  /** Gives an input to the replica before the current step ends. */
-  readonly enqueueInput: (input: Input<Shop>) => void;
+  /** Has an input handled before the current step ends. */
+  readonly enqueueInput: (input: LogInput) => void;
   /** Like `enqueueInput`, but for a client's command. `Escrow`, which handles offline work, sees the command first and may intercept it. */
-  readonly submit: (input: Extract<Input<Shop>, { type: 'propose' | 'withdraw' }>) => void;
+  readonly submit: (input: CommandInput) => void;
   readonly emit: (effect: Effect) => void;
 }

@@ -23,11 +23,15 @@ import {
   type Ready,
   Replica,
   type RoundTripEstimate,
+  type StateSummary,
 } from '../paxos';
 import { createOpenShift, Tickets, toShiftView } from '../tickets';
-import { isAutomatic } from './automatic';
-import { COMMAND_TRAITS, createBootstrapCompleter, type EngineView, toEngineView } from './consensus';
-import type { Effect, EngineConfig, EngineDeps, Event, StopReason } from './effects';
+import { Batcher } from './batcher';
+import { Forwarder } from './forwarder';
+import { ProgressMonitor } from './progress';
+import { mayStartEpoch } from '../log/epochs';
+import { type EngineView, toEngineView } from './consensus';
+import type { Effect, EngineConfig, EngineDeps, Event, LogInput, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
 import { Peers } from './peers';
@@ -61,7 +65,10 @@ export class Engine {
   readonly peers: Peers;
   private readonly reconciler: Reconciler;
   private readonly replica: Replica<Shop>;
-  private readonly inputs: Input<Shop>[] = [];
+  private readonly forwarder: Forwarder;
+  private readonly batcher: Batcher;
+  private readonly progress: ProgressMonitor;
+  private readonly inputs: LogInput[] = [];
   private application: Tickets;
   private effects: Effect[] = [];
   private started = false;
@@ -91,38 +98,38 @@ export class Engine {
     this.application = new Tickets(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
-    this.replica = new Replica<Shop>(
+    const { venueSettings, events, manager } = config;
+    const replica = new Replica<Shop>(
       {
         ...config,
-        ...COMMAND_TRAITS,
+        bootstrapFields: { locality: venueSettings, events: [...events], ...(manager && { manager }) },
+        nextProposal: () => this.batcher.nextProposal(),
         canRestore: (snapshot, from) => this.canRestore(snapshot, from),
-        completeBootstrap: createBootstrapCompleter(config.events, config.venueSettings, config.manager),
-        vetoRemoval: ({ change, without = [] }) =>
-          this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
-        isLockedOut: (kiosk) => this.application.roster.isStolen(kiosk),
-        vetoAddition: ({ kiosk: issuer, change }) => {
-          if (this.application.roster.isStolen(change.kiosk)) return 'not_allowed';
-          // An addition may wait for a long time, during which its issuer may be stolen or retired.
-          return issuer === config.self.kiosk || this.peers.believes(issuer, 'forward') ? null : 'withdrawn';
-        },
-        isAutomatic,
-        hasResult: (command) => this.application.findKnownResult(command) !== null,
-        logVersion: () => this.application.commandsVersion,
-        logTime: () => this.application.now,
-        nextDeadline: () => this.application.deadline,
+        affectsPeers: (value) => commandsIn(value).some(mayStartEpoch),
       },
       persisted,
       this.application.memberships,
+      this.summary,
     );
-    const deps: EngineDeps = {
+    this.replica = replica;
+    this.progress = new ProgressMonitor(replica);
+    const logDeps: Omit<EngineDeps, 'forwarder'> = {
       config,
-      replica: this.replica,
+      replica,
+      progress: this.progress,
       tickets: () => this.application,
       now: () => this.now,
       enqueueInput: (input) => this.enqueueInput(input),
       submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
+    const onInFlight = (id: RequestId) => {
+      this.requests.onInFlight(id);
+      this.escrow.onInFlight(id);
+    };
+    this.batcher = new Batcher({ ...logDeps, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, onInFlight);
+    this.forwarder = new Forwarder(logDeps, this.batcher, persisted.records, onInFlight);
+    const deps: EngineDeps = { ...logDeps, forwarder: this.forwarder };
     this.peers = new Peers(deps);
     this.requests = new PendingRequests(deps, this);
     this.reads = new Reads(deps);
@@ -190,7 +197,7 @@ export class Engine {
 
   /** Returns the command with this id if it is in flight from this kiosk, and otherwise null. */
   findPending(id: RequestId): Command | null {
-    return this.replica.findPending(id);
+    return this.forwarder.findPending(id);
   }
 
   /** The time that the site agrees on, in ms since 1970. */
@@ -210,7 +217,7 @@ export class Engine {
 
   /** Whether this kiosk is allowed to sell, reaches a leader, and sees the log make progress. */
   get isOnline(): boolean {
-    return this.problem === null && this.replica.isOnline;
+    return this.problem === null && this.progress.isOnline;
   }
 
   /** The time until the next tick. The interval is longer while the site is idle. */
@@ -219,16 +226,16 @@ export class Engine {
   }
 
   estimateRoundTrip(kiosk: KioskId): RoundTripEstimate {
-    return this.replica.estimateRoundTrip(kiosk);
+    return this.replica.heartbeats.estimateRoundTrip(kiosk);
   }
 
   isSilent(kiosk: KioskId): boolean {
-    return this.replica.isSilent(kiosk);
+    return this.replica.heartbeats.isSilent(kiosk);
   }
 
   view(now: Millis): EngineView {
-    const view = toEngineView(this.replica.view(now));
-    return { ...view, pending: this.escrow.pendingCommands(view.pending) };
+    const pending = this.escrow.pendingCommands(this.forwarder.pendingCommands);
+    return toEngineView(this.replica.view(now), { isStalled: this.progress.isStalled, pending });
   }
 
   /** Returns the votes that this kiosk has seen from a peer. They are sent in the handshake, so that the peer can detect lost votes. */
@@ -254,7 +261,7 @@ export class Engine {
         this.enqueueInput(this.onAppended());
         return;
       case 'snapshot-saved':
-        this.inputs.push(...this.onSnapshotSaved());
+        this.onSnapshotSaved();
         return;
       case 'fence':
         this.fences.raise(event.kind, event.cause);
@@ -282,15 +289,22 @@ export class Engine {
         return;
       case 'message': {
         const message = this.peers.receive(event.from, event.message);
+        if (message?.t === 'forward') {
+          this.forwarder.onForward(event.from.kiosk, message);
+          this.enqueueInput({ type: 'activity' });
+        }
         if (message === null || !isPaxosMessage(message)) return;
         this.stopIfOutdated(message);
         this.enqueueInput({ ...event, message });
         return;
       }
       case 'slept':
-      case 'recover':
         this.guard.resetSellingSince();
         break;
+      case 'recover':
+        this.guard.resetSellingSince();
+        this.enqueueInput({ ...event, replacements: this.forwarder.planRecovery() });
+        return;
       case 'leave':
         this.guard.onLeave();
         break;
@@ -298,23 +312,50 @@ export class Engine {
     this.enqueueInput(event);
   }
 
-  private enqueueInput(input: Input<Shop>): void {
+  private enqueueInput(input: LogInput): void {
     if (!this.stopped) this.inputs.push(input);
   }
 
   /** Steps the replica and the escrow alternately until both are idle. `checkpoint` is true if a snapshot was just saved. */
   private advance(checkpoint: boolean): void {
-    this.replica.step(this.now, ...this.inputs.splice(0));
+    this.stepLog(...this.inputs.splice(0));
     this.drain(checkpoint);
     if (!this.stopped && this.escrow.isLedgerLost) this.stop({ kind: 'amnesia', why: localized('ledger_gone') });
     const deception = this.stopped ? null : this.peers.update();
     if (deception !== null) this.stop(deception);
     if (this.stopped) return;
     // The guard has the last word before the kiosk goes offline.
-    if (this.replica.isStalled && !this.wasStalled) this.guard.reevaluate();
-    this.wasStalled = this.replica.isStalled;
+    if (this.progress.isStalled && !this.wasStalled) this.guard.reevaluate();
+    this.wasStalled = this.progress.isStalled;
     this.escrow.tick();
     if (this.inputs.length > 0) this.advance(false);
+  }
+
+  /** Hands the inputs to the forwarder and the replica, and then sends whatever is due to the leader, which may be this kiosk. */
+  private stepLog(...inputs: readonly LogInput[]): void {
+    const { forwarder } = this;
+    const replicaInputs = inputs.map((input): Input<Shop> => {
+      if (input.type === 'propose') forwarder.propose(input.command);
+      else if (input.type === 'withdraw') forwarder.withdraw(input.requestId);
+      else return input;
+      return { type: 'activity' };
+    });
+    this.stepReplica(replicaInputs);
+    if (forwarder.advance()) this.stepReplica([]);
+    this.reads.advance();
+    this.progress.update(forwarder.oldestCommand);
+  }
+
+  private stepReplica(inputs: readonly Input<Shop>[]): void {
+    const { leadership } = this.replica;
+    this.replica.step(this.now, ...inputs);
+    if (leadership === null || leadership === this.replica.leadership) return;
+    this.batcher.onLeadershipLost();
+    this.forwarder.onLeadershipLost();
+  }
+
+  private get summary(): StateSummary {
+    return { version: this.application.commandsVersion, time: this.application.now };
   }
 
   /**
@@ -324,8 +365,8 @@ export class Engine {
    * mistake. A command that is refused here is withdrawn from the replica in the same step, so it is never sent later.
    */
   private afterStep(isTick: boolean): void {
-    const { replica, guard, requests } = this;
-    if (replica.isOnline) {
+    const { replica, progress, guard, requests } = this;
+    if (progress.isOnline) {
       guard.onSelling();
       this.fences.lift();
     }
@@ -337,7 +378,7 @@ export class Engine {
     }
     if (isTick) {
       guard.tick();
-      requests.tick({ hasProblem: guard.problem !== null, isStalled: replica.isStalled, isElecting: replica.isElecting });
+      requests.tick({ hasProblem: guard.problem !== null, isStalled: progress.isStalled, isElecting: replica.isElecting });
       this.reads.tick(this.isOnline);
       this.reconciler.tick();
     }
@@ -357,17 +398,20 @@ export class Engine {
     this.durableLsn = activeBatch.writes.at(-1) ?? this.durableLsn;
     const envelopes = this.heldMessages;
     this.heldMessages = [];
+    this.forwarder.onAppended(activeBatch.records);
     for (const envelope of envelopes) this.send(envelope);
     return { type: 'durable', lsn: this.durableLsn };
   }
 
-  private onSnapshotSaved(): readonly Input<Shop>[] {
+  private onSnapshotSaved(): void {
     const { activeSave } = this;
     invariant(activeSave !== null, 'a snapshot was saved that was never started');
     this.activeSave = null;
     const { snapshot, installs } = activeSave;
     this.snapshotSlot = Math.max(this.snapshotSlot, snapshot.slot);
-    return [...(installs ? [this.install(snapshot)] : []), { type: 'snapshot', snapshot }];
+    if (installs) this.enqueueInput(this.install(snapshot));
+    this.enqueueInput({ type: 'snapshot', snapshot });
+    this.forwarder.onCheckpoint();
   }
 
   /** Parses a snapshot from another kiosk. This must succeed before it is saved, because saving it deletes the previous one. */
@@ -386,7 +430,8 @@ export class Engine {
     this.effects.push({ type: 'installed', snapshot });
     this.escrow.onSnapshotInstalled();
     this.requests.onSnapshotInstalled();
-    return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships } };
+    this.forwarder.forgetSettled();
+    return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships }, summary: this.summary };
   }
 
   /**
@@ -398,9 +443,10 @@ export class Engine {
       const ready = this.replica.takeReady();
       this.stopOnFault(ready);
       if (this.stopped) return;
-      for (const id of ready.inFlight) {
-        this.requests.onInFlight(id);
-        this.escrow.onInFlight(id);
+      for (const { slot, value } of ready.committed) {
+        this.progress.committedCount += commandsIn(value).length;
+        this.forwarder.onCommitted(value);
+        this.batcher.onCommitted(slot, value);
       }
       this.queueWrites(ready.writes, isCheckpoint);
       for (const envelope of ready.messages) this.send(envelope);
@@ -411,7 +457,7 @@ export class Engine {
       this.reads.onApplied(this.application.applied);
       this.snapshotToInstall = ready.install ?? this.snapshotToInstall;
       if (ready.committed.length === 0) break;
-      this.replica.step(this.now, { type: 'applied', slot: this.application.applied });
+      this.stepLog({ type: 'applied', slot: this.application.applied, summary: this.summary });
     }
     this.saveSnapshotIfDue();
   }
@@ -486,7 +532,7 @@ export class Engine {
     this.effects.push({ type: 'applied', entry });
     for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
     this.requests.onEntry(entry);
-    if (slot % HASH_INTERVAL_SLOTS === 0) this.replica.step(this.now, { type: 'applied', slot, hash: entry.hash });
+    if (slot % HASH_INTERVAL_SLOTS === 0) this.stepLog({ type: 'applied', slot, hash: entry.hash, summary: this.summary });
     return true;
   }
 

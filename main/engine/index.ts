@@ -1,6 +1,6 @@
 export { TICK_MS } from '../paxos';
 export { AUTO_ID_PREFIX, type CommandBody } from './automatic';
-export { COMMAND_TRAITS, type EngineView } from './consensus';
+export type { EngineView } from './consensus';
 export type { Effect, EngineConfig, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';
 export { haveLogsDiverged } from './otherLogs';

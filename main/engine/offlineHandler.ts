@@ -35,7 +35,7 @@ export class OfflineHandler {
     private readonly fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = writer.ledger;
-    this.requestsPendingAtStartup = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
+    this.requestsPendingAtStartup = new Set(deps.forwarder.pendingCommands.map(({ requestId }) => requestId));
   }
 
   /** The reserve that this kiosk can sell from while offline, or null if it has none. Only the newest reserve qualifies. */
@@ -49,7 +49,8 @@ export class OfflineHandler {
 
   /** Whether this kiosk is offline and has a reserve, so that it serves buys from the reserve. */
   get isSellingOffline(): boolean {
-    const { isOnline, isElecting, isStalled } = this.deps.replica;
+    const { isOnline, isStalled } = this.deps.progress;
+    const { isElecting } = this.deps.replica;
     // A kiosk that has lost its majority says so at once, although a sale still waits until the log counts as stalled.
     return (isStalled || !(isOnline || isElecting)) && this.guard.maySellOffline && this.reserve !== null;
   }
@@ -135,14 +136,14 @@ export class OfflineHandler {
 
   /** Retries the deferred commands, and serves commands offline if the log is stalled. It runs after every step. */
   tick(): void {
-    const { replica } = this.deps;
-    if (!replica.isOnline && this.fences.isFenced && this.reserve !== null) {
+    const { progress } = this.deps;
+    if (!progress.isOnline && this.fences.isFenced && this.reserve !== null) {
       // As a second safeguard, a fenced kiosk (one that is barred from selling) also closes its reserve in the ledger. A lost fence file
       // would go unnoticed, but a lost ledger record is detected.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
     for (const command of this.deferred.splice(0)) if (!this.retryDeferred(command)) this.deferred.push(command);
-    if (this.proposed.size === 0 || !replica.isStalled) return;
+    if (this.proposed.size === 0 || !progress.isStalled) return;
     for (const [id, command] of this.proposed) if (this.serveIfStalled(command)) this.proposed.delete(id);
   }
 
@@ -204,8 +205,8 @@ export class OfflineHandler {
 
   /** Serves a command offline if the log is stalled and offline work is allowed. Returns false if the command must wait for the log. */
   private serveIfStalled(command: BuyCommand | OfflineCommand): boolean {
-    const { tickets, replica } = this.deps;
-    if (!replica.isStalled || !this.guard.maySellOffline) return false;
+    const { tickets, progress } = this.deps;
+    if (!progress.isStalled || !this.guard.maySellOffline) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
@@ -251,7 +252,7 @@ export class OfflineHandler {
     const isUndecided = (other: Command) =>
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().findKnownResult(other) === null;
     // A command in flight counts as applied, because the log may have chosen it without this kiosk's knowledge.
-    const inFlight = deps.replica.view(deps.now()).pending.filter((other) => other.requestId !== command.requestId && isUndecided(other));
+    const inFlight = deps.forwarder.pendingCommands.filter((other) => other.requestId !== command.requestId && isUndecided(other));
     const request = command.op === 'print' ? this.withOwnerIncarnation(command, command.sale) : command;
     this.finish(command, ledger.planCommand(request, this.siteTime, inFlight));
   }
@@ -277,7 +278,7 @@ export class OfflineHandler {
       offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.findReported(offlineSale);
     // A cancel finds its sale in the log by request id. That fails for an offline sale in two cases: the sale is not in the log yet and this
     // kiosk is offline, or the sale was logged under a different request id.
-    if (offlineSale !== undefined && (loggedSale === null ? !deps.replica.isOnline : loggedSale.requestId !== target))
+    if (offlineSale !== undefined && (loggedSale === null ? !deps.progress.isOnline : loggedSale.requestId !== target))
       return refuse('cancel', 'not_allowed', 'sold_alone', offlineSale.sale);
     const id = offlineSale?.sale ?? (loggedSale === null ? '' : formatSaleId(loggedSale));
     const marks = ledger.findPrintState(id);

@@ -70,7 +70,7 @@ export class Peers {
     const standing = this.standing(kiosk, epochs);
     const { from, fromIfCutOff } = RIGHTS[statement];
     if (from.includes(standing)) return true;
-    if (fromIfCutOff?.includes(standing) !== true || !this.deps.replica.isCutOff) return false;
+    if (fromIfCutOff?.includes(standing) !== true || !this.deps.progress.isCutOff) return false;
     return this.findRelation(kiosk, epochs) === 'ahead' || this.deps.tickets().applied === 0;
   }
 
@@ -96,7 +96,7 @@ export class Peers {
     const { kiosk } = peer;
     const standing = this.standing(kiosk, epochs);
     // An incarnation that was replaced has the keys of a member, but must not come back with its old votes.
-    const removedFrom = this.isLogCurrent && !this.isInvited(kiosk) ? this.deps.replica.findRemovalSlot(peer) : null;
+    const removedFrom = this.isLogCurrent && !this.isInvited(kiosk) ? this.findRemovalSlot(peer) : null;
     if (removedFrom === null && this.believes(kiosk, 'hello', epochs)) return null;
     if (!this.mayTell(kiosk, 'you-are-barred', epochs) || this.findRelation(kiosk, epochs) === 'diverged') return { standing, notice: {} };
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
@@ -128,7 +128,7 @@ export class Peers {
 
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
   onRequest(command: Command): void {
-    if (command.op === 'change' && command.change.kind === 'add' && this.deps.replica.isCutOff)
+    if (command.op === 'change' && command.change.kind === 'add' && this.deps.progress.isCutOff)
       this.invitedAt.set(command.change.kiosk, this.deps.now());
   }
 
@@ -255,7 +255,7 @@ export class Peers {
    */
   private findDeception(hasNewEpoch: boolean): StopReason | null {
     const { epochs, memberships, applied } = this.deps.tickets();
-    if (hasNewEpoch && this.deps.replica.holdsProposalOfRemovedNode) return this.describeDeception(epochs.length);
+    if (hasNewEpoch && this.holdsProposalOfRemovedKiosk) return this.describeDeception(epochs.length);
     const dissenters: Link[] = [];
     for (const [kiosk, link] of this.links)
       if ((link.isOutbid || link.relation.kind === 'diverged') && this.believes(kiosk, 'hello')) dissenters.push(link);
@@ -285,14 +285,40 @@ export class Peers {
   }
 
   private findKeyStanding(kiosk: KioskId): Standing {
-    const { config, replica, tickets } = this.deps;
+    const { config, tickets } = this.deps;
     const trust = tickets().roster.isStolen(kiosk) ? 'stolen' : config.keyring.trustLevel(kiosk);
     if (trust === 'stolen' || trust === 'lost' || trust === 'unknown') return trust;
     const isRetired = this.isRetired(kiosk);
-    if (trust === 'pinned' && !isRetired) return replica.isMember(kiosk) ? 'member' : 'learner';
+    if (trust === 'pinned' && !isRetired) return this.isMember(kiosk) ? 'member' : 'learner';
     if (this.isInvited(kiosk)) return 'invited';
     if (!isRetired) return 'vouched';
     return this.wasDropped(kiosk) ? 'dropped' : 'retired';
+  }
+
+  /** Reports whether any incarnation of a kiosk decides an uncommitted slot, or has yet to see its removal take effect. */
+  private isMember(kiosk: KioskId): boolean {
+    const { configurations, commitIndex } = this.deps.replica;
+    if (commitIndex === 0) return this.deps.config.initialMembers.includes(kiosk);
+    const includes = (member: Identity) => member.kiosk === kiosk;
+    return configurations.newest!.members.some(includes) || configurations.findForSlot(commitIndex)!.members.some(includes);
+  }
+
+  /**
+   * Returns the first slot in which a removed kiosk or incarnation is no longer a member, or null if it has not been removed. The result
+   * stays null until that slot is committed, because the kiosk's vote may still be needed.
+   */
+  private findRemovalSlot(identity: Identity): Slot | null {
+    const { configurations, commitIndex } = this.deps.replica;
+    const from = configurations.removedFrom(identity) ?? configurations.findRemovalSlot(identity.kiosk);
+    return from !== null && commitIndex >= from ? from : null;
+  }
+
+  /** Whether this kiosk has accepted an entry that a kiosk proposed for a slot after its own removal. No honest kiosk does that. */
+  private get holdsProposalOfRemovedKiosk(): boolean {
+    const { replica } = this.deps;
+    return replica
+      .listEntries(replica.commitIndex + 1)
+      .some(({ slot, ballot }) => slot >= (replica.configurations.findRemovalSlot(ballot.kiosk) ?? Number.POSITIVE_INFINITY));
   }
 
   private wasDropped(kiosk: KioskId): boolean {
@@ -303,18 +329,18 @@ export class Peers {
 
   /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */
   private isRetired(kiosk: KioskId): boolean {
-    const { config, replica, tickets } = this.deps;
+    const { config, tickets } = this.deps;
     if (!this.isLogCurrent) return config.keyring.isRetired(kiosk);
     if (findSignerStanding(tickets(), kiosk) !== 'retired') return false;
-    return !replica.isMember(kiosk) || config.keyring.isRetired(kiosk) || this.wasDropped(kiosk);
+    return !this.isMember(kiosk) || config.keyring.isRetired(kiosk) || this.wasDropped(kiosk);
   }
 
   private isInvited(kiosk: KioskId): boolean {
-    const { replica, config, tickets, now } = this.deps;
-    if (now() - (this.invitedAt.get(kiosk) ?? Number.NEGATIVE_INFINITY) < INVITATION_MS && replica.isCutOff) return true;
+    const { forwarder, progress, config, tickets, now } = this.deps;
+    if (now() - (this.invitedAt.get(kiosk) ?? Number.NEGATIVE_INFINITY) < INVITATION_MS && progress.isCutOff) return true;
     const isBelieved = (issuer: KioskId) =>
-      replica.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
-    return replica.listAdditions(kiosk).some((command) => isBelieved(command.kiosk));
+      this.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
+    return forwarder.listAdditions(kiosk).some((command) => isBelieved(command.kiosk));
   }
 
   private findRelation(kiosk: KioskId, epochs: EpochList | undefined): Relation['kind'] | undefined {
@@ -372,7 +398,7 @@ export class Peers {
     const standing = this.standing(to);
     if (!RIGHTS[message.t].to.includes(standing)) return null;
     if (standing !== 'leaving' || message.t !== 'log-page') return message;
-    const lastSlot: Slot = this.deps.replica.findRemovalSlot({ kiosk: to, incarnation: '' }) ?? 0;
+    const lastSlot: Slot = this.findRemovalSlot({ kiosk: to, incarnation: '' }) ?? 0;
     const entries = message.entries.filter(({ slot }) => slot <= lastSlot);
     return entries.length === 0 ? null : { ...message, entries, chosen: Math.min(message.chosen, lastSlot) };
   }

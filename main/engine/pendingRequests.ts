@@ -4,7 +4,8 @@ import type { ChangeCommand } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { isSameAttempt, type Millis } from '../paxos';
+import type { Millis } from '../paxos';
+import { isSameAttempt } from './batcher';
 import type { EngineDeps, Outcome, RequestEvent } from './effects';
 
 /** While the log is stalled, a request that has not been sent is refused after this long. The docs promise a response within 1 s. */
@@ -169,7 +170,7 @@ export class PendingRequests {
     }
   }
 
-  /** Ends the requests that have waited too long. `hasProblem` means that this kiosk must not sell; `Replica` describes the others. */
+  /** Ends the requests that have waited too long. `hasProblem` means that this kiosk must not sell; `Engine.afterStep` supplies the others. */
   tick({ hasProblem, isStalled, isElecting }: Readonly<Record<'hasProblem' | 'isStalled' | 'isElecting', boolean>>): void {
     const now = this.deps.now();
     if (isStalled) this.stalledAt = now;

@@ -1,17 +1,20 @@
 import { expect, it } from 'vitest';
+import type { Route } from '../paxos';
 import type { EngineDeps } from './effects';
 import { Reads } from './reads';
 
 function makeReads() {
   const seen = { now: 0, inputs: [] as object[], responses: [] as object[] };
-  const deps: Pick<EngineDeps, 'now' | 'enqueueInput' | 'emit'> = {
+  const replica = { route: { via: 2, isLeader: true, round: 1 } as Route | null };
+  const deps: Pick<EngineDeps, 'now' | 'enqueueInput' | 'emit' | 'replica'> = {
+    replica: replica as EngineDeps['replica'],
     now: () => seen.now,
-    enqueueInput: (input) => seen.inputs.push(input),
+    enqueueInput: (input) => input.type === 'activity' || seen.inputs.push(input),
     emit: (effect) => seen.responses.push(effect),
   };
   const reads = new Reads(deps as EngineDeps);
   const start = (id: string, timeoutMs = 5_000) => reads.start({ type: 'read', id, timeoutMs });
-  return { seen, reads, start };
+  return { seen, replica, reads, start };
 }
 
 it('reads share a query for the index, but never one that was made before they began', () => {
@@ -35,8 +38,20 @@ it('a query that nobody waits for any more makes way for the next, and its late 
   reads.onReadIndex('a', 7);
   reads.onApplied(7);
   expect(seen.responses).toMatchObject([{ id: 'a', confirmed: false }]);
-  expect(seen.inputs.slice(1)).toEqual([
-    { type: 'withdraw-read', id: 'a' },
-    { type: 'read', id: 'b' },
-  ]);
+  expect(seen.inputs.slice(1)).toEqual([{ type: 'read', id: 'b' }]);
+});
+
+it('a query is sent again ever more rarely, and at once on a new route', () => {
+  const { seen, replica, reads, start } = makeReads();
+  start('a');
+  const countAt = (now: number) => {
+    seen.now = now;
+    reads.advance();
+    return seen.inputs.length;
+  };
+  expect([499, 500, 1_499, 1_500].map(countAt)).toEqual([1, 2, 2, 3]);
+  replica.route = null;
+  expect(countAt(9_000)).toBe(3);
+  replica.route = { via: 3, isLeader: true, round: 2 };
+  expect([9_000, 9_001].map(countAt)).toEqual([4, 4]);
 });

@@ -1,8 +1,9 @@
 import type { Slot } from '../../shared/ballot';
 import type { RequestId } from '../../shared/domain/ids';
-import type { Millis } from '../paxos';
+import type { Millis, Route } from '../paxos';
 import type { EngineDeps, ReadEvent } from './effects';
 import { NO_MAJORITY_MS } from './pendingRequests';
+import { isSameRoute, Retry } from './retry';
 
 interface Read {
   readonly startedAt: Millis;
@@ -21,7 +22,7 @@ interface Read {
 export class Reads {
   private readonly pendingReads = new Map<RequestId, Read>();
   /** The request for an index that is in flight, and the reads that had begun when it was made. Later reads must not use its index. */
-  private query: { readonly id: RequestId; readonly reads: ReadonlyMap<RequestId, Read> } | null = null;
+  private query: { readonly id: RequestId; readonly reads: ReadonlyMap<RequestId, Read>; route: Route | null; retry: Retry } | null = null;
   /** When this kiosk was last known to be up to date. Null until the first tick initializes it. */
   private upToDateAt: Millis | null = null;
 
@@ -30,6 +31,15 @@ export class Reads {
   start({ id, timeoutMs }: ReadEvent): void {
     this.pendingReads.set(id, { startedAt: this.deps.now(), timeoutMs, index: null });
     this.startQuery();
+  }
+
+  /** Sends the query if it is new or overdue. It runs after every step of the replica. */
+  advance(): void {
+    const { query, deps } = this;
+    if (query === null) return;
+    const { route } = deps.replica;
+    if (!isSameRoute(route, query.route)) Object.assign(query, { route, retry: new Retry() });
+    if (route !== null && query.retry.takeTurn(deps.now())) deps.enqueueInput({ type: 'read', id: query.id });
   }
 
   onReadIndex(id: RequestId, index: Slot): void {
@@ -56,7 +66,6 @@ export class Reads {
       if (now - startedAt >= (online ? timeoutMs : Math.min(timeoutMs, NO_MAJORITY_MS))) this.respond(id, false);
     }
     if (this.query === null || [...this.query.reads.keys()].some((id) => this.pendingReads.has(id))) return;
-    this.deps.enqueueInput({ type: 'withdraw-read', id: this.query.id });
     this.query = null;
     this.startQuery();
   }
@@ -77,8 +86,9 @@ export class Reads {
     const reads = new Map([...this.pendingReads].filter(([, { index }]) => index === null));
     const [id] = reads.keys();
     if (id === undefined) return;
-    this.query = { id, reads };
-    this.deps.enqueueInput({ type: 'read', id });
+    this.query = { id, reads, route: null, retry: new Retry() };
+    this.deps.enqueueInput({ type: 'activity' });
+    this.advance();
   }
 
   private respond(id: RequestId, confirmed: boolean): void {

@@ -36,7 +36,7 @@ export class Recalls {
     private readonly ledger: Ledger,
     private readonly requests: Pick<PendingRequests, 'onInFlight'>,
   ) {
-    for (const command of deps.replica.view(0).pending) {
+    for (const command of deps.forwarder.pendingCommands) {
       this.intercept(command);
       this.onInFlight(command.requestId);
     }
@@ -82,7 +82,7 @@ export class Recalls {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.tracked) {
       if (tickets.findKnownResult(command) !== null) this.forget(id);
-      else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isPending(id)) this.waitFor(id, []);
+      else if (inFlight && tickets.reserves.state() !== null && this.deps.forwarder.isSending(id)) this.waitFor(id, []);
     }
   }
 

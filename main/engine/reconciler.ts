@@ -1,5 +1,6 @@
 import type { Command } from '../../shared/commands';
-import { MEMBERS_MAX, type Millis } from '../paxos';
+import { MEMBERS_MAX } from '../log/values';
+import type { Millis } from '../paxos';
 import { checkTheftReport } from '../tickets';
 import { type CommandBody, createAutomaticCommand } from './automatic';
 import type { EngineDeps } from './effects';
@@ -67,12 +68,12 @@ export class Reconciler {
   }
 
   private propose(body: CommandBody, { command: previous, retryMs }: Attempt): Attempt {
-    const { replica, enqueueInput, now } = this.deps;
+    const { forwarder, enqueueInput, now } = this.deps;
     this.commandCount += 1;
     const fresh = createAutomaticCommand(this.deps, body, `r${this.commandCount}`);
     // If the previous attempt is still being sent, it may be queued at the leader. Reuse its request id, so that the leader does not queue
     // a second copy.
-    const command = previous !== null && replica.isPending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;
+    const command = previous !== null && forwarder.isSending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;
     this.withdraw(previous);
     enqueueInput({ type: 'propose', command });
     return { command, dueAt: now() + retryMs, retryMs: Math.min(RETRY_MS.max, 2 * retryMs) };

@@ -21,11 +21,11 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
     config: { self: { kiosk: 1 } },
     replica: {
       view: () => view,
-      findRemovalSlot: () => null,
       get clusterTime() {
         return EPOCH + clock.now + clock.errorMs;
       },
     },
+    progress: { isOnline: false },
     tickets: () => ({ memberships, isMember: () => true }),
     now: () => clock.now,
     enqueueInput: (input: Input) => inputs.push(input),

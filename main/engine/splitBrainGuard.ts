@@ -148,7 +148,7 @@ export class SplitBrainGuard {
     const previousProblem = this.problem;
     const localLog = this.buildLocalLog(now);
     const { disputedBy, diskDelayMs, lacksTime, members } = replica.view(now);
-    const { isOnline } = replica;
+    const { isOnline } = this.deps.progress;
     this.evaluatedAt = now;
     if (isOnline) this.onlineAt = now;
     const otherLogReason = this.findSavedSuspensionReason(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);

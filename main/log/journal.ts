@@ -1,8 +1,9 @@
+import { z } from 'zod';
 import * as paxos from '../paxos';
 import type { LedgerRecord } from './ledger';
-import { SHOP_SCHEMAS, type Shop } from './values';
+import { pendingRecordSchema, SHOP_SCHEMAS, type Shop } from './values';
 
-export const journalRecordSchema = paxos.createRecordSchema(SHOP_SCHEMAS);
+export const journalRecordSchema = z.discriminatedUnion('t', [...paxos.createRecordSchema(SHOP_SCHEMAS).options, pendingRecordSchema]);
 export type JournalRecord = paxos.JournalRecord<Shop>;
 
 /** The state that a kiosk reads from its disk at startup. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { kioskReportSchema } from '../../shared/api/kioskReport';
 import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { commandSchema } from '../../shared/commands';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { hostSchema, portSchema } from '../../shared/domain/site';
 import { createMessageSchema } from '../paxos';
@@ -15,6 +16,8 @@ const PAXOS_TYPES: ReadonlySet<string> = new Set(paxosMessageSchema.options.map(
 /** All messages between kiosks, including those of Paxos. They have no sender field, because the link identifies the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
   ...paxosMessageSchema.options,
+  /** Commands on their way to the leader. `applied` is their origin's last applied slot. A relay sets `origin` to their sender. */
+  z.object({ t: z.literal('forward'), commands: z.array(commandSchema).min(1), applied: slotSchema, origin: kioskIdSchema.optional() }),
   /** The sender's epochs. They are sent when they change, and for as long as they differ from the receiver's. */
   epochListSchema.extend({ t: z.literal('epochs'), wantsResponse: z.boolean() }),
   /** Requests a `log-page` with compacted entries, starting at `from`. The peer reads them from its archive. */

@@ -13,8 +13,8 @@ import { memberSchema, type Shop, SNAPSHOT_PART_KINDS } from './values';
 
 export { getFirstGovernedSlot, type MembershipEntry, SNAPSHOT_PART_BYTES, toMembershipEntry } from '../paxos';
 
-export type Snapshot = paxos.Snapshot<Shop>;
-export type SnapshotPart = paxos.SnapshotPart<Shop>;
+export type Snapshot = paxos.Snapshot<Shop['partKind']>;
+export type SnapshotPart = paxos.SnapshotPart<Shop['partKind']>;
 
 const rowSchema = z.int().min(0);
 const rangesSchema = z.array(z.tuple([z.int().min(1), z.int().min(1)]).readonly()).readonly();

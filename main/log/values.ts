@@ -2,13 +2,13 @@
 import { z } from 'zod';
 import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
-import { change } from '../../shared/commands/change';
+import { type ChangeCommand, change } from '../../shared/commands/change';
 import { heldBackRangesSchema } from '../../shared/commands/recover';
 import { requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../shared/domain/site';
-import * as paxos from '../paxos';
+import type * as paxos from '../paxos';
 
-export { MEMBERS_MAX } from '../paxos';
+export const MEMBERS_MAX = 9;
 
 /** A voting member, identified by its kiosk id and its incarnation. */
 export const memberSchema = z.strictObject({
@@ -29,7 +29,7 @@ export const bootstrapSchema = z.strictObject({
   uid: z.string().max(64),
   /** The venue settings: currency, time zone and name. */
   locality: venueSettingsSchema,
-  members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),
+  members: z.array(memberSchema).min(1).max(MEMBERS_MAX),
   events: z.array(eventSchema).min(1).max(200),
   manager: firstManagerSchema.optional(),
   /** The version of the command set that all initial members support. */
@@ -53,26 +53,60 @@ export type Recovery = z.infer<typeof recoverySchema>;
 export const SNAPSHOT_PART_KINDS = ['head', 'sales', 'undone', 'admissions', 'shifts', 'lasting', 'refusals'] as const;
 export type SnapshotPartKind = (typeof SNAPSHOT_PART_KINDS)[number];
 
+/** Commands that share one slot, to be applied in order. A batch without commands only sets the log's time. */
+const batchSchema = z.strictObject({
+  kind: z.literal('batch'),
+  /** The cluster time at which the leader proposed the batch, in milliseconds since 1970. */
+  at: z.int().min(0),
+  /** Set if the leader found the log's time ahead of the cluster time. Only such a batch moves the log's time back. */
+  setsTimeBack: z.literal(true).optional(),
+  commands: z.array(commandSchema) as z.ZodType<readonly Command[]>,
+});
+
+/** All members support this version of the command set, so commands of that version may be proposed from the next slot on. */
+const versionSchema = z.strictObject({ kind: z.literal('version'), version: z.int().min(1) });
+
+const configurationSchema = z.strictObject({
+  kind: z.literal('configuration'),
+  command: change.commandSchema,
+  members: z.array(memberSchema).min(1).max(MEMBERS_MAX),
+});
+export interface ConfigurationEntry extends paxos.ConfigurationEntry {
+  readonly command: ChangeCommand;
+}
+
+/** A client of this kiosk has submitted this command, and it may take effect although its outcome is not yet known. */
+export const pendingRecordSchema = z.strictObject({ t: z.literal('pending'), command: commandSchema });
+
 /** The ticket shop's types, which fill in the type parameter of the generic Paxos code. */
 export interface Shop extends paxos.App {
-  readonly command: Command;
+  readonly command: z.infer<typeof batchSchema | typeof versionSchema>;
   readonly bootstrap: Bootstrap;
+  readonly configuration: ConfigurationEntry;
   readonly recovery: Recovery;
+  readonly record: z.infer<typeof pendingRecordSchema>;
   readonly partKind: SnapshotPartKind;
 }
 
+export type Value = paxos.Value<Shop>;
+export const valueSchema: z.ZodType<Value> = z.discriminatedUnion('kind', [
+  bootstrapSchema,
+  batchSchema,
+  configurationSchema,
+  recoverySchema,
+  versionSchema,
+  z.strictObject({ kind: z.literal('no-op') }),
+]);
+
 export const SHOP_SCHEMAS: paxos.AppSchemas<Shop> = {
-  requestId: requestIdSchema,
-  member: memberSchema,
-  command: commandSchema,
-  changeCommand: change.commandSchema,
+  readId: requestIdSchema,
+  value: valueSchema,
   bootstrap: bootstrapSchema,
-  recovery: recoverySchema,
   partKind: z.enum(SNAPSHOT_PART_KINDS),
 };
 
-export type Value = paxos.Value<Shop>;
-export type ConfigurationEntry = paxos.ConfigurationEntry<Shop>;
-export const valueSchema = paxos.createValueSchema(SHOP_SCHEMAS);
-
-export const commandsIn = paxos.commandsIn<Shop>;
+/** Returns the commands in a value, in the order in which they are applied. */
+export function commandsIn(value: Value): readonly Command[] {
+  if (value.kind === 'batch') return value.commands;
+  return value.kind === 'configuration' ? [value.command] : [];
+}

@@ -7,7 +7,7 @@ import { AppError, appError, type LocalizedMessage, localized } from '../../shar
 import { formatAddress, isLoopback, probePort } from '../mesh/addresses';
 import type { Address } from '../mesh/options';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
-import { MEMBERS_MAX } from '../paxos';
+import { MEMBERS_MAX } from '../log/values';
 import { BASE_PORT, type KioskFiles } from '../site/create';
 import { derivePublicKeys, findPinnedEnrolment, generateKeys, type PrivateKeys } from '../site/keys';
 import { type Result, toFailure } from '../site/load';

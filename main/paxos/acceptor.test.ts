@@ -4,20 +4,20 @@ import { Acceptor } from './acceptor';
 import { BOOTSTRAP_RECORD } from './cluster.fixtures';
 import { withDefaults } from './config';
 import { Core } from './core';
-import { ballot, batch, member } from './fixtures';
+import { ballot, command, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { replayJournal } from './replay';
-import { RULES } from './rules';
 
 /** The ballot in which kiosk 2 sends all of its messages in these tests. */
 const BALLOT = ballot(5, 2);
-const LEARN_RECORD: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
+const LEARN_RECORD: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: command('a') };
 
 /** Restores an acceptor from `records` and calls `act`. Returns what it sent and wrote, and its promise before and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
   const replay = (extraRecords: readonly JournalRecord[]) =>
     replayJournal([BOOTSTRAP_RECORD, ...records, ...extraRecords], null, ZERO_BALLOT);
-  const core = new Core(withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0 }), RULES, replay([]));
+  const config = withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0, nextProposal: () => null });
+  const core = new Core(config, replay([]), { version: 1, time: 0 });
   act(new Acceptor(core), core);
   const { messages, writes } = core.out.take([]);
   const written = writes.map(({ record }) => record);
@@ -26,7 +26,7 @@ function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: 
 
 const prepare = (acceptor: Acceptor, from = member(2)) => acceptor.onPrepare(from, { t: 'prepare', ballot: BALLOT, from: 2 });
 const accept = (acceptor: Acceptor, from = member(2)) =>
-  acceptor.onAccept(from, { t: 'accept', ballot: BALLOT, chosen: 1, entries: [{ slot: 2, value: batch('a') }] });
+  acceptor.onAccept(from, { t: 'accept', ballot: BALLOT, chosen: 1, entries: [{ slot: 2, value: command('a') }] });
 
 describe.each([
   ['a Prepare', [], prepare, 'promise'],
@@ -54,16 +54,16 @@ describe.each([
 });
 
 it('a promise lists what was accepted before', () => {
-  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: batch('b'), chosen: 1 }], (acceptor) => prepare(acceptor));
-  expect(messages).toMatchObject([{ message: { entries: [{ slot: 2, value: batch('b') }] } }]);
+  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: command('b'), chosen: 1 }], (acceptor) => prepare(acceptor));
+  expect(messages).toMatchObject([{ message: { entries: [{ slot: 2, value: command('b') }] } }]);
 });
 
 it('a late Accept gets no vote for a slot that was chosen in a higher ballot', () => {
-  expect(run([{ t: 'learn', slot: 2, ballot: ballot(6, 3), value: batch('b') }], (acceptor) => accept(acceptor)).messages).toEqual([]);
+  expect(run([{ t: 'learn', slot: 2, ballot: ballot(6, 3), value: command('b') }], (acceptor) => accept(acceptor)).messages).toEqual([]);
 });
 
 it('a barrier is confirmed only for a chosen slot, and after that fact is written', () => {
-  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: batch('a'), chosen: 1 };
+  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: command('a'), chosen: 1 };
   const sendBarrier = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
   expect(run([acceptRecord], sendBarrier).messages).toEqual([]);
   const chosenInMemory = run([LEARN_RECORD], (acceptor, core) => {

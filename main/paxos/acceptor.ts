@@ -1,5 +1,6 @@
 import { type Ballot, compareBallots, isSameBallot, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
+import { isSameIdentity } from './configurations';
 import type { Core } from './core';
 import { type MessageOf, takePage } from './messages';
 import { type Identity, isSameValue } from './values';
@@ -19,11 +20,7 @@ export class Acceptor {
    */
   onPrepare(from: Identity, message: MessageOf<'prepare'>): boolean {
     const { core } = this;
-    if (!ownsBallot(from, message.ballot)) return false;
-    if (!core.rules.mayVote(core.promised, message.ballot)) {
-      this.reject(from, message.ballot);
-      return false;
-    }
+    if (!this.mayVote(from, message.ballot)) return false;
     if (!isSameBallot(message.ballot, core.promised)) core.promise(message.ballot);
     const start = Math.max(message.from, core.log.commitIndex + 1);
     const { entries, more } = takePage(core.log.range(start, core.log.last), core.config.pageBytes);
@@ -44,11 +41,7 @@ export class Acceptor {
    */
   onAccept(from: Identity, message: MessageOf<'accept'>): boolean {
     const { core } = this;
-    if (!ownsBallot(from, message.ballot)) return false;
-    if (!core.rules.mayVote(core.promised, message.ballot)) {
-      this.reject(from, message.ballot);
-      return false;
-    }
+    if (!this.mayVote(from, message.ballot)) return false;
     const slots: Slot[] = [];
     let wrote = false;
     for (const { slot, value } of message.entries) {
@@ -89,33 +82,23 @@ export class Acceptor {
   }
 
   /**
-   * Acknowledges a barrier (see `Leadership.mayPropose`) once this node has journaled a commit index of at least the barrier's slot. A node
+   * Acknowledges a `Barrier` once this node has journaled a commit index of at least the barrier's slot. A node
    * that has not committed that slot yet stays silent, and the leader asks again.
    */
   onBarrier(from: Identity, message: MessageOf<'hold'>): void {
     const { core } = this;
     if (core.log.commitIndex < message.slot) return;
-    this.saveCommitIndex(message.slot);
+    if (core.savedCommitIndex < message.slot) core.saveCommitIndex();
     core.out.sendAfterWrites(from.kiosk, { t: 'held', ballot: message.ballot, slot: message.slot });
   }
 
-  /** Writes the current commit index to the journal, unless the journal already has a commit index of at least `slot`. */
-  saveCommitIndex(slot: number): void {
-    const { core } = this;
-    if (core.savedCommitIndex >= slot) return;
-    core.savedCommitIndex = core.log.commitIndex;
-    core.write({ t: 'chosen', slot: core.log.commitIndex });
+  /** An acceptor never votes in a ballot below the one that it has promised (P1a). It tells the proposer, who then gives up. */
+  private mayVote(from: Identity, ballot: Ballot): boolean {
+    const { promised, out } = this.core;
+    // Only the incarnation named in a ballot may use it, which guarantees that two proposers never share one.
+    if (!isSameIdentity(ballot, from)) return false;
+    if (compareBallots(ballot, promised) >= 0) return true;
+    out.send(from.kiosk, { t: 'reject', ballot, promised });
+    return false;
   }
-
-  private reject(from: Identity, ballot: Ballot): void {
-    this.core.out.send(from.kiosk, { t: 'reject', ballot, promised: this.core.promised });
-  }
-}
-
-/**
- * Reports whether the sender is the incarnation named in the ballot. Only that incarnation may use the ballot, which guarantees that two
- * proposers never share one.
- */
-function ownsBallot(from: Identity, ballot: Ballot): boolean {
-  return ballot.kiosk === from.kiosk && ballot.incarnation === from.incarnation;
 }

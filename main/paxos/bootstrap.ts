@@ -4,10 +4,10 @@ import { isSameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import { HEARTBEAT_MS, type Millis } from './timing';
-import type { App, Bootstrap, Identity, Member } from './values';
+import type { AnyApp, App, Bootstrap, Identity, Member } from './values';
 
 /** A reason why the initial members will never agree on slot 1. The operator has to resolve it. */
-type Conflict<A extends App = App> =
+type Conflict<A extends App = AnyApp> =
   /** The peer is configured with another cluster id. */
   | { readonly kind: 'other-cluster'; readonly kiosk: KioskId }
   /** The peer has signed a bootstrap entry that lists an earlier incarnation of this node. */
@@ -16,7 +16,7 @@ type Conflict<A extends App = App> =
   | { readonly kind: 'other-entry'; readonly kiosk: KioskId; readonly ours: A['bootstrap']; readonly theirs: A['bootstrap'] };
 
 /** What a node is waiting for while it does not know slot 1. */
-export type BootstrapStatus<A extends App = App> =
+export type BootstrapStatus<A extends App = AnyApp> =
   /** The node takes no part in the bootstrap, and will learn the log from a peer. */
   | { readonly kind: 'joining' }
   /** The node has lost its data, and no connected peer has a log. */
@@ -129,15 +129,14 @@ export class Bootstrapper {
         version = Math.min(version, neighbour.peer.supports);
       }
     }
-    const { uid, completeBootstrap } = this.core.config;
-    return completeBootstrap({ kind: 'founding', uid, members, version });
+    const { uid, bootstrapFields } = this.core.config;
+    return { kind: 'founding', uid, members, ...bootstrapFields, version };
   }
 
   private commitIfSigned(signed: Bootstrap): void {
     const { core } = this;
     const signedJson = canonicalJson(signed);
-    const signatureCount = this.otherMembers().filter((kiosk) => this.signatures.get(kiosk) === signedJson).length + 1;
-    if (!core.rules.isBootstrapped(signatureCount, core.config.initialMembers.length)) return;
+    if (!this.otherMembers().every((kiosk) => this.signatures.get(kiosk) === signedJson)) return;
     const ballot = bootstrapBallot(signed);
     core.log.put(1, ballot, signed);
     core.write({ t: 'learn', slot: 1, ballot, value: signed });

@@ -1,16 +1,16 @@
-import { isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
+import { type Ballot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
 import { isMember } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import { type MessageOf, takePage } from './messages';
 import type { Progress, SnapshotExchange } from './snapshots';
-import { CHUNK_BYTES_MIN, FORWARD_LAG_SLOTS_MAX, type Millis } from './timing';
+import { CHUNK_BYTES_MIN, LAG_SLOTS_MAX, type Millis } from './timing';
 import type { Identity } from './values';
 
 /**
- * Fetches the committed entries that this node lacks, either because it missed them or because it accepted a value from another ballot. Any
- * node can supply them, in pages. A node that keeps up with the leader commits through `Replica.onCommit` instead.
+ * The learner (Lamport, "Paxos Made Simple", section 2.3). A node that keeps up commits the entries that it has accepted when the leader
+ * announces its commit index. Any other committed entry it fetches, in pages, from any node that has it.
  */
 export class CatchUp {
   /** The page request in flight. There is at most one. `isRepeat` means that the same peer has failed to send this page before. */
@@ -25,6 +25,23 @@ export class CatchUp {
     private readonly snapshots: SnapshotExchange,
   ) {
     this.chunkSizer = new ChunkSizer(core.config.pageBytes);
+  }
+
+  /**
+   * Handles a commit index announced by the leader of `ballot`. This node commits its own entries up to `commitIndex`, but stops at the
+   * first entry that is missing or was accepted in another ballot, because a different value may have been chosen in that slot. It requests
+   * the remaining entries from the sender.
+   */
+  onCommit(from: Identity, ballot: Ballot, commitIndex: Slot): void {
+    const { log, installing } = this.core;
+    if (installing) return;
+    while (log.commitIndex < commitIndex) {
+      const next = log.get(log.commitIndex + 1);
+      if (next === undefined || !isSameBallot(next.ballot, ballot)) break;
+      log.markChosen(log.commitIndex + 1);
+      if (this.core.affectsPeers(log.commitIndex)) break;
+    }
+    if (log.commitIndex < commitIndex) this.requestPage(from.kiosk);
   }
 
   /** Asks a peer for the entries above the commit index, unless this node is still waiting for a page or a snapshot. */
@@ -120,10 +137,10 @@ export class CatchUp {
     return log.generation === generation && log.recovery === recovery;
   }
 
-  /** How many slots this node is behind the leader. A lag of up to FORWARD_LAG_SLOTS_MAX is normal and counts as 0. */
+  /** How many slots this node is behind the leader. A lag of up to LAG_SLOTS_MAX is normal and counts as 0. */
   get lag(): number {
     const slotsBehind = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.commitIndex;
-    return slotsBehind > FORWARD_LAG_SLOTS_MAX ? slotsBehind : 0;
+    return slotsBehind > LAG_SLOTS_MAX ? slotsBehind : 0;
   }
 
   /**

@@ -1,12 +1,12 @@
 /** Replicas whose messages a test controls one by one. The simulator (`main/simulator`) covers random faults. */
 import { type Ballot, ZERO_BALLOT } from '../../shared/ballot';
-import { ballot, bootstrap, buy, member } from './fixtures';
-import { type Input, type Peer, type PeerStatus, Replica, RULES, type Rules } from './index';
-import type { StateHash } from './io';
+import { ballot, bootstrap, command, member } from './fixtures';
+import { type Input, type Peer, type PeerStatus, Replica } from './index';
+import type { Proposal, StateHash } from './io';
 import type { JournalRecord } from './journal';
 import type { Message } from './messages';
 import { toSnapshotPage } from './snapshots';
-import type { Command, Snapshot, Value } from './values';
+import type { Snapshot, Value } from './values';
 
 const STEP_MS = 25;
 
@@ -48,6 +48,8 @@ export class TestReplica {
   readonly reads: string[] = [];
   /** The snapshots that the replica has asked to install. */
   readonly installs: Snapshot[] = [];
+  /** What this replica will propose once it leads. */
+  private readonly proposals: Proposal[] = [];
   hasAmnesia = false;
   /** The replica's own state hash if it has found that the majority has a different one, and otherwise null. */
   divergence: StateHash | null = null;
@@ -56,7 +58,6 @@ export class TestReplica {
   constructor(
     readonly kiosk: number,
     readonly journal: readonly JournalRecord[] = [BOOTSTRAP_RECORD],
-    rules: Partial<Rules> = {},
     readonly network = new Network(),
     peers: readonly number[] = network.initialMembers,
   ) {
@@ -66,14 +67,10 @@ export class TestReplica {
         initialMembers: network.initialMembers,
         firstRound: 0,
         random: () => 0.5,
-        findCancelledRequest: (command) => ('target' in command ? String(command.target) : null),
-        notifiesOriginOnly: ({ op }) => op === 'buy',
-        shouldDiscardOnRecovery: ({ op }) => op === 'buy',
+        nextProposal: () => this.proposals.shift() ?? null,
         canRestore: ({ hash }) => hash !== 'unreadable',
       },
       { snapshot: null, promised: ZERO_BALLOT, records: journal },
-      [],
-      { ...RULES, ...rules },
     );
     for (const other of peers) if (other !== kiosk) this.step({ type: 'connected', peer: peer(other) });
   }
@@ -82,9 +79,9 @@ export class TestReplica {
     return this.replica.view(this.network.now);
   }
 
-  /** The request ids in the applied batches. */
-  get sold(): string[] {
-    return this.applied.flatMap(({ value }) => (value.kind === 'batch' ? value.commands.map(({ requestId }) => requestId) : []));
+  /** The names of the applied commands. */
+  get commands(): string[] {
+    return this.applied.flatMap(({ value }) => (value.kind === 'command' && 'name' in value ? [String(value.name)] : []));
   }
 
   /** Gives the replica an input, and then handles its output until there is none left. */
@@ -110,8 +107,9 @@ export class TestReplica {
     this.step({ type: 'message', from: member(from), message });
   }
 
-  propose(command: Command): void {
-    this.step({ type: 'propose', command });
+  propose(value: Value, waiting?: readonly number[]): void {
+    this.proposals.push({ value, waiting });
+    this.step({ type: 'activity' });
   }
 
   tick(ms = 0): void {
@@ -177,7 +175,7 @@ export const IDLE_STATUS: PeerStatus = {
 /** Makes a replica the leader and proposes slot 2. Then it sends votes from other ballots and from non-members. Returns the ballot. */
 export function sendInvalidVotes(node: TestReplica): Ballot {
   const leaderBallot = node.becomeLeader();
-  node.propose(buy('mine'));
+  node.propose(command('mine'));
   node.receive(2, { t: 'accepted', ballot: { ...leaderBallot, round: leaderBallot.round - 1 }, slots: [2] });
   node.receive(3, { t: 'accepted', ballot: { ...leaderBallot, incarnation: 'incarnation0' }, slots: [2] });
   node.step({ type: 'connected', peer: peer(9) });
@@ -208,7 +206,7 @@ export class TestCluster extends Network {
   }
 
   start(kiosk: number, journal = this.journal(kiosk)): TestReplica {
-    const node = new TestReplica(kiosk, journal, {}, this, [...this.runningReplicas.keys()]);
+    const node = new TestReplica(kiosk, journal, this, [...this.runningReplicas.keys()]);
     for (const other of this.runningReplicas.values()) if (other.kiosk !== kiosk) other.step({ type: 'connected', peer: peer(kiosk) });
     this.runningReplicas.set(kiosk, node);
     this.latestReplicas.set(kiosk, node);

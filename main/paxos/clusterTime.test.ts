@@ -62,8 +62,9 @@ class Clocks {
   }
 
   private createNode(index: number): ClusterTime {
-    const config = { self: identify(index), clock: () => this.read(index), logTime: () => this.logTime };
+    const config = { self: identify(index), clock: () => this.read(index) };
     const core = { config, voters: this.errors.map((_, other) => identify(other)) };
+    Object.defineProperty(core, 'summary', { get: () => ({ time: this.logTime }) });
     return new ClusterTime(Object.defineProperty(core, 'now', { get: () => this.elapsedMs + index * DAY }) as never);
   }
 }

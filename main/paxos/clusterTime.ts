@@ -64,7 +64,7 @@ export class ClusterTime {
   private contradictedSince: Millis | null = null;
   private cachedChoice: Choice | null = null;
 
-  constructor(private readonly core: Pick<Core, 'config' | 'now' | 'voters'>) {}
+  constructor(private readonly core: Pick<Core, 'config' | 'now' | 'voters' | 'summary'>) {}
 
   /** The cluster time in milliseconds since 1970. It is the local clock if that agrees with it, and the log's time if it is not known. */
   get now(): number {
@@ -143,9 +143,9 @@ export class ClusterTime {
   }
 
   private computeSkewMs(clock: number): Millis {
-    const { config, now } = this.core;
+    const { summary, now } = this.core;
     const { chosen } = this.getChoice(clock);
-    if (chosen === null) return clock - config.logTime();
+    if (chosen === null) return clock - summary.time;
     return isPossibleTime(clock) && doClocksAgree(clock, chosen + now) ? 0 : clock - (chosen + now);
   }
 
@@ -167,7 +167,7 @@ export class ClusterTime {
     );
     const countVotes = (offset: Offset) => possible.filter((other) => doClocksAgree(offset, other)).length;
     const isConfirmed = (offset: Offset) => confirmed.some((other) => doClocksAgree(offset, other));
-    const isBehindLog = (offset: Offset) => isClearlyAfter(config.logTime(), offset + now);
+    const isBehindLog = (offset: Offset) => isClearlyAfter(this.core.summary.time, offset + now);
     const byVotes = possible.toSorted((a, b) => countVotes(b) - countVotes(a) || a - b);
     const decide = (majority: Offset | null, chosen: Offset | null) => ({ localOffset, readings, majority, confirmed, chosen });
 

@@ -1,7 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { ALPHA } from './timing';
-import type { Identity, Member, Value } from './values';
+import type { App, Identity, Member, Value } from './values';
 
 /** Identifies a voter in a set of votes. It includes the incarnation, so that a node that has lost its disk cannot vote twice. */
 export type VoterKey = string;
@@ -59,9 +59,10 @@ export function getFirstGovernedSlot({ slot, kind }: Pick<MembershipEntry, 'slot
  */
 export function toMembershipEntry(
   slot: Slot,
-  value: Value,
+  entry: Value<App>,
   previous: { readonly generation: number; readonly from: Slot } | null,
 ): MembershipEntry | null {
+  const value = entry as Value;
   switch (value.kind) {
     case 'founding':
       return { slot, kind: 'founding', members: value.members, generation: 1 };
@@ -71,9 +72,7 @@ export function toMembershipEntry(
         : { slot, kind: 'configuration', members: value.members, generation: previous.generation };
     case 'recovery':
       return { slot, kind: 'recovery', members: value.members, generation: value.generation, at: value.at };
-    case 'batch':
-    case 'version':
-    case 'no-op':
+    default:
       return null;
   }
 }

@@ -4,23 +4,12 @@ import { invariant } from '../../shared/invariant';
 import type { ReplicaConfig } from './config';
 import { Configurations, isMember, type LogId, toMembershipEntry, type VoterKey } from './configurations';
 import { Health } from './health';
-import type { Amnesia, Envelope, LogStart, Lsn, Ready, StateHash, WriteRequest } from './io';
+import type { Amnesia, Envelope, LogStart, Lsn, Ready, StateHash, StateSummary, WriteRequest } from './io';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { Message } from './messages';
 import { ObservedVotes } from './observedVotes';
-import type { Rules } from './rules';
-import type { Millis } from './timing';
-import {
-  type Bootstrap,
-  type Command,
-  commandsIn,
-  type Entry,
-  isSameValue,
-  type Member,
-  type RequestId,
-  type Snapshot,
-  type Value,
-} from './values';
+import { ALPHA, type Millis } from './timing';
+import { type Bootstrap, type Entry, type Identity, isSameValue, type Member, type ReadId, type Snapshot, type Value } from './values';
 
 /** The part of a replica's state that survives a restart. `Core` describes the fields. */
 export interface DurableState {
@@ -28,7 +17,6 @@ export interface DurableState {
   signedBootstrap: Bootstrap | null;
   readonly log: Log;
   savedCommitIndex: Slot;
-  readonly pending: Map<RequestId, Command>;
   readonly observedVotes: Map<VoterKey, ObservedVote>;
   followedLog: LogId | null;
 }
@@ -60,13 +48,6 @@ export class Core {
    * this far after a restart.
    */
   commitIndexInLastVote: Slot = 0;
-  /** The commands from local clients that may still take effect, and whose outcome is not yet known. They survive a restart. */
-  readonly pending: Map<RequestId, Command>;
-  /**
-   * The requests that were still uncommitted when this node stepped down as leader, or when it restarted. It has told no client that they
-   * succeeded, so a forced recovery may discard them; see `recovery.ts`.
-   */
-  readonly unacknowledgedRequests: Set<RequestId>;
   readonly observedVotes: ObservedVotes;
   /** The oldest slot in the application's archive of applied entries. */
   firstSlot: Slot = 1;
@@ -84,8 +65,8 @@ export class Core {
 
   constructor(
     readonly config: Required<ReplicaConfig>,
-    readonly rules: Rules,
     durable: DurableState,
+    public summary: StateSummary,
   ) {
     this.log = durable.log;
     this.signedBootstrap = durable.signedBootstrap;
@@ -94,8 +75,6 @@ export class Core {
     this.savedCommitIndex = durable.savedCommitIndex;
     this.applied = durable.log.base;
     this.startupState = { ballot: durable.promised, slot: durable.log.last };
-    this.pending = durable.pending;
-    this.unacknowledgedRequests = new Set(durable.pending.keys());
     this.observedVotes = new ObservedVotes(durable.observedVotes);
     this.followedLog = durable.followedLog;
   }
@@ -126,9 +105,10 @@ export class Core {
     if (ballot.round > this.highestRound) this.highestRound = ballot.round;
   }
 
+  /** Returns a ballot above every one that this node has used or seen, so that no ballot is used twice. */
   nextBallot(): Ballot {
     const { kiosk, incarnation, priority } = this.config.self;
-    return { round: this.rules.nextRound(this.highestRound), priority, kiosk, incarnation };
+    return { round: this.highestRound + 1, priority, kiosk, incarnation };
   }
 
   /** Whether this node knows slot 1. It does not vote before that. */
@@ -159,9 +139,33 @@ export class Core {
     return this.suspendedByApp || this.disputedBy.length > 0;
   }
 
-  /** Returns the members that decide a slot. There are none before the bootstrap. */
+  /** Writes the commit index to the journal. */
+  saveCommitIndex(): Lsn {
+    this.savedCommitIndex = this.log.commitIndex;
+    return this.write({ t: 'chosen', slot: this.log.commitIndex });
+  }
+
+  /** Tells a peer to campaign at once. This node must be the leader. */
+  sendHandOver(kiosk: KioskId): void {
+    this.out.send(kiosk, { t: 'hand-over', ballot: this.promised, chosen: this.log.commitIndex });
+  }
+
+  /**
+   * Reports whether the members that decide a slot are known. A configuration governs from ALPHA slots after its own, so none that is
+   * still unapplied can govern this slot (Lamport, "Paxos Made Simple", section 3).
+   */
+  isWithinWindow(slot: Slot): boolean {
+    return slot <= this.applied + ALPHA;
+  }
+
+  /** Returns the members that decide a slot, who need not be the newest. There are none before the bootstrap. */
   electorate(slot: Slot): readonly Member[] {
-    return this.rules.electorate(this.log.configurations, slot) ?? [];
+    return this.log.configurations.findForSlot(slot)?.members ?? [];
+  }
+
+  /** Reports whether a node belongs to the current configuration, or to a committed one that is not yet in force. */
+  decidesUncommittedSlot(identity: Identity): boolean {
+    return this.log.configurations.listFromSlot(this.log.commitIndex + 1).some(({ members }) => isMember(members, identity));
   }
 
   /** The members that decide the first uncommitted slot. */
@@ -178,12 +182,7 @@ export class Core {
    * beyond such a slot, so that the transport can judge the sender anew before it takes any more on that sender's word.
    */
   affectsPeers(slot: Slot): boolean {
-    return slot === this.log.configurations.newest?.from || commandsIn(this.log.get(slot)!.value).some(this.config.affectsPeers);
-  }
-
-  /** Reports whether a command can be dropped from `pending`, because the application has its result or will propose it again by itself. */
-  isSettled(command: Command): boolean {
-    return this.config.isAutomatic(command) || this.config.hasResult(command);
+    return slot === this.log.configurations.newest?.from || this.config.affectsPeers(this.log.get(slot)!.value);
   }
 
   /** Whether this incarnation was a member and no longer is. */
@@ -329,8 +328,7 @@ export class Output {
   private writes: WriteRequest[] = [];
   private deferredRecords: JournalRecord[] = [];
   private messages: Envelope[] = [];
-  private reads: { id: RequestId; index: Slot }[] = [];
-  private inFlight: RequestId[] = [];
+  private reads: { id: ReadId; index: Slot }[] = [];
   private snapshot: Snapshot | null = null;
   private amnesia: Amnesia | null = null;
   private divergence: StateHash | null = null;
@@ -382,12 +380,8 @@ export class Output {
     this.messages.push({ to, message, afterLsn: lsn });
   }
 
-  confirmRead(id: RequestId, index: Slot): void {
+  confirmRead(id: ReadId, index: Slot): void {
     this.reads.push({ id, index });
-  }
-
-  markInFlight(id: RequestId): void {
-    this.inFlight.push(id);
   }
 
   install(snapshot: Snapshot): void {
@@ -409,7 +403,6 @@ export class Output {
       messages: this.messages,
       committed,
       reads: this.reads,
-      inFlight: this.inFlight,
       install: this.snapshot,
       amnesia: this.amnesia,
       divergence: this.divergence,
@@ -418,7 +411,6 @@ export class Output {
     this.writes = [];
     this.messages = [];
     this.reads = [];
-    this.inFlight = [];
     return ready;
   }
 }

@@ -1,10 +1,11 @@
 /** An example of how to use this package: a replicated counter survives the crash of its leader and a change of members. */
 import { expect, test } from 'vitest';
-import { type App, type ChangeCommand, type Command, commandsIn, type Input, type Member, Replica, TICK_MS } from './index';
+import { type App, type Input, type Member, Replica, TICK_MS, type Value } from './index';
 
 /** The application has one command of its own. Paxos orders commands, but does not know what they mean. */
 interface Counter extends App {
-  readonly command: (Command & { readonly op: 'add'; readonly amount: number }) | ChangeCommand;
+  readonly command: { readonly kind: 'add'; readonly amount: number };
+  readonly record: never;
 }
 
 let now = 0;
@@ -17,11 +18,12 @@ class Node {
   count = 0;
   readonly self: Member;
   readonly replica: Replica<Counter>;
-  private readonly appliedIds = new Set<string>();
+  private readonly proposals: Value<Counter>[] = [];
 
   constructor(readonly id: number) {
     this.self = { kiosk: id, incarnation: `disk-${id}`, name: `node ${id}`, host: 'localhost', port: id, priority: 0 };
-    this.replica = new Replica({ self: this.self, initialMembers: [1, 2, 3], firstRound: 0, random: () => id / 10 });
+    const nextProposal = () => (this.proposals.length > 0 ? { value: this.proposals.shift()! } : null);
+    this.replica = new Replica<Counter>({ self: this.self, initialMembers: [1, 2, 3], firstRound: 0, random: () => id / 10, nextProposal });
     for (const other of nodes.values()) {
       this.step({ type: 'connected', peer: { ...other.self, supports: 1, observedVote: null } });
       other.step({ type: 'connected', peer: { ...this.self, supports: 1, observedVote: null } });
@@ -35,21 +37,15 @@ class Node {
     const { writes, messages, committed } = this.replica.takeReady();
     // A real node syncs `writes` to its journal here, before it sends the messages that depend on them. This one never restarts.
     for (const { to, message } of messages) network.push(() => nodes.get(to)?.step({ type: 'message', from: this.self, message }));
-    for (const command of committed.flatMap(({ value }) => commandsIn<Counter>(value))) {
-      // A command that was resent may be chosen twice, but must count only once.
-      if (command.op === 'add' && !this.appliedIds.has(command.requestId)) this.count += command.amount;
-      this.appliedIds.add(command.requestId);
-    }
+    for (const { value } of committed) if (value.kind === 'add') this.count += value.amount;
     if (committed.length > 0) this.step({ type: 'applied', slot: committed.at(-1)!.slot });
     if (writes.length > 0) this.step({ type: 'durable', lsn: writes.at(-1)!.lsn });
   }
 
-  add(amount: number): void {
-    this.step({ type: 'propose', command: { op: 'add', amount, requestId: `add-${amount}`, kiosk: this.id } });
-  }
-
-  change(kind: 'add' | 'remove', kiosk: number): void {
-    this.step({ type: 'propose', command: { op: 'change', change: { kind, kiosk }, requestId: `${kind}-node-${kiosk}`, kiosk: this.id } });
+  /** Only the leader proposes. Getting a client's command there, and sending it again if it is lost, is up to the application. */
+  propose(value: Value<Counter>): void {
+    this.proposals.push(value);
+    this.step({ type: 'activity' });
   }
 
   crash(): void {
@@ -68,36 +64,34 @@ function settle(): number[] {
 }
 
 test('a counter survives the crash of its leader and a change of members', () => {
-  // Three nodes bootstrap a cluster and elect a leader. Any node takes commands, and every node applies them.
+  // Three nodes bootstrap a cluster and elect a leader. Every node applies what the leader proposes.
   const [node1, node2, node3] = [new Node(1), new Node(2), new Node(3)];
-  node3.add(1);
+  node1.propose({ kind: 'add', amount: 1 });
   expect(settle()).toEqual([1, 1, 1]);
   expect(node3.replica.view(now).leader).toBe(1);
 
   // The leader crashes just after proposing a command. Only node 2 gets the Accept, so nobody knows whether the command was chosen.
   // The next leader finds it in phase 1 and has to propose it again.
-  node1.add(10);
+  node1.propose({ kind: 'add', amount: 10 });
   network.shift()!();
   node1.crash();
   expect(node2.count).toBe(1);
   expect(settle()).toEqual([11, 11]);
   expect(node3.replica.view(now).leader).toBe(2);
 
-  // A new node replaces the dead one. The members are changed by commands in the same log, and the newcomer learns all of that log.
+  // A new node replaces the dead one. The members are changed by an entry in the same log, and the newcomer learns all of that log.
   const node4 = new Node(4);
-  node3.change('add', 4);
+  node2.propose({ kind: 'configuration', members: [node2.self, node3.self, node4.self] });
   expect(settle()).toEqual([11, 11, 11]);
-  node3.change('remove', 1);
-  settle();
   expect(node4.replica.view(now).members.map(({ kiosk }) => kiosk)).toEqual([2, 3, 4]);
 
   // Two of the first three nodes are now gone, but nodes 3 and 4 are a majority of the new members.
   node2.crash();
-  node4.add(100);
+  node3.propose({ kind: 'add', amount: 100 });
   expect(settle()).toEqual([111, 111]);
 
   // One node is not a majority, so it chooses nothing.
-  node3.crash();
-  node4.add(1_000);
+  node4.crash();
+  node3.propose({ kind: 'add', amount: 1_000 });
   expect(settle()).toEqual([111]);
 });

@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import { isMember, type VoterKey, voterKey } from './configurations';
+import { isMajority, isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { StateHash } from './io';
@@ -72,7 +72,7 @@ export class DivergenceCheck {
       this.mismatchSince = null;
       return null;
     }
-    const { voters, rules, config, now } = this.core;
+    const { voters, config, now } = this.core;
     const agreeingVoters = new Set<VoterKey>([voterKey(config.self)]);
     const votersByState = new Map<string, Set<VoterKey>>();
     // Count a peer as agreeing only if its matching hash is for the first mismatched slot or a later one. A match at an earlier slot proves
@@ -84,9 +84,9 @@ export class DivergenceCheck {
       else if (slot >= firstMismatchSlot) agreeingVoters.add(voter);
     }
     for (const side of votersByState.values())
-      if (rules.isQuorum(voters, side)) return { kind: 'wrong', own: this.election.stateHash ?? { slot: 0, hash: 'none' } };
+      if (isMajority(voters, side)) return { kind: 'wrong', own: this.election.stateHash ?? { slot: 0, hash: 'none' } };
     const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.matchesOwn === false).map(({ kiosk }) => kiosk);
-    if (rules.isQuorum(voters, agreeingVoters) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
+    if (isMajority(voters, agreeingVoters) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
     this.mismatchSince ??= now;
     // Wait a few rounds before suspending, because the remaining members may be about to give one side a majority.
     return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by: dissenters };

@@ -1,17 +1,13 @@
 import { type Ballot, compareBallots, isSameBallot, type KioskId } from '../../shared/ballot';
 import { ClusterTime } from './clusterTime';
-import { isMember, isSameIdentity, type VoterKey, voterKey } from './configurations';
+import { isMajority, isMember, isSameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import { compareFitness, type Fitness } from './fitness';
-import type { Peer } from './io';
+import { type Contender, compareContenders, compareFitness, type Fitness } from './fitness';
+import type { Peer, Route } from './io';
 import type { PeerStatus } from './messages';
 import { RoundTrip, type RoundTripEstimate } from './roundTrip';
 import {
   ALPHA,
-  CAMPAIGN_BACKOFF_MAX_MS,
-  CAMPAIGN_BACKOFF_MS,
-  CAMPAIGN_STAGGER_MS,
-  CAMPAIGN_TIMEOUT_MS,
   ELECTION_TIMEOUT_INTERVALS,
   HEARTBEAT_MS,
   IDLE_AFTER_MS,
@@ -21,7 +17,9 @@ import {
   PAUSE_THRESHOLD_TICKS,
   PINGS_IN_FLIGHT_MAX,
   REACHABILITY_TIMEOUT_INTERVALS,
+  RESEND_MS,
   ROUND_TRIP_MAX_MS,
+  STALL_ROUND_TRIPS,
   SLOW_DISK_MS,
   SLOW_LINK_MS,
   TICK_MS,
@@ -65,12 +63,8 @@ export interface LeadershipClaim {
 }
 
 /**
- * The failure detector, which also decides when to campaign. It follows ballot leader election in Ng, Haridi and Carbone, "Omni-Paxos"
- * (EuroSys 2023), section 5.
- *
- * Heartbeat rounds tell each node which peers it reaches in both directions. A node campaigns only if it reaches a majority and none of
- * the peers that it reaches has a healthy leader. As with PreVote in Raft, a node with a bad link therefore cannot depose a working
- * leader. Timing decides only who leads; safety depends on ballots alone.
+ * The failure detector. Heartbeat rounds tell each node which peers it reaches in both directions, how fast they respond, and whether they
+ * have a healthy leader (Ng, Haridi and Carbone, "Omni-Paxos", EuroSys 2023, section 5). Nothing here affects safety.
  */
 export class Election {
   private readonly neighbours = new Map<KioskId, Neighbour>();
@@ -82,12 +76,6 @@ export class Election {
   private lastTickAt: Millis = Number.POSITIVE_INFINITY;
   /** The time of the most recent activity, such as a command, anywhere in the cluster. `isIdle` is based on it. */
   private lastActivityAt: Millis | null = null;
-  /** The number of consecutive failed campaigns, and the earliest time for the next one. */
-  private failedCampaigns = 0;
-  private earliestCampaignAt: Millis = Number.NEGATIVE_INFINITY;
-  /** The first heartbeat round after this node lost its leader. `shouldCampaign` ignores responses to earlier rounds. */
-  private leaderlessRound = 0;
-  private leaderlessSince: Millis | null = null;
   /** Since when another member has been fitter than the owner of `ballot`, or null if none is. */
   private outranked: { readonly ballot: Ballot; readonly since: Millis } | null = null;
   /** Caches the result of `reachesMajority`. The result is valid until the time `until`, as long as `voters` has not changed. */
@@ -140,7 +128,6 @@ export class Election {
     this.rounds.clear();
     for (const neighbour of this.neighbours.values()) neighbour.reachedAt = Number.NEGATIVE_INFINITY;
     this.cachedMajority = null;
-    this.leaderlessSince = null;
   }
 
   neighbour(kiosk: KioskId): Neighbour | undefined {
@@ -220,7 +207,7 @@ export class Election {
    * Reports whether the peer is suspected to have failed, in which case it no longer counts as leader. The timeout used here is a little
    * shorter than the one in `isReachable`.
    */
-  private isSuspected(neighbour: Neighbour): boolean {
+  isSuspected(neighbour: Neighbour): boolean {
     return this.core.now - neighbour.reachedAt > this.electionTimeoutMs(neighbour);
   }
 
@@ -245,6 +232,18 @@ export class Election {
     return this.measureMajority((neighbour) => neighbour.roundTrip.timeoutMs + getVoteMs(neighbour), this.ownVoteMs);
   }
 
+  /** After how long a Prepare, an Accept or a barrier is sent again. */
+  get resendMs(): Millis {
+    return Math.max(RESEND_MS, this.estimateVotesMs());
+  }
+
+  /** Reports whether a wait for the log exceeds a limit. Links that are always slow extend the limit, and so does this node's own disk. */
+  isOverdue(ms: Millis, limitMs: Millis): boolean {
+    if (ms <= limitMs) return false;
+    const roundTripMs = Math.max(0, ...this.reachableMembers().map(({ roundTrip }) => roundTrip.baseMs));
+    return ms > limitMs + STALL_ROUND_TRIPS * roundTripMs + 2 * this.core.health.diskMs;
+  }
+
   /** How long the leader's majority takes to vote, not counting the network. It is 0 unless a member that the leader needs is slow. */
   get leaderVoteMs(): Millis {
     if (!this.claim().claims) return this.nextHop()?.status?.voteMs ?? 0;
@@ -257,16 +256,11 @@ export class Election {
     return diskMs > SLOW_DISK_MS ? diskMs : 0;
   }
 
-  /** The round-trip time that the slowest link to a member always takes; see `RoundTrip.baseMs`. */
-  get baseRoundTripMs(): Millis {
-    return Math.max(0, ...this.reachableMembers().map(({ roundTrip }) => roundTrip.baseMs));
-  }
-
   /**
    * Returns the smallest time within which a majority of the members lies, given each peer's time and this node's own. If this node reaches
    * no majority, it returns the longest time among the members that it reaches.
    */
-  private measureMajority(measure: (neighbour: Neighbour) => Millis, ownMs: Millis = 0): Millis {
+  measureMajority(measure: (neighbour: Neighbour) => Millis, ownMs: Millis = 0): Millis {
     const times = [...(this.core.isVoter ? [ownMs] : []), ...this.reachableMembers().map(measure)].sort((a, b) => a - b);
     return times[this.core.voters.length >> 1] ?? times.at(-1) ?? 0;
   }
@@ -285,7 +279,7 @@ export class Election {
   }
 
   /** Returns the nodes that this one reaches, including itself. */
-  reachableVoters(): ReadonlySet<VoterKey> {
+  private reachableVoters(): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>([voterKey(this.core.config.self)]);
     for (const neighbour of this.neighbours.values()) if (this.isReachable(neighbour)) voters.add(voterKey(neighbour.peer));
     return voters;
@@ -297,7 +291,7 @@ export class Election {
     if (!core.isBootstrapped) return false;
     const { voters } = core;
     if (cachedMajority !== null && cachedMajority.voters === voters && core.now <= cachedMajority.until) return cachedMajority.result;
-    const result = core.rules.isQuorum(voters, this.reachableVoters());
+    const result = isMajority(voters, this.reachableVoters());
     let until = Number.POSITIVE_INFINITY;
     for (const neighbour of this.neighbours.values())
       if (this.isReachable(neighbour)) until = Math.min(until, this.reachableUntil(neighbour));
@@ -336,19 +330,19 @@ export class Election {
     const leader = this.leaderNeighbour();
     if (leader === null) return false;
     // A peer's report comes late over a slow link, so the peer counts as no faster than that link.
-    const observe = ({ peer, status }: Candidate): Fitness => ({
+    const observe = ({ peer, status }: Contender): Fitness => ({
       ...status,
       majorityMs: Math.max(status.majorityMs, this.measureLinkMs(this.neighbours.get(peer.kiosk)!)),
     });
     const leaderFitness = observe({ peer: leader.peer, status: leader.status! });
-    const rivals = this.listCandidates(this.reachableNeighbours()).map(observe);
+    const rivals = this.listContenders(this.reachableNeighbours()).map(observe);
     if (this.core.isVoter && this.reachesMajority()) rivals.push(this.fitness());
     return rivals.some((rival) => compareFitness(rival, leaderFitness) < 0);
   }
 
-  private isOutrankedBy(neighbours: readonly Neighbour[]): boolean {
+  isOutrankedBy(neighbours: readonly Neighbour[]): boolean {
     const fitness = this.fitness();
-    return this.listCandidates(neighbours).some(({ status }) => compareFitness(status, fitness) < 0);
+    return this.listContenders(neighbours).some(({ status }) => compareFitness(status, fitness) < 0);
   }
 
   /** Returns the peer that claims the promised ballot, as leader or candidate. Returns null if there is none or it seems to have failed. */
@@ -370,9 +364,17 @@ export class Election {
   }
 
   /** Returns the serving leader if it is directly reachable, or else a peer that reaches it. Returns null if there is neither. */
-  nextHop(): Neighbour | null {
+  private nextHop(): Neighbour | null {
     const isRelay = (neighbour: Neighbour) => neighbour.status?.serves === true && !neighbour.status.claims && this.isReachable(neighbour);
     return this.servingNeighbour() ?? this.allNeighbours().find(isRelay) ?? null;
+  }
+
+  /** Returns the way to a leader that takes commands, or null if there is none or this node has been removed. */
+  findRoute(): Route | null {
+    const { config, promised } = this.core;
+    if (this.claim().serves) return { via: config.self.kiosk, isLeader: true, round: promised.round };
+    const hop = this.core.isRemoved ? null : this.nextHop();
+    return hop === null ? null : { via: hop.peer.kiosk, isLeader: hop.status!.claims, round: hop.status!.promised.round };
   }
 
   status(): PeerStatus {
@@ -389,7 +391,7 @@ export class Election {
       content: this.isContent,
       chosen: this.core.log.commitIndex,
       applied: this.core.applied,
-      version: this.core.config.logVersion(),
+      version: this.core.summary.version,
       firstSlot: this.core.firstSlot,
       clock: this.core.config.clock(),
       confirmedTime: this.clusterTime.confirmedTime,
@@ -450,21 +452,6 @@ export class Election {
   }
 
   /**
-   * Returns the nodes that have promised nothing higher than `ballot`. A peer counts only if it said so in response to `round` or a later
-   * round. This node is judged by its current promise.
-   */
-  confirmingVoters(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
-    const voters = new Set<VoterKey>();
-    if (compareBallots(this.core.promised, ballot) <= 0) voters.add(voterKey(this.core.config.self));
-    for (const { peer, lastPong } of this.neighbours.values()) {
-      if (lastPong !== null && this.core.rules.confirmsRead(lastPong.round, round) && compareBallots(lastPong.promised, ballot) <= 0) {
-        voters.add(voterKey(peer));
-      }
-    }
-    return voters;
-  }
-
-  /**
    * Records that the sender of a Prepare or an Accept claims the promised ballot, as leader or candidate. Otherwise this node might start
    * an election before the sender's next heartbeat arrives.
    */
@@ -511,51 +498,13 @@ export class Election {
     }
   }
 
-  /** Reports whether this node should campaign now. It runs after every step, and returns early while the leader is healthy. */
-  shouldCampaign(): boolean {
-    if (!this.core.isBootstrapped || this.core.leaving || this.core.isSuspended || !this.core.isVoter || this.claim().claims) return false;
-    if (this.isContent) {
-      this.leaderlessSince = null;
-      this.failedCampaigns = 0;
-      return false;
-    }
-    if (this.core.now < this.earliestCampaignAt) return false;
-    if (this.leaderlessSince === null) {
-      this.onActivity();
-      this.leaderlessSince = this.core.now;
-      this.leaderlessRound = this.startRound();
-    }
-    if (!this.reachesMajority()) return false;
-    const roundTripMs = this.measureMajority(({ roundTrip }) => roundTrip.timeoutMs);
-    const responders: Neighbour[] = [];
-    let awaitedCount = 0;
-    const unfitLeader = this.isLeaderUnfit ? this.leaderNeighbour() : null;
-    for (const neighbour of this.neighbours.values()) {
-      if (neighbour === unfitLeader) continue;
-      if (neighbour.lastRound >= this.leaderlessRound) responders.push(neighbour);
-      else if (!this.isSuspected(neighbour)) awaitedCount += 1;
-    }
-    // Give the peers that still seem alive a moment to respond to `leaderlessRound`. Responses to earlier rounds don't count, because they
-    // may date from before the leader was lost.
-    if (awaitedCount > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, roundTripMs)) return false;
-    const reachableResponders = responders.filter((neighbour) => this.isReachable(neighbour));
-    if (reachableResponders.some((neighbour) => neighbour.status?.content === true)) return false;
-    const voters = new Set([voterKey(this.core.config.self), ...reachableResponders.map((neighbour) => voterKey(neighbour.peer))]);
-    if (!this.core.rules.isQuorum(this.core.voters, voters)) return false;
-    const self = { peer: this.core.config.self, status: this.fitness() };
-    const rank = this.listCandidates(reachableResponders).filter((other) => compareCandidates(other, self) < 0).length;
-    // A less fit node leaves time for a whole campaign. It may be the last to hear of the winner, and would then depose it.
-    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (this.isOutrankedBy(reachableResponders) ? CAMPAIGN_TIMEOUT_MS : 0);
-    return this.core.now - this.leaderlessSince >= waitMs;
-  }
-
   /** Returns the peer that should lead if this node does not, or undefined if no peer could. */
-  findSuccessor(): Candidate | undefined {
-    return this.listCandidates(this.reachableNeighbours()).sort(compareCandidates)[0];
+  findSuccessor(): Contender | undefined {
+    return this.listContenders(this.reachableNeighbours()).sort(compareContenders)[0];
   }
 
   /** Returns those of the neighbours that could lead, because they are members and reach a majority. */
-  private listCandidates(neighbours: readonly Neighbour[]): Candidate[] {
+  listContenders(neighbours: readonly Neighbour[]): Contender[] {
     return neighbours.flatMap(({ peer, status }) => (status?.connected && isMember(this.core.voters, peer) ? [{ peer, status }] : []));
   }
 
@@ -580,20 +529,6 @@ export class Election {
     };
   }
 
-  onCampaignStarted(): void {
-    this.leaderlessSince = null;
-  }
-
-  /**
-   * Delays the next campaign by a randomized exponential backoff, so that two candidates do not keep pre-empting each other (Lamport,
-   * "Paxos Made Simple", section 2.4).
-   */
-  onCampaignFailed(): void {
-    const limitMs = Math.min(CAMPAIGN_BACKOFF_MAX_MS, CAMPAIGN_BACKOFF_MS * 2 ** this.failedCampaigns);
-    this.failedCampaigns += 1;
-    this.earliestCampaignAt = this.core.now + limitMs * this.core.config.random();
-  }
-
   /** Sends this node's status to all peers now, instead of with the next routine round. */
   broadcastStatus(): void {
     this.startRound();
@@ -613,17 +548,6 @@ export class Election {
     this.onActivity(this.core.now - status.quietMs - neighbour.roundTrip.timeoutMs);
     this.core.observeBallot(status.promised);
   }
-}
-
-/** A member that could lead. */
-export interface Candidate {
-  readonly peer: Member;
-  readonly status: Fitness;
-}
-
-/** Orders candidates by fitness, then by the highest priority, then by the lowest id. */
-function compareCandidates(a: Candidate, b: Candidate): number {
-  return compareFitness(a.status, b.status) || b.peer.priority - a.peer.priority || a.peer.kiosk - b.peer.kiosk;
 }
 
 /** Returns how long a peer says that it takes to vote, or 0 if it reports nothing unusual. */

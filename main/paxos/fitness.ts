@@ -1,8 +1,20 @@
 import type { PeerStatus } from './messages';
 import { type Millis, SLOW_MS, SLOWER_FACTOR } from './timing';
+import type { Member } from './values';
 
 /** What decides how well a node can lead. Every node reports it in its heartbeats. */
 export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wrongClock'>;
+
+/** A member that could lead. */
+export interface Contender {
+  readonly peer: Member;
+  readonly status: Fitness;
+}
+
+/** Orders contenders by fitness, then by the highest priority, then by the lowest id. */
+export function compareContenders(a: Contender, b: Contender): number {
+  return compareFitness(a.status, b.status) || b.peer.priority - a.peer.priority || a.peer.kiosk - b.peer.kiosk;
+}
 
 /**
  * Returns a negative number if `a` should lead rather than `b`, a positive one if `b` should, and 0 if it makes no difference. This one

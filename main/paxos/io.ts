@@ -3,7 +3,7 @@ import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { MembershipEntry } from './configurations';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { Message } from './messages';
-import type { App, Entry, Identity, Member, Recovery, RequestId, Snapshot } from './values';
+import type { AnyApp, App, Entry, Identity, Member, ReadId, Recovery, Snapshot, Value } from './values';
 
 /** The log sequence number of a journal record. Each `Replica` object counts its records from 1. */
 export type Lsn = number;
@@ -24,47 +24,67 @@ export interface LogStart {
   readonly memberships: readonly MembershipEntry[];
 }
 
-export type Input<A extends App = App> =
+/** What a replica has to know about the application's state. It tells the version to its peers, and judges their clocks by the time. */
+export interface StateSummary {
+  /** The version of the command set that the log has reached. */
+  readonly version: number;
+  /** The time of the applied commands, in milliseconds since 1970. */
+  readonly time: number;
+}
+
+/** What the leader is to propose in its next slot. A configuration is not allowed while `Leadership.isChangePending`. */
+export interface Proposal<A extends App = AnyApp> {
+  readonly value: Value<A>;
+  /** The nodes that must be told at once when the value is committed. The default is all. */
+  readonly waiting?: readonly KioskId[] | undefined;
+}
+
+/** Where a node sends what is meant for the leader. */
+export interface Route {
+  /** The node itself if it leads, and otherwise the leader or a peer that reaches the leader. */
+  readonly via: KioskId;
+  readonly isLeader: boolean;
+  /** The round that `via` has promised. */
+  readonly round: number;
+}
+
+export type Input<A extends App = AnyApp> =
   /** Drives heartbeats, timeouts and retries. The driver must send it every `Replica.tickMs` milliseconds. */
   | { readonly type: 'tick' }
   /** A link to a peer has opened. There is at most one link per peer, and messages from a peer without a link are ignored. */
   | { readonly type: 'connected'; readonly peer: Peer }
   | { readonly type: 'disconnected'; readonly kiosk: KioskId }
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message<A> }
-  /** Submits a command at any node. It is sent to the leader until it is committed or withdrawn. Submitting it twice is harmless. */
-  | { readonly type: 'propose'; readonly command: A['command'] }
-  /** Stops resending a command. The command may still be chosen if it has already been listed in `Ready.inFlight`. */
-  | { readonly type: 'withdraw'; readonly requestId: RequestId }
-  /** Starts a linearizable read, whose index will appear in `Ready.reads`. */
-  | { readonly type: 'read'; readonly id: RequestId }
-  | { readonly type: 'withdraw-read'; readonly id: RequestId }
+  /** Asks for a read index, which will appear in `Ready.reads`. Ask again if it does not, or if `Replica.route` changes. */
+  | { readonly type: 'read'; readonly id: ReadId }
+  /** Makes a leader transfer the leadership. */
+  | { readonly type: 'hand-over'; readonly to: KioskId }
+  /** Adds a record of the application to `Ready.writes`. A deferred one waits for the next write or tick, which may save a sync. */
+  | { readonly type: 'write'; readonly record: A['record']; readonly isDeferred: boolean }
   /** All journal records up to and including `lsn` are on disk. */
   | { readonly type: 'durable'; readonly lsn: Lsn }
   /**
    * The application has applied the log up to `slot`. The leader proposes at most ALPHA slots beyond this. To enable divergence detection,
    * report every slot that is a multiple of HASH_INTERVAL_SLOTS, and include a hash of the state.
    */
-  | { readonly type: 'applied'; readonly slot: Slot; readonly hash?: string }
+  | { readonly type: 'applied'; readonly slot: Slot; readonly hash?: string; readonly summary?: StateSummary }
   /**
    * The application has saved this snapshot. The replica compacts its log and offers the snapshot to nodes that are far behind. It also
-   * rewrites its pending commands and observed votes to the journal, so that the older journal records can be deleted.
+   * rewrites what it still needs to the journal, so that the older journal records can be deleted.
    */
-  | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A> }
+  | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A['partKind']> }
   /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
-  | { readonly type: 'installed'; readonly start: LogStart }
+  | { readonly type: 'installed'; readonly start: LogStart; readonly summary: StateSummary }
   /**
    * Saves the commit index to the journal, so that after a restart the node can apply the log up to `slot` without contacting any peer.
    * `slot` must be committed. Nothing is written if the saved commit index is already at least `slot`.
    */
   | { readonly type: 'save-commit-index'; readonly slot: Slot }
-  /**
-   * The application's archive of applied entries starts at `firstSlot` (1 by default). The leader removes a member only if a majority of
-   * the remaining members has archived the whole log.
-   */
+  /** The application's archive of applied entries starts at `firstSlot` (1 by default). The replica only tells that to its peers. */
   | { readonly type: 'history'; readonly firstSlot: Slot }
-  /** Forces a new generation with this node as its only member; see `recovery.ts`. The other fields go into the recovery entry. */
-  | ({ readonly type: 'recover' } & Omit<A['recovery'], Exclude<keyof Recovery, 'at'>>)
-  /** Signals that commands are likely to arrive soon. If the cluster was idle, heartbeats return to their normal rate. */
+  /** Forces a new generation with this node as its only member; see `forceRecovery`. The other fields go into the recovery entry. */
+  | ({ readonly type: 'recover'; readonly replacements?: ReadonlyMap<Slot, Value<A>> } & Omit<A['recovery'], Exclude<keyof Recovery, 'at'>>)
+  /** Signals that there are commands, or that some are likely to arrive soon. If the cluster was idle, heartbeats return to their normal rate. */
   | { readonly type: 'activity' }
   /** The machine is about to sleep or has just woken up. The replica treats all peers as unreachable, so a leader steps down. */
   | { readonly type: 'slept' }
@@ -77,18 +97,16 @@ export type Input<A extends App = App> =
  * The output of a replica, which its driver must execute, like Ready in etcd/raft. Safety depends on one rule: a message must not be sent
  * until the journal record in its `Envelope.afterLsn` is on disk.
  */
-export interface Ready<A extends App = App> {
+export interface Ready<A extends App = AnyApp> {
   /** Records to append to the journal, in this order. Report `durable` once they are synced. */
   readonly writes: readonly WriteRequest<A>[];
   readonly messages: readonly Envelope<A>[];
   /** Committed entries, in order and without gaps. Apply them and report `applied`. There is no need to wait for `writes`. */
   readonly committed: readonly Entry<A>[];
   /** Confirmed reads. Each may be served once the slot `index` is applied. */
-  readonly reads: readonly { readonly id: RequestId; readonly index: Slot }[];
-  /** Commands that were just sent to the leader or appended to the log. They might take effect, so don't report them as failed. */
-  readonly inFlight: readonly RequestId[];
+  readonly reads: readonly { readonly id: ReadId; readonly index: Slot }[];
   /** A snapshot from a peer. Write it to disk, restore the application from it, and report `installed`. */
-  readonly install: Snapshot<A> | null;
+  readonly install: Snapshot<A['partKind']> | null;
   /** If this is set, the node's disk has lost votes that it had cast. The node must stop, and may rejoin only as a new incarnation. */
   readonly amnesia: Amnesia | null;
   /**
@@ -98,12 +116,12 @@ export interface Ready<A extends App = App> {
   readonly divergence: StateHash | null;
 }
 
-export interface WriteRequest<A extends App = App> {
+export interface WriteRequest<A extends App = AnyApp> {
   readonly lsn: Lsn;
   readonly record: JournalRecord<A>;
 }
 
-export interface Envelope<A extends App = App> {
+export interface Envelope<A extends App = AnyApp> {
   readonly to: KioskId;
   readonly message: Message<A>;
   /** The message may be sent once all journal records up to this LSN are on disk. 0 means that it may be sent immediately. */

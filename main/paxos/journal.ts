@@ -1,11 +1,11 @@
 /** The journal: what a replica writes to disk. `replay.ts` rebuilds the replica's state from it after a restart. */
 import { z } from 'zod';
 import { type Ballot, ballotSchema, incarnationSchema, kioskIdSchema, type Slot, slotSchema } from '../../shared/ballot';
-import { type App, type AppSchemas, createValueSchema, type Identity, type Snapshot } from './values';
+import { type AnyApp, type App, type AppSchemas, type Identity, type Snapshot } from './values';
 
 /** Returns the schema of journal records. As on the wire, `chosen` is a commit index and `founding` is the bootstrap entry. */
 export function createRecordSchema<A extends App>(app: AppSchemas<A>) {
-  const value = createValueSchema(app);
+  const { value } = app;
   return z.discriminatedUnion('t', [
     /** This node has signed a bootstrap entry. An incarnation never signs a second one. */
     z.strictObject({ t: z.literal('sign'), founding: app.bootstrap }),
@@ -17,19 +17,17 @@ export function createRecordSchema<A extends App>(app: AppSchemas<A>) {
     z.strictObject({ t: z.literal('learn'), slot: slotSchema, ballot: ballotSchema, value }),
     /** The commit index has reached this slot. */
     z.strictObject({ t: z.literal('chosen'), slot: slotSchema }),
-    /** A local client submitted this command, and it may take effect although its outcome is not yet known. */
-    z.strictObject({ t: z.literal('pending'), command: app.command }),
     /** This node has begun to fetch the log with this `LogId`. It must not switch to another fork of the log, even after a restart. */
     z.strictObject({ t: z.literal('follow'), generation: z.int().min(1), recovery: z.string().max(80) }),
     /** The highest vote that this node has seen from a peer; see `observedVotes.ts`. */
     z.strictObject({ t: z.literal('peer'), kiosk: kioskIdSchema, incarnation: incarnationSchema, ballot: ballotSchema, slot: slotSchema }),
   ]);
 }
-export type JournalRecord<A extends App = App> = z.infer<ReturnType<typeof createRecordSchema<A>>>;
+export type JournalRecord<A extends App = AnyApp> = z.infer<ReturnType<typeof createRecordSchema<A>>> | A['record'];
 
 /** What earlier runs of a node have left on disk. */
-export interface PersistedState<A extends App = App> {
-  readonly snapshot: Snapshot<A> | null;
+export interface PersistedState<A extends App = AnyApp> {
+  readonly snapshot: Snapshot<A['partKind']> | null;
   /** The highest ballot promised in the journal records that the snapshot has replaced, or ZERO_BALLOT if there is none. */
   readonly promised: Ballot;
   /** The remaining records, oldest first. */

@@ -10,7 +10,7 @@
 import { z } from 'zod';
 import { ballotSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { PAGE_ENTRIES_MAX } from './timing';
-import { type App, type AppSchemas, createValueSchema, type Entry, SNAPSHOT_PART_BYTES, type Value } from './values';
+import { type AnyApp, type App, type AppSchemas, type Entry, SNAPSHOT_PART_BYTES, type Value } from './values';
 
 /** The maximum number of parts in a snapshot. It limits a snapshot to 2.4 GiB. */
 const SNAPSHOT_PARTS_MAX = 20_000;
@@ -64,7 +64,7 @@ export type PeerStatus = z.infer<typeof statusSchema>;
  * @param pageBytes the largest page of the log that a peer may request
  */
 export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes: number) {
-  const value = createValueSchema(app);
+  const { value } = app;
   const entries = z.array(z.strictObject({ slot: slotSchema, ballot: ballotSchema, value }));
   return z.discriminatedUnion('t', [
     /** Starts a heartbeat round. A routine ping has no status, because the peer gets that in response to its own pings. */
@@ -132,19 +132,17 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
       at: z.int().min(0),
       bytes: z.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length <= SNAPSHOT_PART_BYTES),
     }),
-    /** Commands on their way to the leader. `applied` is their origin's last applied slot. A relay sets `origin` to their sender. */
-    z.object({ t: z.literal('forward'), commands: z.array(app.command).min(1), applied: slotSchema, origin: kioskIdSchema.optional() }),
     /** Asks the leader for a read index. */
-    z.object({ t: z.literal('read'), id: app.requestId, hops: z.int().min(0).max(2) }),
+    z.object({ t: z.literal('read'), id: app.readId, hops: z.int().min(0).max(2) }),
     /** The read may be served from the local state as soon as slot `index` is applied. */
-    z.object({ t: z.literal('read-index'), id: app.requestId, index: slotSchema }),
+    z.object({ t: z.literal('read-index'), id: app.readId, index: slotSchema }),
     /** The sender has signed this bootstrap entry and written it to disk. */
     z.object({ t: z.literal('sign'), founding: app.bootstrap }),
     /** The leader asks the receiver to start an election at once, like TimeoutNow in Raft. */
     z.object({ t: z.literal('hand-over'), ballot: ballotSchema, chosen: slotSchema }),
   ]);
 }
-export type Message<A extends App = App> = z.infer<ReturnType<typeof createMessageSchema<A>>>;
+export type Message<A extends App = AnyApp> = z.infer<ReturnType<typeof createMessageSchema<A>>>;
 
 export type MessageOf<T extends Message['t']> = Extract<Message, { t: T }>;
 

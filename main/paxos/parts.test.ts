@@ -8,7 +8,7 @@ import type { Core } from './core';
 import { Log } from './core';
 import { DivergenceCheck } from './divergence';
 import type { Election } from './election';
-import { ballot, batch, bootstrap, change, member, PAGE_BYTES } from './fixtures';
+import { PAGE_BYTES, ballot, bootstrap, command, configuration, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { entryBytes, type PeerStatus, takePage } from './messages';
 import { ObservedVotes } from './observedVotes';
@@ -87,7 +87,7 @@ describe('the votes heard from a peer', () => {
 describe('a state hash that differs from that of a peer', () => {
   it('blocks a kiosk after a few rounds, unless that peer has gone by then', () => {
     const [self, peer] = [member(1), member(2)] as const;
-    const core = { voters: [self, peer], rules: { isQuorum: isMajority }, config: { self }, now: 1_000 };
+    const core = { voters: [self, peer], config: { self }, now: 1_000 };
     const election = { stateHash: { slot: 64, hash: 'mine' } };
     for (const disconnects of [true, false]) {
       core.now = 1_000;
@@ -112,27 +112,27 @@ describe('configurations', () => {
     const configurations = new Configurations();
     expect(configurations.findForSlot(1)).toBeNull();
     learn(configurations, 1, bootstrap(1, 2, 3));
-    learn(configurations, 5, change('c', 1, 2, 3, 4));
+    learn(configurations, 5, configuration(1, 2, 3, 4));
     expect(configurations.findForSlot(4 + ALPHA)?.members).toHaveLength(3);
     expect(configurations.findForSlot(5 + ALPHA)?.members).toHaveLength(4);
     expect(configurations.listFromSlot(6).map(({ from }) => from)).toEqual([1, 5 + ALPHA]);
     expect(configurations.removedFrom(member(3))).toBeNull();
     expect(configurations.removedFrom(member(3, 'another0'))).toBeNull();
-    learn(configurations, 30, change('c', 1, 2));
+    learn(configurations, 30, configuration(1, 2));
     expect(configurations.removedFrom(member(3))).toBe(30 + ALPHA);
   });
 
   it('come one at a time, and the bootstrap first', () => {
     const configurations = new Configurations();
-    learn(configurations, 3, change('c', 1));
+    learn(configurations, 3, configuration(1));
     expect(configurations.newest).toBeNull();
     learn(configurations, 1, bootstrap(1));
-    learn(configurations, 2, change('c', 1, 2));
-    learn(configurations, 1 + ALPHA, change('c', 1));
+    learn(configurations, 2, configuration(1, 2));
+    learn(configurations, 1 + ALPHA, configuration(1));
     expect(configurations.newest).toMatchObject({ slot: 2, from: 2 + ALPHA });
     const membership = { kind: 'configuration', members: [member(1)], generation: 1 } as const;
     expect(() => configurations.add({ ...membership, slot: 1 + ALPHA })).toThrow(/not yet in force/);
-    learn(configurations, 2 + ALPHA, change('c', 1));
+    learn(configurations, 2 + ALPHA, configuration(1));
     expect(configurations.newest).toMatchObject({ slot: 2 + ALPHA, members: [member(1)] });
     expect(() => learn(configurations, 4, bootstrap(1))).toThrow(/only slot 1/);
   });
@@ -140,7 +140,7 @@ describe('configurations', () => {
   it('are replaced by a recovery from the next slot on, even pending ones', () => {
     const configurations = new Configurations();
     learn(configurations, 1, bootstrap(1, 2, 3));
-    learn(configurations, 5, change('c', 1, 2, 3, 4));
+    learn(configurations, 5, configuration(1, 2, 3, 4));
     learn(configurations, 9, { kind: 'recovery', generation: 2, members: [member(2)], at: 0 });
     expect(configurations.findForSlot(9)?.members).toHaveLength(3);
     for (const slot of [10, 5 + ALPHA, 1_000]) expect(configurations.findForSlot(slot)?.members).toEqual([member(2)]);
@@ -168,14 +168,14 @@ describe('the log', () => {
 
   it('never changes a chosen value, or a value within one ballot', () => {
     const log = new Log();
-    log.put(1, ballot(1), batch('a'));
-    expect(() => log.put(1, ballot(1), batch('b'))).toThrow(/change its value/);
-    log.put(1, ballot(2), batch('b'));
+    log.put(1, ballot(1), command('a'));
+    expect(() => log.put(1, ballot(1), command('b'))).toThrow(/change its value/);
+    log.put(1, ballot(2), command('b'));
     log.markChosen(1);
-    expect(() => log.put(1, ballot(3), batch('a'))).toThrow(/change its value/);
+    expect(() => log.put(1, ballot(3), command('a'))).toThrow(/change its value/);
     expect(() => log.markChosen(2)).toThrow(/nothing is held/);
     // This must not throw: the same value with its keys in a different order does not count as a change.
-    log.put(1, ballot(4), JSON.parse('{"commands":[{"clerk":"ann","kiosk":1,"requestId":"b","op":"buy"}],"at":0,"kind":"batch"}') as Value);
+    log.put(1, ballot(4), JSON.parse('{"name":"b","kind":"command"}') as Value);
   });
 
   it('keeps an entry far above a snapshot without visiting the empty slots between', () => {
@@ -227,7 +227,7 @@ describe('pages', () => {
     const entries: Entry[] = Array.from({ length: 3_000 }, (_, i) => ({
       slot: i + 1,
       ballot: ballot(1),
-      value: batch(`${'x'.repeat(50)}${i}`),
+      value: command(`${'x'.repeat(50)}${i}`),
     }));
     const pagedSlots: number[] = [];
     for (let from = 0; from < entries.length; ) {

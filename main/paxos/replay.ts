@@ -16,7 +16,6 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
     signedBootstrap: null,
     log: new Log(start),
     savedCommitIndex: start?.slot ?? 0,
-    pending: new Map(),
     observedVotes: new Map(),
     followedLog: null,
   };
@@ -45,9 +44,6 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
       case 'chosen':
         commitIndex = Math.max(commitIndex, record.slot);
         state.savedCommitIndex = Math.max(state.savedCommitIndex, record.slot);
-        break;
-      case 'pending':
-        state.pending.set(record.command.requestId, record.command);
         break;
       case 'follow':
         state.followedLog = { generation: record.generation, recovery: record.recovery };

@@ -1,7 +1,7 @@
 /** Tests the safety rules by sending one replica hand-written messages. */
 import { describe, expect, it } from 'vitest';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, IDLE_STATUS, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from './cluster.fixtures';
-import { ballot, batch, buy, cancel, change, member } from './fixtures';
+import { ballot, command, configuration, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { ALPHA } from './timing';
 import { NO_OP, type Value } from './values';
@@ -13,12 +13,12 @@ function listProposals(node: TestReplica): readonly { readonly slot: number; rea
 
 /** Returns a log page with slots 2 to 4, each a sale whose id is `prefix` and the slot. */
 function salesPage(chosenIn: ReturnType<typeof ballot>, prefix: string) {
-  const entries = [2, 3, 4].map((slot) => ({ slot, ballot: chosenIn, value: batch(`${prefix}${slot}`) }));
+  const entries = [2, 3, 4].map((slot) => ({ slot, ballot: chosenIn, value: command(`${prefix}${slot}`) }));
   return { t: 'log-page', ...FIRST_LOG_ID, chosen: 4, entries } as const;
 }
 
 describe('what a disk holds', () => {
-  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(3, 2), value: batch('own'), chosen: 1 };
+  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(3, 2), value: command('own'), chosen: 1 };
 
   it.each<[string, number, number, boolean]>([
     ['a higher ballot', 4, 2, true],
@@ -32,30 +32,28 @@ describe('what a disk holds', () => {
   });
 
   it('does not change while a snapshot is being installed, whatever arrives', () => {
-    const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('held'), chosen: 1 };
+    const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('held'), chosen: 1 };
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptedRecord]);
     node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
     node.receive(3, WHOLE_SNAPSHOT_PAGE);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('held') }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: command('held') }] });
     node.receive(2, { t: 'commit', ballot: ballot(1, 2), chosen: 2 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
   });
 
   it('has no entry above a gap', () => {
     const node = new TestReplica(1);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 3, entries: [{ slot: 3, ballot: ballot(1, 2), value: batch('third') }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 3, entries: [{ slot: 3, ballot: ballot(1, 2), value: command('third') }] });
     expect(node.records).toEqual([]);
   });
 
-  it('repeats open requests and votes heard from peers after a snapshot', () => {
+  it('repeats the votes heard from peers after a snapshot', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
-    node.propose(cancel('x1', 1, 'r1'));
     node.records.splice(0);
     node.step({ type: 'snapshot', snapshot: { slot: 1, hash: 'x', parts: [] } });
     const { kiosk, incarnation } = member(2);
     expect(node.records).toMatchObject([
-      { t: 'pending', command: { op: 'cancel', requestId: 'x1' } },
       { t: 'peer', kiosk, incarnation, ballot: myBallot, slot: 0 },
     ]);
   });
@@ -63,18 +61,18 @@ describe('what a disk holds', () => {
 
 describe('choosing values, message by message', () => {
   it('the value of the highest ballot is proposed again, even if only one member accepted it', () => {
-    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
+    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), chosen: 1 }]);
     const myBallot = node.campaign(ballot(5, 3));
     const entries = [
-      { slot: 2, ballot: ballot(5, 3), value: batch('newer') },
-      { slot: 3, ballot: ballot(1, 2), value: batch('alone') },
+      { slot: 2, ballot: ballot(5, 3), value: command('newer') },
+      { slot: 3, ballot: ballot(1, 2), value: command('alone') },
     ];
     node.receive(3, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
     expect(listProposals(node)).toEqual(entries.map(({ slot, value }) => ({ slot, value })));
   });
 
   it('nothing is proposed before a majority has promised', () => {
-    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
+    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), chosen: 1 }]);
     node.campaign();
     expect(node.sentMessages('accept')).toEqual([]);
   });
@@ -86,18 +84,18 @@ describe('choosing values, message by message', () => {
     expect(node.sentMessages('accept')).toEqual([]);
     expect(node.sentMessages('log-request').at(-1)).toMatchObject({ t: 'log-request', from: 2 });
     node.receive(2, salesPage(ballot(1, 2), 's'));
-    node.propose(buy('mine'));
+    node.propose(command('mine'));
     expect(node.sentMessages('accept').at(-1)?.entries[0]?.slot).toBe(5);
   });
 
   it('a value of an old ballot is not applied when the commit index passes it', () => {
     const node = new TestReplica(3, [BOOTSTRAP_RECORD]);
-    node.receive(1, { t: 'accept', ballot: ballot(1, 1), chosen: 1, entries: [{ slot: 2, value: batch('ann') }] });
+    node.receive(1, { t: 'accept', ballot: ballot(1, 1), chosen: 1, entries: [{ slot: 2, value: command('ann') }] });
     node.receive(2, { t: 'commit', ballot: ballot(2, 2), chosen: 4 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
     expect(node.sentMessages('log-request')).toMatchObject([{ t: 'log-request', from: 2 }]);
     node.receive(2, salesPage(ballot(2, 2), 'bob'));
-    expect(node.applied.map(({ value }) => value).slice(1)).toEqual([batch('bob2'), batch('bob3'), batch('bob4')]);
+    expect(node.applied.map(({ value }) => value).slice(1)).toEqual([command('bob2'), command('bob3'), command('bob4')]);
   });
 
   it('a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
@@ -105,13 +103,13 @@ describe('choosing values, message by message', () => {
     const myBallot = node.becomeLeader();
     // Suppose that kiosk 2 accepts this sale, while a newer leader, kiosk 3, chooses another value for the same slot. Kiosk 9, a learner
     // that has promised nothing, then sends that value in a log page.
-    node.propose(buy('overruled'));
+    node.propose(command('overruled'));
     node.step({ type: 'connected', peer: peer(9) });
     node.network.queue.splice(0);
-    const page = [{ slot: 2, ballot: ballot(50, 3), value: batch('chosen') }];
+    const page = [{ slot: 2, ballot: ballot(50, 3), value: command('chosen') }];
     node.receive(9, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: page });
     node.tick(25);
-    expect(node.applied.at(-1)?.value).toEqual(batch('chosen'));
+    expect(node.applied.at(-1)?.value).toEqual(command('chosen'));
     expect(node.view.role).not.toBe('leader');
     const commitIndexes = [...node.sentMessages('commit'), ...node.sentMessages('accept')].map(({ chosen }) => chosen);
     const statuses = node.sentMessages('ping').flatMap(({ status }) => status ?? []);
@@ -122,7 +120,7 @@ describe('choosing values, message by message', () => {
   it('a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
     const node = new TestReplica(1);
     node.becomeLeader();
-    node.propose(buy('overruled'));
+    node.propose(command('overruled'));
     expect(node.view.role).toBe('leader');
     node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
     node.receive(3, WHOLE_SNAPSHOT_PAGE);
@@ -138,8 +136,8 @@ describe('choosing values, message by message', () => {
   });
 
   it('the accepted ballot never goes back', () => {
-    const node = new TestReplica(3, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: batch('bob'), chosen: 1 }]);
-    node.receive(1, { t: 'accept', ballot: ballot(3, 1), chosen: 1, entries: [{ slot: 2, value: batch('ann') }] });
+    const node = new TestReplica(3, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: command('bob'), chosen: 1 }]);
+    node.receive(1, { t: 'accept', ballot: ballot(3, 1), chosen: 1, entries: [{ slot: 2, value: command('ann') }] });
     expect(node.records).toEqual([]);
     expect(node.sentMessages('reject')).toEqual([{ t: 'reject', ballot: ballot(3, 1), promised: ballot(4, 2) }]);
     // Accepting a value implies a promise of its ballot, and that promise must survive a restart.
@@ -153,7 +151,7 @@ describe('choosing values, message by message', () => {
     expect(node.sentMessages('promise')).toHaveLength(2);
     expect(node.records.filter(({ t }) => t === 'promise')).toHaveLength(1);
     node.receive(1, { t: 'prepare', ballot: ballot(6, 1), from: 2 });
-    node.receive(1, { t: 'accept', ballot: ballot(6, 1), chosen: 1, entries: [{ slot: 2, value: batch('late') }] });
+    node.receive(1, { t: 'accept', ballot: ballot(6, 1), chosen: 1, entries: [{ slot: 2, value: command('late') }] });
     expect(node.sentMessages('reject')).toHaveLength(2);
     expect(node.sentMessages('accepted')).toEqual([]);
   });
@@ -163,20 +161,20 @@ describe('choosing values, message by message', () => {
     // Only the proposal for slot 3, which is another membership change, reached kiosk 3.
     const node = new TestReplica(1, [
       BOOTSTRAP_RECORD,
-      { t: 'accept', slot: 2, ballot: ballot(1, 1), value: change('c1', 1, 2, 3, 4), chosen: 1 },
+      { t: 'accept', slot: 2, ballot: ballot(1, 1), value: configuration(1, 2, 3, 4), chosen: 1 },
     ]);
     const myBallot = node.campaign(ballot(2, 2));
-    const entries = [{ slot: 3, ballot: ballot(2, 2), value: change('c2', 1, 2, 3, 5) }];
+    const entries = [{ slot: 3, ballot: ballot(2, 2), value: configuration(1, 2, 3, 5) }];
     node.receive(3, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
     node.receive(3, { t: 'accepted', ballot: myBallot, slots: [2, 3] });
-    expect(node.applied.map(({ value }) => value).slice(1)).toEqual([change('c1', 1, 2, 3, 4), change('c2', 1, 2, 3, 5)]);
+    expect(node.applied.map(({ value }) => value).slice(1)).toEqual([configuration(1, 2, 3, 4), configuration(1, 2, 3, 5)]);
     expect(node.view).toMatchObject({ members: [{}, {}, {}, { kiosk: 4 }], membersEffectiveFrom: 2 + ALPHA });
   });
 
   it('once new members may have sold, a read needs a majority of them, with promises', () => {
     const acceptedEntries = Array.from({ length: ALPHA }, (_, index) => ({
       slot: index + 2,
-      value: index === 0 ? change('c1', 1, 5, 4) : NO_OP,
+      value: index === 0 ? configuration(1, 5, 4) : NO_OP,
     }));
     // As leader, kiosk 3 completed the change and then sold in slot 18 with kiosks 4 and 5. Kiosk 1 does not know that anything was chosen.
     const otherBallot = ballot(1, 3);
@@ -191,13 +189,13 @@ describe('choosing values, message by message', () => {
     expect(node.applied.at(-1)?.slot).toBe(ALPHA + 1);
     node.answerPings(otherBallot);
     expect(node.reads).toEqual([]);
-    const entries = [{ slot: ALPHA + 2, ballot: otherBallot, value: batch('elsewhere') }];
+    const entries = [{ slot: ALPHA + 2, ballot: otherBallot, value: command('elsewhere') }];
     node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
     node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA + 1 });
     node.answerPings(myBallot);
     expect(node.reads).toEqual([]);
     node.receive(4, { t: 'accepted', ballot: myBallot, slots: [ALPHA + 2] });
-    expect(node.applied.at(-1)?.value).toEqual(batch('elsewhere'));
+    expect(node.applied.at(-1)?.value).toEqual(command('elsewhere'));
     node.answerPings(myBallot);
     expect(node.reads).toEqual(['stale']);
   });
@@ -206,7 +204,7 @@ describe('choosing values, message by message', () => {
     const node = new TestReplica(1);
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
     const myBallot = node.becomeLeader();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }] });
     const slots = Array.from({ length: ALPHA - 1 }, (_, index) => index + 3);
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: slots.slice(0, -1) });
     expect(node.applied.at(-1)?.slot).toBe(ALPHA);
@@ -245,26 +243,26 @@ describe('a candidate', () => {
   it('ignores a promise of another ballot, which lacks what the sender has accepted since', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
-    node.propose(buy('mine'));
+    node.propose(command('mine'));
     for (const other of [ballot(myBallot.round - 1, 1), ballot(myBallot.round + 1, 1), ballot(myBallot.round, 2)])
       node.receive(2, { t: 'promise', ballot: other, from: 2, chosen: 1, entries: [] });
     expect(listProposals(node)).toEqual([]);
     expect(node.view.role).toBe('candidate');
     node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
-    expect(listProposals(node)).toEqual([{ slot: 2, value: batch('mine') }]);
+    expect(listProposals(node)).toEqual([{ slot: 2, value: command('mine') }]);
   });
 
   it('ignores a promise with a missing page, which may contain a chosen value', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
-    const entries = [2, 3].map((slot) => ({ slot, ballot: ballot(1, 3), value: batch(`s${slot}`) }));
+    const entries = [2, 3].map((slot) => ({ slot, ballot: ballot(1, 3), value: command(`s${slot}`) }));
     node.receive(2, { t: 'promise', ballot: myBallot, from: 3, chosen: 1, entries: entries.slice(1) });
     expect(listProposals(node)).toEqual([]);
     node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: entries.slice(0, 1), more: 3 });
     expect(listProposals(node)).toEqual([]);
     expect(node.sentMessages('prepare').at(-1)).toMatchObject({ from: 3 });
     node.receive(2, { t: 'promise', ballot: myBallot, from: 3, chosen: 1, entries: entries.slice(1) });
-    expect(listProposals(node)).toEqual([2, 3].map((slot) => ({ slot, value: batch(`s${slot}`) })));
+    expect(listProposals(node)).toEqual([2, 3].map((slot) => ({ slot, value: command(`s${slot}`) })));
   });
 
   it('is never a learner, even if the leader is gone or hands over to it', () => {
@@ -299,7 +297,7 @@ describe('a leader', () => {
     const node = new TestReplica(1);
     for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
     const myBallot = node.becomeLeader();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: change('c1', 1, 4, 5) }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }] });
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
     node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
     expect(node.sentMessages('hold').at(-1)).toEqual({ t: 'hold', ballot: myBallot, slot: ALPHA + 1 });
@@ -317,11 +315,11 @@ describe('an acceptor', () => {
     const node = new TestReplica(1);
     for (const foreignBallot of [ballot(5, 3), { ...ballot(5, 2), incarnation: 'another0' }]) {
       node.receive(2, { t: 'prepare', ballot: foreignBallot, from: 2 });
-      node.receive(2, { t: 'accept', ballot: foreignBallot, chosen: 1, entries: [{ slot: 2, value: batch('foreign') }] });
+      node.receive(2, { t: 'accept', ballot: foreignBallot, chosen: 1, entries: [{ slot: 2, value: command('foreign') }] });
     }
     expect(node.records).toEqual([]);
     expect([...node.sentMessages('promise'), ...node.sentMessages('accepted')]).toEqual([]);
-    node.receive(2, { t: 'accept', ballot: ballot(5, 2), chosen: 1, entries: [{ slot: 2, value: batch('own') }] });
+    node.receive(2, { t: 'accept', ballot: ballot(5, 2), chosen: 1, entries: [{ slot: 2, value: command('own') }] });
     expect(node.records).toMatchObject([{ t: 'accept', slot: 2 }]);
   });
 });
@@ -343,11 +341,11 @@ describe('a kiosk that learns', () => {
     const recoveredLog = { generation: 2, recovery: '2.3:incarnation3' } as const;
     const firstNode = new TestReplica(9, []);
     firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...FIRST_LOG_ID });
-    firstNode.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: batch('new') }], ...recoveredLog });
+    firstNode.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: command('new') }], ...recoveredLog });
     firstNode.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recoveredLog });
     expect([firstNode.applied.length, firstNode.sentMessages('snapshot-request').length]).toEqual([1, 0]);
-    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG_ID });
-    expect(firstNode.applied.at(-1)?.value).toEqual(batch('old'));
+    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }], ...FIRST_LOG_ID });
+    expect(firstNode.applied.at(-1)?.value).toEqual(command('old'));
     expect(firstNode.view).toMatchObject(FIRST_LOG_ID);
 
     // Even an empty page that only points to a snapshot ties the kiosk to the sender's log, for as long as it is fetching that snapshot.
@@ -362,7 +360,7 @@ describe('a kiosk that learns', () => {
     secondNode.step({ type: 'connected', peer: peer(2) });
     secondNode.receive(2, { t: 'log-request', from: 1, bytes: 1_000 });
     expect(secondNode.sentMessages('log-page').at(-1)).toMatchObject({ entries: [bootstrapEntry], ...recoveredLog });
-    secondNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: batch('old') }], ...FIRST_LOG_ID });
+    secondNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }], ...FIRST_LOG_ID });
     const recovery: Value = { kind: 'recovery', generation: 2, members: [member(3)], at: 7 };
     secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recoveredLog });
     expect(secondNode.applied.map((entry) => entry.value)).toEqual([value, recovery]);
@@ -377,14 +375,14 @@ describe('a recovery', () => {
     for (let subset = 0; subset < 2 ** slots.length; subset += 1) {
       const chosenSlots = slots.filter((_, index) => subset & (1 << index));
       const node = new TestReplica(1);
-      const values = new Map(slots.map((slot) => [slot, slot === changeSlot ? change('add', 1, 2, 3, 4) : batch(`sale ${slot}`)]));
+      const values = new Map(slots.map((slot) => [slot, slot === changeSlot ? configuration(1, 2, 3, 4) : command(`sale ${slot}`)]));
       const leaderBallot = node.campaign();
       const entries = [...values].map(([slot, value]) => ({ slot, ballot: ballot(0, 2), value }));
       node.receive(2, { t: 'promise', ballot: leaderBallot, from: 2, chosen: 1, entries });
       node.receive(2, { t: 'accepted', ballot: leaderBallot, slots: chosenSlots });
       for (const kiosk of [2, 3]) node.step({ type: 'disconnected', kiosk });
       node.tick(5_000);
-      node.step({ type: 'recover', at: 7 });
+      node.step({ type: 'recover', at: 7, replacements: new Map(slots.map((slot) => [slot, NO_OP])) });
       const restarted = new TestReplica(1, [BOOTSTRAP_RECORD, ...node.records]);
       const recoveredSlots = node.applied.slice(1, 5).map(({ value }) => value);
       expect(recoveredSlots, `chosen: ${chosenSlots}`).toEqual(
@@ -396,14 +394,14 @@ describe('a recovery', () => {
   });
 
   it('drops undecided membership changes and keeps everything else it holds', () => {
-    const acceptedValues = [batch('held'), change('undecided', 1, 2, 3, 4)];
+    const acceptedValues = [command('held'), configuration(1, 2, 3, 4)];
     const records = acceptedValues.map(
       (value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, chosen: 1 }),
     );
     const node = new TestReplica(3, [BOOTSTRAP_RECORD, ...records]);
     node.step({ type: 'recover', at: 7 });
     expect(node.applied.slice(1, 4).map(({ value }) => value)).toEqual([
-      batch('held'),
+      command('held'),
       NO_OP,
       { kind: 'recovery', generation: 2, members: [member(3)], at: 7 },
     ]);

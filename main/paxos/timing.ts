@@ -59,11 +59,6 @@ export const RESEND_MAX_MS: Millis = 1_000;
 export const CHUNK_BYTES_MIN = 16 * 1024;
 /** The target time for transferring one chunk. */
 export const CHUNK_TARGET_MS: Millis = 150;
-/** A forwarded command or read is resent after this long. The interval doubles each time, up to the maximum. */
-export const FORWARD_RETRY_MS: Millis = 500;
-export const FORWARD_RETRY_MAX_MS: Millis = 8_000;
-/** The maximum number of commands in one `forward` message. This keeps the message much smaller than a page of the log. */
-export const FORWARD_COMMANDS_MAX = 16;
 /** An old snapshot is kept for this long after the last request for it, so that an interrupted transfer can resume. */
 export const SNAPSHOT_RETENTION_MS: Millis = 10 * 60_000;
 /** A peer whose snapshot was unusable is not asked for one again for this long. */
@@ -71,19 +66,12 @@ export const SNAPSHOT_RETRY_MS: Millis = 10_000;
 /** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
 /**
- * The log is stalled if a node has waited this long for any commit; see `ProgressMonitor`. On a slow disk a command waits for two writes, its own
- * and the one before it, so this is half of the 1.5 s within which a customer is served.
+ * The log is stalled if a node has waited this long for any commit. On a slow disk a command waits for two writes, its own and the one
+ * before it, so this is half of the 1.5 s within which a client is served.
  */
 export const STALL_MS: Millis = 750;
-/** The limit while the leader's majority needs a disk that is slow but within STALL_MS. It leaves just enough time to serve offline. */
-export const SLOW_STALL_MS: Millis = 1_400;
-/** The log is also stalled if a node's own command has waited for TRICKLE_MS, and fewer than TRICKLE_COMMANDS were committed meanwhile. */
-export const TRICKLE_MS: Millis = 1_300;
-export const TRICKLE_COMMANDS = 64;
-/** How many round trips are added to STALL_MS and TRICKLE_MS. A command from a follower needs two, and the rest allows for jitter. */
+/** How many round trips are added to STALL_MS. A command from a follower needs two, and the rest allows for jitter. */
 export const STALL_ROUND_TRIPS = 2.5;
-/** A majority that was too slow counts as such for this long, unless it becomes fast. Near the limit, the verdict would otherwise flicker. */
-export const TOO_SLOW_MEMORY_MS: Millis = 5_000;
 /** A disk counts as slow if a journal write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 500;
 /** A disk that is slow time after time is measured again after this long without a write; less often while the cluster is idle. */
@@ -108,14 +96,8 @@ export const CAMPAIGN_TIMEOUT_MS: Millis = 1_500;
 /** The initial upper bound of the random backoff after a failed campaign. It doubles with each failure, up to `CAMPAIGN_BACKOFF_MAX_MS`. */
 export const CAMPAIGN_BACKOFF_MS: Millis = 250;
 export const CAMPAIGN_BACKOFF_MAX_MS: Millis = 4_000;
-/** A node can become a member once it is at most this many slots behind the leader. */
-export const JOIN_LAG_SLOTS_MAX = 64;
-/** A node that is more than this many slots behind forwards no new commands, because its clients would have to wait for it to catch up. */
-export const FORWARD_LAG_SLOTS_MAX = 512;
-/** The maximum number of commands in one batch. */
-export const BATCH_COMMANDS_MAX = 256;
-/** The maximum size of one batch, estimated from the length of its commands as JSON. */
-export const BATCH_BYTES_MAX = 64 * 1024;
+/** A node counts as lagging if it is more than this many slots behind the leader. */
+export const LAG_SLOTS_MAX = 512;
 /** The maximum number of log entries in one page. Pages are also limited by their size in bytes. */
 export const PAGE_ENTRIES_MAX = 512;
 /**

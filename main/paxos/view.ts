@@ -5,10 +5,9 @@ import type { ClockDispute } from './clusterTime';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Fitness } from './fitness';
-import type { Leadership } from './leadership';
 import type { Progress } from './snapshots';
 import { type Millis, SLOW_MS } from './timing';
-import type { App, Member } from './values';
+import type { AnyApp, App, Member } from './values';
 
 /** What is wrong with a member, as this node sees it. */
 interface Fault {
@@ -17,7 +16,7 @@ interface Fault {
   readonly kind: 'silent' | 'suspended' | 'disk' | 'processor' | 'link' | 'behind';
 }
 
-export interface ReplicaView<A extends App = App> {
+export interface ReplicaView<A extends App = AnyApp> {
   /** A `learner` receives the log but does not vote. A `candidate` is a member without a healthy leader, whether or not it campaigns. */
   readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader' | 'removed';
   /** The highest ballot that this node has promised. */
@@ -25,8 +24,6 @@ export interface ReplicaView<A extends App = App> {
   /** The leader that this node follows (possibly itself), or null if there is none. */
   readonly leader: KioskId | null;
   readonly canPropose: boolean;
-  /** Whether the log makes no progress in time; see `ProgressMonitor`. */
-  readonly isStalled: boolean;
   /** What is wrong with each member that is dead or half broken, including this node. */
   readonly faults: readonly Fault[];
   /** Whether this node can reach a majority of the members, counting itself. */
@@ -58,8 +55,6 @@ export interface ReplicaView<A extends App = App> {
   readonly disputedBy: readonly KioskId[];
   /** The progress of catching up, counted in snapshot parts or in slots. It is null unless this node is far behind. */
   readonly catchUpProgress: Progress | null;
-  /** Local clients' commands whose outcome is not known yet, oldest first. They may still take effect. */
-  readonly pending: readonly A['command'][];
   /** What the bootstrap is waiting for, or null once slot 1 is known. */
   readonly bootstrap: BootstrapStatus<A> | null;
   /** The connected peers, as of their last heartbeats. */
@@ -83,17 +78,17 @@ export interface ReplicaComponents {
   readonly election: Election;
   readonly bootstrapper: Bootstrapper;
   readonly catchUp: CatchUp;
-  readonly leadership: Leadership | null;
+  readonly role: 'follower' | 'candidate' | 'leader';
 }
 
-export function buildView(deps: ReplicaComponents, progress: Pick<ReplicaView, 'canPropose' | 'isStalled'>, now: Millis): ReplicaView {
-  const { core, election, bootstrapper, catchUp, leadership } = deps;
+export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Millis): ReplicaView {
+  const { core, election, bootstrapper, catchUp, role } = deps;
   const { newest } = core.log.configurations;
   return {
     role: determineRole(deps),
     ballot: core.promised,
-    leader: leadership !== null ? core.config.self.kiosk : findLeader(deps),
-    ...progress,
+    leader: role !== 'follower' ? core.config.self.kiosk : findLeader(deps),
+    canPropose,
     faults: listFaults(deps),
     reachesMajority: election.reachesMajority(),
     connectedPeers: election.allNeighbours().map(({ peer }) => peer.kiosk),
@@ -111,7 +106,6 @@ export function buildView(deps: ReplicaComponents, progress: Pick<ReplicaView, '
     lacksTime: !election.clusterTime.isKnown,
     diskDelayMs: core.health.diskDelayMs,
     catchUpProgress: catchUp.progress,
-    pending: [...core.pending.values()],
     bootstrap: bootstrapper.status,
     peers: election.allNeighbours().map((neighbour) => ({
       kiosk: neighbour.peer.kiosk,
@@ -156,9 +150,9 @@ function findLeader({ core, election }: ReplicaComponents): KioskId | null {
   return election.servingNeighbour()?.peer.kiosk ?? null;
 }
 
-function determineRole({ core, election, bootstrapper, leadership }: ReplicaComponents): ReplicaView['role'] {
+function determineRole({ core, election, bootstrapper, role }: ReplicaComponents): ReplicaView['role'] {
   if (!core.isBootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
-  if (leadership !== null) return leadership.isServing ? 'leader' : 'candidate';
+  if (role !== 'follower') return role;
   if (!core.isVoter) return core.isRemoved ? 'removed' : 'learner';
   return election.hasHealthyLeader() ? 'follower' : 'candidate';
 }

@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import { MEMBERS_MAX } from '../paxos';
+import { MEMBERS_MAX } from '../log/values';
 import type { Faults } from './faults';
 import { checkIdle } from './idle';
 import type { Random } from './random';

@@ -23,6 +23,7 @@ export function buyCommand(requestId: string, n = 1): Command {
  */
 export class EscrowRig {
   readonly office = new TestBoxOffice();
+  /** Stands in for the replica and the progress monitor. */
   readonly replica = {
     canPropose: false,
     isElecting: false,
@@ -31,8 +32,7 @@ export class EscrowRig {
       return this.canPropose && !this.isStalled;
     },
     clusterTime: 0,
-    isPending: (id: string) => this.proposed.some(({ requestId }) => requestId === id),
-    view: () => ({ pending: this.pending, peers: [] }),
+    view: () => ({ peers: [] }),
   };
   readonly config = {
     self: { kiosk: 1, incarnation: 'incarnation1' },
@@ -60,6 +60,12 @@ export class EscrowRig {
       {
         config: this.config as unknown as EngineConfig,
         replica: this.replica as unknown as EngineDeps['replica'],
+        progress: this.replica as unknown as EngineDeps['progress'],
+        forwarder: {
+          pendingCommands: pending,
+          isSending: (id) => this.proposed.some(({ requestId }) => requestId === id),
+          listAdditions: () => [],
+        },
         tickets: () => this.office.tickets,
         now: () => this.now,
         enqueueInput: (input) => this.inputs.push(input),

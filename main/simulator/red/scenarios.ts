@@ -3,8 +3,9 @@
  * if the checker, or an expectation of its own, finds a broken rule.
  */
 import { expect } from 'vitest';
+import { ZERO_BALLOT } from '../../../shared/ballot';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
-import { ballot, batch } from '../../paxos/fixtures';
+import { ballot, command } from '../../paxos/fixtures';
 import { awaitResult, execute, openSite, restartOffline, SEEDS, sell } from '../scenarios/harness';
 import { reconnect, sellThree } from '../scenarios/offline';
 
@@ -22,11 +23,11 @@ export function receiveInvalidVotes(): void {
 }
 
 export function findTwoValues(): void {
-  const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }]);
+  const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), chosen: 1 }]);
   const ownBallot = node.campaign(ballot(5, 3));
-  const entries = [{ slot: 2, ballot: ballot(5, 3), value: batch('newer') }];
+  const entries = [{ slot: 2, ballot: ballot(5, 3), value: command('newer') }];
   node.receive(3, { t: 'promise', ballot: ownBallot, from: 2, chosen: 1, entries });
-  expect(node.sentMessages('accept')[0]?.entries[0]?.value, 'the value of the highest ballot').toEqual(batch('newer'));
+  expect(node.sentMessages('accept')[0]?.entries[0]?.value, 'the value of the highest ballot').toEqual(command('newer'));
 }
 
 export function readWithoutPeers(): void {
@@ -44,8 +45,10 @@ export function leadDuringInstallation(): void {
   node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
   node.receive(3, WHOLE_SNAPSHOT_PAGE);
   expect(node.installs).toHaveLength(1);
-  const ownBallot = node.campaign();
-  const entries = [{ slot: 2, ballot: ballot(0, 2), value: batch('found') }];
+  node.answerPings(ZERO_BALLOT);
+  node.receive(2, { t: 'hand-over', ballot: ZERO_BALLOT, chosen: 1 });
+  const { ballot: ownBallot } = node.view;
+  const entries = [{ slot: 2, ballot: ballot(0, 2), value: command('found') }];
   node.receive(2, { t: 'promise', ballot: ownBallot, from: 2, chosen: 1, entries });
   node.receive(2, { t: 'accepted', ballot: ownBallot, slots: [2] });
   expect(node.applied.slice(1), 'the slots chosen during the installation').toEqual([]);

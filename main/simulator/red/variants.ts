@@ -41,7 +41,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
       patch(
         ENGINE,
         "push({ type: 'save-snapshot', snapshot });",
-        '$& if (toInstall) { this.replica.step(this.now, this.install(snapshot)); this.drain(false); }',
+        '$& if (toInstall) { this.stepLog(this.install(snapshot)); this.drain(false); }',
       ),
     ],
     caughtBy: /durable first/,
@@ -288,7 +288,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sends a print claim before it is journaled',
-    patches: [patch('main/engine/consensus.ts', "['print', 'cancel', 'admit']", '[]')],
+    patches: [patch('main/engine/forwarder.ts', "['print', 'cancel', 'admit']", '[]')],
     scenario: (scenarios) => scenarios.printAroundPowerCut(),
     caughtBy: /two originals/,
   },

@@ -10,7 +10,8 @@ import type { SoldItem } from '../../../shared/domain/sales';
 import type { EventSpec } from '../../../shared/domain/site';
 import { canonicalJson } from '../../hash';
 import { commandsIn, type Value } from '../../log/values';
-import { ALPHA, MEMBERS_MAX } from '../../paxos';
+import { MEMBERS_MAX } from '../../log/values';
+import { ALPHA } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
 

@@ -4,7 +4,6 @@ import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { pickVenueSettings } from '../../../shared/domain/site';
 import { tempPath } from '../../../shared/testing/folder';
-import { createBootstrapCompleter } from '../../engine/consensus';
 import { bootstrapSchema } from '../../log/values';
 import { isLoopback } from '../../mesh/addresses';
 import { verifyPin } from '../../requests/pins';
@@ -32,9 +31,8 @@ it('a new site has its manager from the first entry of its log, and the PIN is i
   const loaded = await loadSite(path.join(home, 'arena', 'site.json'));
   if (!loaded.ok) throw new Error(loaded.message);
   const { events, manager, uid } = loaded.value;
-  const complete = createBootstrapCompleter(events, pickVenueSettings(loaded.value), manager);
   const tickets = new Tickets();
-  tickets.apply(1, bootstrapSchema.parse(complete({ kind: 'founding', uid, members: bootstrap().members, version: 1 })));
+  tickets.apply(1, bootstrapSchema.parse({ ...bootstrap(), uid, locality: pickVenueSettings(loaded.value), events, manager }));
   expect([...tickets.clerks.values()]).toMatchObject([
     { id: 'mia', active: true, permissions: expect.arrayContaining(['clerks', 'kiosks']) },
   ]);

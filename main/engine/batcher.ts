@@ -1,0 +1,144 @@
+import type { Slot } from '../../shared/ballot';
+import { isClearlyAfter } from '../../shared/clocks';
+import type { Command } from '../../shared/commands';
+import type { ChangeCommand } from '../../shared/commands/change';
+import type { RequestId } from '../../shared/domain/ids';
+import { commandsIn, type Shop, type Value } from '../log/values';
+import { ALPHA, isSameIdentity, type Leadership, type Millis, type Proposal } from '../paxos';
+import { type ChangeDeps, planChange } from './changes';
+
+const BATCH_COMMANDS_MAX = 256;
+/** The maximum size of one batch, estimated from the length of its commands as JSON. */
+const BATCH_BYTES_MAX = 64 * 1024;
+/** The capacity of `Batcher.recent` and of `Batcher.older`. */
+const RECENT_REQUESTS_MAX = 5_000;
+
+/** The fields that distinguish a resent command from a client's new attempt with the same id. */
+type Attempt = Pick<Command, 'kiosk' | 'issued' | 'at'>;
+
+export function isSameAttempt(a: Attempt, b: Attempt): boolean {
+  return a.kiosk === b.kiosk && a.issued === b.issued && a.at === b.at;
+}
+
+/** Queues everybody's commands while this kiosk leads, and decides what goes into the next slot. */
+export class Batcher {
+  private readonly commands = new Map<RequestId, Command>();
+  private readonly changes = new Map<RequestId, ChangeCommand>();
+  /**
+   * The recently committed requests, by which late duplicates are dropped. When `recent` is full, it becomes `older` and a new map is
+   * started. This is faster than deleting the oldest entries of one large Map.
+   */
+  private recent = new Map<RequestId, Attempt & { readonly slot: Slot }>();
+  private older = new Map<RequestId, Attempt & { readonly slot: Slot }>();
+  /** When this kiosk first had a free slot as leader. Null while it does not lead. */
+  private leadsSince: Millis | null = null;
+
+  /** @param onInFlight called when a command has entered this kiosk's log, and so may take effect */
+  constructor(
+    private readonly deps: ChangeDeps,
+    private readonly onInFlight: (id: RequestId) => void,
+  ) {}
+
+  /**
+   * Queues a command, unless it is a duplicate of one that is in flight, or of a committed one that its origin has yet to see.
+   * @param applied the last slot that the origin had applied. If that includes the command, the origin waits for another commit of it
+   */
+  enqueue(command: Command, applied: Slot): void {
+    const id = command.requestId;
+    const committed = this.recent.get(id) ?? this.older.get(id);
+    if (committed !== undefined && committed.slot > applied && isSameAttempt(committed, command)) return;
+    if (this.deps.replica.leadership?.isAnyProposed((value) => commandsIn(value).some(({ requestId }) => requestId === id))) this.onInFlight(id);
+    else if (command.op === 'change') this.changes.set(id, command);
+    else this.commands.set(id, command);
+  }
+
+  forget(id: RequestId): void {
+    this.commands.delete(id);
+    this.changes.delete(id);
+  }
+
+  /** Clears the queues. The other kiosks send their commands to the next leader. */
+  onLeadershipLost(): void {
+    this.commands.clear();
+    this.changes.clear();
+    this.leadsSince = null;
+  }
+
+  onCommitted(slot: Slot, value: Value): void {
+    for (const { requestId, kiosk, issued, at } of commandsIn(value)) {
+      this.forget(requestId);
+      this.recent.set(requestId, { kiosk, issued, at, slot });
+    }
+    if (this.recent.size < RECENT_REQUESTS_MAX) return;
+    this.older = this.recent;
+    this.recent = new Map();
+  }
+
+  /** Returns the membership changes that this leader has queued or proposed. */
+  listChanges(): readonly Command[] {
+    const { replica } = this.deps;
+    const proposed = replica.leadership === null ? [] : replica.listEntries(replica.commitIndex + 1, replica.commitIndex + ALPHA);
+    return [...this.changes.values(), ...proposed.flatMap(({ value }) => (value.kind === 'configuration' ? [value.command] : []))];
+  }
+
+  /** The replica calls this when it has a free slot, and proposes the result at once. */
+  nextProposal(): Proposal<Shop> | null {
+    this.leadsSince ??= this.deps.now();
+    const value = this.nextValue(this.deps.replica.leadership!);
+    if (value === null) return null;
+    const commands = commandsIn(value);
+    for (const { requestId } of commands) this.onInFlight(requestId);
+    // Only its own kiosk waits for a buy. Any other command is announced to all kiosks at once, so that a client that retries a buy at
+    // another kiosk sees whether the sale has been cancelled or voided.
+    const hasOnlyBuys = value.kind === 'batch' && commands.every(({ op }) => op === 'buy');
+    return { value, waiting: hasOnlyBuys ? commands.map(({ kiosk }) => kiosk) : undefined };
+  }
+
+  /** A new version goes first, then a membership change, then a batch of commands. */
+  private nextValue(leadership: Leadership<Shop>): Value | null {
+    const isProposing = (kind: Value['kind']) => leadership.isAnyProposed((value) => value.kind === kind);
+    const version = this.findNewVersion(leadership);
+    if (version !== null && !isProposing('version')) return { kind: 'version', version };
+    // Hold back membership changes while a version entry is in flight. A new member that does not support that version would halt at once.
+    const change = this.changes.size === 0 || isProposing('version') ? null : this.nextChange(leadership);
+    if (change !== null && 'kind' in change) return change;
+    const commands: Command[] = [...(change ?? [])];
+    let bytes = 0;
+    for (const [id, command] of this.commands) {
+      bytes += JSON.stringify(command).length;
+      if (commands.length > 0 && (commands.length >= BATCH_COMMANDS_MAX || bytes > BATCH_BYTES_MAX)) break;
+      this.commands.delete(id);
+      commands.push(command);
+    }
+    // An empty batch sets the log's time. One is due if that time is wrong, or if something in the state is due to end.
+    const tickets = this.deps.tickets();
+    const at = this.deps.replica.clusterTime;
+    const setsTimeBack = isClearlyAfter(tickets.now, at);
+    const isTimeDue = () => (setsTimeBack || at >= (tickets.deadline ?? Number.POSITIVE_INFINITY)) && !isProposing('batch');
+    return commands.length > 0 || isTimeDue() ? { kind: 'batch', at, ...(setsTimeBack ? { setsTimeBack } : {}), commands } : null;
+  }
+
+  /** Returns the command version that all members support if it is newer than the log's, and otherwise null. */
+  private findNewVersion(leadership: Leadership<Shop>): number | null {
+    const { config, replica, tickets } = this.deps;
+    const { commandsVersion } = tickets();
+    if (config.supports <= commandsVersion || leadership.isChangePending) return null;
+    const peers = replica.configurations.newest!.members.filter((member) => !isSameIdentity(member, config.self));
+    const version = Math.min(config.supports, ...peers.map((member) => replica.heartbeats.findLinkedNeighbour(member)?.peer.supports ?? 0));
+    return version > commandsVersion ? version : null;
+  }
+
+  private nextChange(leadership: Leadership<Shop>): ReturnType<typeof planChange> {
+    const queued = [...this.changes.values()];
+    for (const command of queued) {
+      const plan = planChange(this.deps, { leadership, leadsSince: this.leadsSince!, queued }, command);
+      if (plan === null) continue;
+      for (const { requestId, change, outcome } of 'kind' in plan ? [plan.command] : plan) {
+        this.changes.delete(requestId);
+        if (change.kind === 'leader' && outcome === 'done') this.deps.enqueueInput({ type: 'hand-over', to: change.kiosk });
+      }
+      return plan;
+    }
+    return null;
+  }
+}

@@ -1,0 +1,142 @@
+import type { KioskId } from '../../shared/ballot';
+import type { ChangeCommand } from '../../shared/commands/change';
+import { type ConfigurationEntry, commandsIn, MEMBERS_MAX, type Member, type Shop } from '../log/values';
+import { isSameIdentity, type Leadership, type Millis } from '../paxos';
+import { findCancelTarget } from '../tickets';
+import type { EngineDeps } from './effects';
+import { RETRY_MS } from './retry';
+
+/** How long a new leader waits for other kiosks to resend their pending `add` commands. */
+const ADDITIONS_GRACE_MS = 2 * RETRY_MS;
+/** A kiosk can become a member once it is at most this many slots behind the leader. */
+const JOIN_LAG_SLOTS_MAX = 64;
+
+export interface ChangeDeps extends Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'now' | 'enqueueInput'> {
+  /** Reports whether a peer may still submit commands. */
+  readonly mayPropose: (kiosk: KioskId) => boolean;
+}
+
+/**
+ * What the leader proposes for a change command. If the membership changes, this is a new configuration. Otherwise it is a list of commands
+ * with `outcome` filled in, which go into an ordinary batch.
+ */
+type Plan = ConfigurationEntry | readonly ChangeCommand[];
+
+interface LeaderState {
+  readonly leadership: Leadership<Shop>;
+  readonly leadsSince: Millis;
+  /** All change commands that wait at the leader. */
+  readonly queued: readonly ChangeCommand[];
+}
+
+/**
+ * Decides what the leader proposes for a change command. Returns null if the command has to stay queued, for example until the new kiosk
+ * has caught up. Only one configuration may be pending at a time.
+ */
+export function planChange(deps: ChangeDeps, leader: LeaderState, command: ChangeCommand): Plan | null {
+  const { config, replica } = deps;
+  const tickets = deps.tickets();
+  const { leadership } = leader;
+  if (leadership.isAnyProposed((value) => commandsIn(value).some((other) => findCancelTarget(other) === command.requestId))) return null;
+  const { members } = replica.configurations.newest!;
+  const { isChangePending } = leadership;
+  const withOutcome = (outcome: ChangeCommand['outcome']): Plan => [{ ...command, outcome }];
+  // This request has already been applied, and the state machine will respond with the stored result. Do not change the members again.
+  if (tickets.findKnownResult(command) !== null) return withOutcome('already');
+  const { change } = command;
+  const member = members.find(({ kiosk }) => kiosk === change.kiosk);
+  switch (change.kind) {
+    case 'add': {
+      if (member !== undefined) {
+        if (isChangePending) return null;
+        const neighbour = replica.heartbeats.neighbour(change.kiosk);
+        const hasLostData = neighbour !== undefined && !isSameIdentity(neighbour.peer, member);
+        return withOutcome(hasLostData ? 'not_allowed' : 'already');
+      }
+      const veto = members.length >= MEMBERS_MAX ? 'not_allowed' : findVeto(deps, command);
+      if (veto !== null) return withOutcome(veto);
+      const newcomer = findReadyKiosk(deps, change.kiosk);
+      return isChangePending || newcomer === null ? null : toConfigurationEntry(command, [...members, newcomer]);
+    }
+    case 'remove': {
+      if (member === undefined) return planWithdrawal(deps, leader, command);
+      if (isChangePending) return withOutcome('change_pending');
+      if (members.length === 1) return withOutcome('not_allowed');
+      const remainingMembers = members.filter((other) => other !== member);
+      // Nothing can be fetched from a stolen kiosk, so there is no point in waiting.
+      if (!tickets.roster.isStolen(change.kiosk) && !majorityHasFullHistory(deps, remainingMembers)) return null;
+      const holdsReserve = tickets.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !command.without?.includes(id));
+      return holdsReserve ? withOutcome('lent') : toConfigurationEntry(command, remainingMembers);
+    }
+    case 'readmit': {
+      if (member === undefined) return withOutcome('unknown_kiosk');
+      const veto = findVeto(deps, command);
+      if (veto !== null) return withOutcome(veto);
+      const newcomer = findReadyKiosk(deps, change.kiosk);
+      if (newcomer !== null && newcomer.incarnation === member.incarnation) return withOutcome('already');
+      if (isChangePending || newcomer === null) return member.kiosk === config.self.kiosk ? withOutcome('already') : null;
+      return toConfigurationEntry(command, [...members.filter((other) => other !== member), newcomer]);
+    }
+    case 'leader': {
+      if (member === undefined) return withOutcome('unknown_kiosk');
+      if (isSameIdentity(member, config.self)) return withOutcome('already');
+      if (isChangePending) return withOutcome('change_pending');
+      return findReadyKiosk(deps, change.kiosk) === null ? withOutcome('not_allowed') : withOutcome('done');
+    }
+    case 'address': {
+      if (member === undefined) return withOutcome('unknown_kiosk');
+      if (member.host === change.host && member.port === change.port) return withOutcome('already');
+      if (isChangePending) return withOutcome('change_pending');
+      return toConfigurationEntry(command, [
+        ...members.filter((other) => other !== member),
+        { ...member, host: change.host, port: change.port },
+      ]);
+    }
+  }
+}
+
+/** Returns why a kiosk may not be added or readmitted, or null if it may. */
+function findVeto({ config, tickets, mayPropose }: ChangeDeps, { kiosk: issuer, change }: ChangeCommand): 'not_allowed' | 'withdrawn' | null {
+  if (tickets().roster.isStolen(change.kiosk)) return 'not_allowed';
+  // An addition may wait for a long time, during which its issuer may be stolen or retired.
+  return issuer === config.self.kiosk || mayPropose(issuer) ? null : 'withdrawn';
+}
+
+/** Plans the removal of a kiosk that is not a member. This withdraws all queued `add` commands for it, whoever submitted them. */
+function planWithdrawal({ now }: ChangeDeps, { queued, leadsSince }: LeaderState, command: ChangeCommand): Plan | null {
+  const additions = queued.filter(({ change }) => change.kind === 'add' && change.kiosk === command.change.kiosk);
+  if (additions.length === 0 && now() - leadsSince < ADDITIONS_GRACE_MS) return null;
+  const outcome = additions.length === 0 ? 'unknown_kiosk' : 'done';
+  return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' as const })), { ...command, outcome }];
+}
+
+/**
+ * Returns a `Member` for the kiosk if it is reachable and has nearly caught up, and otherwise null. Adding a dead or slow one could raise
+ * the size of a majority without adding a vote, and so stall the cluster (Ongaro, "Consensus: Bridging Theory and Practice", section
+ * 4.2.1).
+ */
+function findReadyKiosk({ replica, tickets }: ChangeDeps, id: KioskId): Member | null {
+  const neighbour = replica.heartbeats.neighbour(id);
+  if (neighbour?.status == null || !replica.heartbeats.reaches(id)) return null;
+  // A kiosk whose software is too old would stop at the first command that it does not know.
+  if (neighbour.peer.supports < tickets().commandsVersion) return null;
+  if (neighbour.status.chosen + JOIN_LAG_SLOTS_MAX < replica.commitIndex || neighbour.status.chosen === 0) return null;
+  const { kiosk, incarnation, name, host, port, priority, keys } = neighbour.peer;
+  return { kiosk, incarnation, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
+}
+
+/**
+ * Reports whether a majority of the remaining members has archived the log from slot 1 on. A removal must wait for this, because the
+ * removed member might otherwise take the only copy of the oldest entries with it.
+ */
+function majorityHasFullHistory({ config, replica }: ChangeDeps, remainingMembers: readonly Member[]): boolean {
+  const withFullHistory = remainingMembers.filter((member) => {
+    if (isSameIdentity(member, config.self)) return replica.firstSlot === 1;
+    return replica.heartbeats.findLinkedNeighbour(member)?.status?.firstSlot === 1;
+  });
+  return 2 * withFullHistory.length > remainingMembers.length;
+}
+
+function toConfigurationEntry(command: ChangeCommand, members: readonly Member[]): ConfigurationEntry {
+  return { kind: 'configuration', command, members: [...members].sort((a, b) => a.kiosk - b.kiosk) };
+}

@@ -1,0 +1,261 @@
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
+import type { RequestId } from '../../shared/domain/ids';
+import type { JournalRecord } from '../log/journal';
+import type { Message } from '../log/messages';
+import { commandsIn, type Value } from '../log/values';
+import { isSameIdentity, type Millis, NO_OP, type Route, TICK_MS } from '../paxos';
+import { findCancelTarget } from '../tickets';
+import { isAutomatic } from './automatic';
+import type { Batcher } from './batcher';
+import type { EngineDeps } from './effects';
+import type { Mark } from './progress';
+import { isSameRoute, Retry } from './retry';
+
+/** The maximum number of commands in one `forward` message. This keeps the message much smaller than a page of the log. */
+const FORWARD_COMMANDS_MAX = 16;
+
+interface Outgoing {
+  readonly command: Command;
+  readonly submitted: Mark;
+  retry: Retry;
+  isInFlight: boolean;
+}
+
+/**
+ * Sends this kiosk's commands to the leader until they are committed or withdrawn, and remembers in the journal which of them may still
+ * take effect. If the leader is not directly reachable, one other kiosk relays them. A command may be chosen more than once, so the state
+ * machine applies each request id only once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3).
+ */
+export class Forwarder {
+  private readonly outgoing = new Map<RequestId, Outgoing>();
+  /** Those that have not yet been sent on the current route. */
+  private unsent: Outgoing[] = [];
+  private route: Route | null = null;
+  private retriesCheckedAt: Millis = Number.NEGATIVE_INFINITY;
+  /** The commands that may still take effect, also if they are no longer sent. They survive a restart. */
+  private readonly pending = new Map<RequestId, Command>();
+  /** The pending commands whose journal record is not yet on disk. */
+  private readonly unsaved = new Set<RequestId>();
+  /** The requests that were uncommitted when this kiosk stepped down as leader, or pending when it restarted. */
+  private readonly unacknowledged = new Set<RequestId>();
+
+  /** @param onInFlight called when a command may take effect from now on, so that it must not be reported as failed */
+  constructor(
+    private readonly deps: Pick<EngineDeps, 'config' | 'replica' | 'progress' | 'tickets' | 'now' | 'enqueueInput' | 'emit'>,
+    private readonly batcher: Batcher,
+    journal: readonly JournalRecord[],
+    private readonly onInFlight: (id: RequestId) => void,
+  ) {
+    const { replica, config } = deps;
+    for (const record of journal) if (record.t === 'pending') this.pending.set(record.command.requestId, record.command);
+    for (const id of this.pending.keys()) this.unacknowledged.add(id);
+    // A proposer could name this kiosk in a command of its own, so only this kiosk's own records may make it resend a command.
+    for (const command of replica.listEntries(replica.commitIndex + 1).flatMap(({ value }) => commandsIn(value)))
+      if (command.kiosk === config.self.kiosk && !resumesAfterRestart(command)) this.pending.set(command.requestId, command);
+    for (const { value } of replica.listEntries(deps.tickets().applied + 1, replica.commitIndex)) this.onCommitted(value);
+    this.forgetSettled();
+    for (const command of this.pending.values()) if (resumesAfterRestart(command)) this.add(command, true);
+  }
+
+  /** The commands whose outcome is not known yet, oldest first. */
+  get pendingCommands(): readonly Command[] {
+    return [...this.pending.values()];
+  }
+
+  findPending(id: RequestId): Command | null {
+    return this.pending.get(id) ?? null;
+  }
+
+  /** Reports whether a command is still being sent to the leader. */
+  isSending(id: RequestId): boolean {
+    return this.outgoing.has(id);
+  }
+
+  /** When the oldest uncommitted command was submitted. Membership changes don't count, because the leader may hold them back. */
+  get oldestCommand(): Mark | null {
+    for (const { command, submitted } of this.outgoing.values()) if (command.op !== 'change') return submitted;
+    return null;
+  }
+
+  /** Returns the uncommitted commands that would add or readmit a kiosk: this kiosk's own and, at the leader, everybody's. */
+  listAdditions(kiosk: KioskId): readonly Command[] {
+    return [...[...this.outgoing.values()].map(({ command }) => command), ...this.batcher.listChanges()].filter(
+      (command) => command.op === 'change' && command.change.kiosk === kiosk && ['add', 'readmit'].includes(command.change.kind),
+    );
+  }
+
+  /** Starts sending a command. Proposing it twice is harmless. */
+  propose(command: Command): void {
+    if (this.outgoing.has(command.requestId)) return;
+    this.add(command, false);
+    // A cancellation must survive a restart even if no leader can be reached now.
+    if (command.op === 'cancel') this.journal(command);
+  }
+
+  /** Stops sending a command. It may still be chosen if it is in flight. */
+  withdraw(id: RequestId): void {
+    this.outgoing.delete(id);
+    this.batcher.forget(id);
+  }
+
+  /** Stops sending the commands of a committed value. A cancellation also decides the outcome of its target, even if it fails. */
+  onCommitted(value: Value): void {
+    for (const command of commandsIn(value)) {
+      this.forget(command.requestId);
+      const target = findCancelTarget(command);
+      if (target !== null) this.forget(target);
+    }
+  }
+
+  onAppended(records: readonly JournalRecord[]): void {
+    if (this.unsaved.size > 0) for (const record of records) if (record.t === 'pending') this.unsaved.delete(record.command.requestId);
+  }
+
+  /** Forgets the commands that have a result, which a snapshot may have brought, and those that the kiosk will issue again by itself. */
+  forgetSettled(): void {
+    for (const [id, command] of this.pending) if (this.isSettled(command)) this.forget(id);
+  }
+
+  /** Writes the pending commands again, because the older journal records are about to be deleted. */
+  onCheckpoint(): void {
+    for (const [id, command] of this.pending) {
+      if (this.isSettled(command)) this.pending.delete(id);
+      else this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred: false });
+    }
+  }
+
+  /** Takes a peer's commands one step towards the log. */
+  onForward(from: KioskId, message: Extract<Message, { t: 'forward' }>): void {
+    const { replica, config, emit } = this.deps;
+    const { route } = replica;
+    if (route?.isLeader !== true || replica.isSuspended) return;
+    if (route.via === config.self.kiosk) for (const command of message.commands) this.batcher.enqueue(command, message.applied);
+    else if (message.origin === undefined) emit({ type: 'send', to: route.via, message: { ...message, origin: from } });
+  }
+
+  /** Sends the commands that are new or overdue. It runs after every step of the replica. Returns true if this kiosk has some to propose. */
+  advance(): boolean {
+    if (this.outgoing.size === 0) return false;
+    const { replica, config, tickets, emit } = this.deps;
+    const { route } = replica;
+    if (!isSameRoute(route, this.route)) {
+      this.route = route;
+      this.unsent = [...this.outgoing.values()];
+      for (const outgoing of this.unsent) outgoing.retry = new Retry();
+    }
+    if (route === null) return false;
+    const due = this.takeDue();
+    const { applied } = tickets();
+    if (route.via === config.self.kiosk) {
+      for (const { command } of due) this.batcher.enqueue(command, applied);
+      return due.length > 0;
+    }
+    for (const outgoing of due) this.markInFlight(outgoing);
+    for (let offset = 0; offset < due.length; offset += FORWARD_COMMANDS_MAX) {
+      const commands = due.slice(offset, offset + FORWARD_COMMANDS_MAX).map(({ command }) => command);
+      emit({ type: 'send', to: route.via, message: { t: 'forward', commands, applied } });
+    }
+    return false;
+  }
+
+  /** Notes the commands that this kiosk has proposed as leader but not committed. Its own become pending, as if they had been forwarded. */
+  onLeadershipLost(): void {
+    for (const command of this.listOwnProposals().flatMap(({ value }) => commandsIn(value))) {
+      this.unacknowledged.add(command.requestId);
+      if (command.kiosk === this.deps.config.self.kiosk) this.journal(command, false);
+    }
+  }
+
+  /**
+   * Returns what a recovery commits in place of this kiosk's uncommitted proposals. It leaves out the buys and holds of which this kiosk
+   * has told nobody that they succeeded, because the old majority may still be running, and may have sold the same tickets.
+   */
+  planRecovery(): ReadonlyMap<Slot, Value> {
+    if (this.deps.replica.leadership !== null) this.onLeadershipLost();
+    const isKept = ({ op, requestId }: Command) => (op !== 'buy' && op !== 'hold') || !this.unacknowledged.has(requestId);
+    const replace = (value: Value): Value => {
+      if (value.kind !== 'batch') return value;
+      const commands = value.commands.filter(isKept);
+      return commands.length === 0 ? NO_OP : { ...value, commands };
+    };
+    return new Map(this.listOwnProposals().map(({ slot, value }) => [slot, replace(value)]));
+  }
+
+  private listOwnProposals() {
+    const { replica, config } = this.deps;
+    return replica.listEntries(replica.commitIndex + 1).filter(({ ballot }) => isSameIdentity(ballot, config.self));
+  }
+
+  private add(command: Command, isInFlight: boolean): void {
+    const outgoing: Outgoing = { command, submitted: this.deps.progress.mark(), retry: new Retry(), isInFlight };
+    this.outgoing.set(command.requestId, outgoing);
+    this.unsent.push(outgoing);
+  }
+
+  private forget(id: RequestId): void {
+    this.outgoing.delete(id);
+    this.pending.delete(id);
+  }
+
+  private isSettled(command: Command): boolean {
+    return isAutomatic(command) || this.deps.tickets().findKnownResult(command) !== null;
+  }
+
+  /** Returns the commands that are new or whose retry is due, and notes that they are sent. */
+  private takeDue(): readonly Outgoing[] {
+    const { replica, progress } = this.deps;
+    const now = this.deps.now();
+    // A kiosk sends no new commands while it is far behind or a slot is overdue, because it would not see their results for a long time. An
+    // unsent command can still be withdrawn, and the client can then be told that it had no effect.
+    const isBlocked = replica.lag > 0 || progress.isSlotOverdue;
+    const isRetryTime = now - this.retriesCheckedAt >= TICK_MS;
+    if (isRetryTime) this.retriesCheckedAt = now;
+    const candidates = isRetryTime ? [...this.outgoing.values()] : this.unsent;
+    this.unsent = [];
+    return candidates.filter((outgoing) => {
+      const { command, isInFlight, retry } = outgoing;
+      if (this.outgoing.get(command.requestId) !== outgoing || (isBlocked && !isInFlight && !resumesAfterRestart(command))) return false;
+      if (mustJournalBeforeSending(command)) {
+        this.markInFlight(outgoing);
+        if (this.unsaved.has(command.requestId)) {
+          this.unsent.push(outgoing);
+          return false;
+        }
+      }
+      return retry.takeTurn(now);
+    });
+  }
+
+  private markInFlight(outgoing: Outgoing): void {
+    if (outgoing.isInFlight) return;
+    outgoing.isInFlight = true;
+    this.onInFlight(outgoing.command.requestId);
+    this.journal(outgoing.command);
+  }
+
+  /**
+   * Journals a command as pending, so that its client can be told after a restart that it may have taken effect. A crash may lose a
+   * deferred record, but if the command was chosen, its result can still be found in the log by its id.
+   */
+  private journal(command: Command, isDeferred = !resumesAfterRestart(command) && !mustJournalBeforeSending(command)): void {
+    if (this.pending.has(command.requestId)) return;
+    this.pending.set(command.requestId, command);
+    this.unsaved.add(command.requestId);
+    this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred });
+  }
+}
+
+/** Only cancellations and requests to add a member are resent after a restart. Any other command waits until its client asks again. */
+function resumesAfterRestart(command: Command): boolean {
+  return command.op === 'cancel' || (command.op === 'change' && command.change.kind === 'add');
+}
+
+/**
+ * Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. Otherwise the
+ * kiosk could restart offline, and print or admit a ticket that the log has already printed, admitted or cancelled. An offline report needs
+ * no record, because the ledger has it.
+ */
+function mustJournalBeforeSending(command: Command): boolean {
+  return ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command);
+}
