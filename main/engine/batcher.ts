@@ -47,7 +47,8 @@ export class Batcher {
     const id = command.requestId;
     const committed = this.recent.get(id) ?? this.older.get(id);
     if (committed !== undefined && committed.slot > applied && isSameAttempt(committed, command)) return;
-    if (this.deps.replica.leadership?.isAnyProposed((value) => commandsIn(value).some(({ requestId }) => requestId === id))) this.onInFlight(id);
+    if (this.deps.replica.leadership?.isAnyProposed((value) => commandsIn(value).some(({ requestId }) => requestId === id)))
+      this.onInFlight(id);
     else if (command.op === 'change') this.changes.set(id, command);
     else this.commands.set(id, command);
   }

@@ -96,7 +96,10 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
 }
 
 /** Returns why a kiosk may not be added or readmitted, or null if it may. */
-function findVeto({ config, tickets, mayPropose }: ChangeDeps, { kiosk: issuer, change }: ChangeCommand): 'not_allowed' | 'withdrawn' | null {
+function findVeto(
+  { config, tickets, mayPropose }: ChangeDeps,
+  { kiosk: issuer, change }: ChangeCommand,
+): 'not_allowed' | 'withdrawn' | null {
   if (tickets().roster.isStolen(change.kiosk)) return 'not_allowed';
   // An addition may wait for a long time, during which its issuer may be stolen or retired.
   return issuer === config.self.kiosk || mayPropose(issuer) ? null : 'withdrawn';

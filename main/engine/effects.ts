@@ -15,7 +15,6 @@ import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
 import type { Identity, Input, Millis, Peer, Replica, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
-import type { Forwarder } from './forwarder';
 import type { ProgressMonitor } from './progress';
 
 export interface EngineConfig
@@ -62,8 +61,7 @@ type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-co
 
 /** Starts sending a command to the leader, or stops sending it; see `Forwarder`. */
 export type CommandInput =
-  | { readonly type: 'propose'; readonly command: Command }
-  | { readonly type: 'withdraw'; readonly requestId: RequestId };
+  { readonly type: 'propose'; readonly command: Command } | { readonly type: 'withdraw'; readonly requestId: RequestId };
 
 /** An input of the replica, or of the `Forwarder` in front of it. */
 export type LogInput = Input<Shop> | CommandInput;
@@ -158,7 +156,12 @@ export interface EngineDeps {
   readonly config: EngineConfig;
   /** The components may only read the replica. */
   readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
-  readonly forwarder: Pick<Forwarder, 'pendingCommands' | 'isSending' | 'listAdditions'>;
+  /** What the components may ask the `Forwarder`. */
+  readonly forwarder: {
+    readonly pendingCommands: readonly Command[];
+    isSending(id: RequestId): boolean;
+    listAdditions(kiosk: KioskId): readonly Command[];
+  };
   readonly progress: Readonly<Omit<ProgressMonitor, 'update'>>;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
   readonly tickets: () => Tickets;

@@ -1,4 +1,4 @@
-import { type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
@@ -12,8 +12,13 @@ import { RIGHTS, type Standing, type Statement } from './rights';
 const ASK_INTERVAL_MS: Millis = 500;
 /** How long `add_kiosk` at a kiosk that is cut off makes it listen to that peer. */
 const INVITATION_MS: Millis = 60_000;
-/** No site holds this many elections in its life. A ballot that jumps further is meant to use up the rounds. */
-const ROUND_JUMP_MAX = 2 ** 20;
+/**
+ * Each epoch allows this many more rounds. No site holds that many elections, but a thief could use up the rounds with one ballot. The entry
+ * that bars him starts an epoch, so whoever knows of it can outbid every ballot that he has left behind.
+ */
+const ROUNDS_PER_EPOCH = 2 ** 32;
+/** A kiosk does not vote further than this beyond its applied slot, because a leader would have to fill the gap with no-ops. */
+const VOTE_AHEAD_SLOTS_MAX = 2 ** 20;
 
 /** How much the replica hears of a peer, from least to most. A `source` is a non-member whose commit index is believed. */
 const HEARING = ['nothing', 'progress', 'source', 'everything'] as const;
@@ -31,8 +36,6 @@ interface Link {
   hearing: Hearing;
   /** Whether the replica has heard from the peer over this link. */
   wasHeard: boolean;
-  /** Whether the peer has a leader whose ballot is implausibly far below this kiosk's. */
-  isOutbid: boolean;
   askedAt: Millis;
 }
 
@@ -141,7 +144,6 @@ export class Peers {
       relation,
       hearing: 'nothing',
       wasHeard: false,
-      isOutbid: false,
       askedAt: this.deps.now(),
     };
     this.onDisconnected(kiosk);
@@ -171,15 +173,21 @@ export class Peers {
       case 'pong': {
         if (message.status === undefined) return message;
         const status = link.hearing === 'everything' ? this.checkStatus(link, message.status) : this.reduceStatus(link, message.status);
-        return status && { ...message, status };
+        if (status !== null) return { ...message, status };
+        // The peer still gets its response, from which it learns that it is behind.
+        return message.t === 'ping' ? { t: 'ping', round: message.round } : null;
       }
       case 'prepare':
-        return this.isRoundPlausible(message.ballot) ? message : null;
+        return message.ballot.round <= this.roundMax ? message : null;
       case 'reject':
-        return this.isRoundPlausible(message.promised) ? message : null;
+        return message.promised.round <= this.roundMax ? message : null;
+      case 'promise':
+        // The promise is taken whole or not at all. An honest one fits once this kiosk has caught up with its sender.
+        return message.entries.every(({ slot }) => slot <= this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX) ? message : null;
       case 'accept': {
         // Vote only within a window of the first epoch that this kiosk lacks. `findDeception` relies on that.
-        const lastSlot = link.relation.slot + ALPHA;
+        const lastSlot = Math.min(link.relation.slot + ALPHA, this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX);
+        if (message.ballot.round > this.roundMax) return null;
         const isProposal = (value: Value) => value.kind !== 'founding' && value.kind !== 'recovery' && this.canApply(value);
         return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
@@ -250,15 +258,14 @@ export class Peers {
   /**
    * This kiosk has been deceived in two cases:
    * - It has accepted an entry that a removed kiosk proposed for a slot after its removal. The entry must not come back in a promise.
-   * - Half of the members, and at least two, contradict this kiosk's log or ballot. They are counted in each configuration that has been in
+   * - Half of the members, and at least two, contradict this kiosk's log. They are counted in each configuration that has been in
    *   force since the last common epoch, because the later ones may be false.
    */
   private findDeception(hasNewEpoch: boolean): StopReason | null {
     const { epochs, memberships, applied } = this.deps.tickets();
     if (hasNewEpoch && this.holdsProposalOfRemovedKiosk) return this.describeDeception(epochs.length);
     const dissenters: Link[] = [];
-    for (const [kiosk, link] of this.links)
-      if ((link.isOutbid || link.relation.kind === 'diverged') && this.believes(kiosk, 'hello')) dissenters.push(link);
+    for (const [kiosk, link] of this.links) if (link.relation.kind === 'diverged' && this.believes(kiosk, 'hello')) dissenters.push(link);
     if (dissenters.length < 2) return null;
     const common = Math.max(...dissenters.map((link) => countCommonEpochs(this.epochs, link.epochs)));
     const commonSlot = epochs[common - 1]?.slot ?? 1;
@@ -369,13 +376,14 @@ export class Peers {
     this.deps.emit({ type: 'send', to, message });
   }
 
-  /** Returns a member's status, or null if it can't be true. */
-  private checkStatus(link: Link, status: PeerStatus): PeerStatus | null {
-    const { kind, slot } = link.relation;
-    link.isOutbid = status.serves && this.deps.replica.highestRound > status.promised.round + ROUND_JUMP_MAX;
-    if (kind === 'behind' && status.chosen >= slot) return null;
-    // A leader that serves has the promises of a majority, so its ballot is real.
-    return (kind !== 'behind' && status.claims && status.serves) || this.isRoundPlausible(status.promised) ? status : null;
+  /** Returns as much of a member's status as is believed, or null. */
+  private checkStatus({ relation }: Link, status: PeerStatus): PeerStatus | null {
+    const { promised } = status;
+    // A member that is behind may have made its promise to a thief, who could then depose every leader through it.
+    if (relation.kind === 'behind' && (status.chosen >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))
+      return null;
+    const round = this.roundMax;
+    return promised.round <= round ? status : { ...status, promised: { ...promised, round }, claims: false, serves: false };
   }
 
   /** Returns the status of a peer that is no member, without everything that could sway this kiosk. */
@@ -389,8 +397,11 @@ export class Peers {
     return value.kind !== 'version' || value.version <= this.deps.config.supports;
   }
 
-  private isRoundPlausible({ round }: { readonly round: number }): boolean {
-    return round <= this.deps.replica.highestRound + ROUND_JUMP_MAX;
+  /** The highest round that this kiosk takes part in. A theft that is not in the log yet allows more, or nobody could commit it. */
+  private get roundMax(): number {
+    const { epochs, roster } = this.deps.tickets();
+    const hasUnloggedTheft = this.deps.config.keyring.reportedThefts.some((kiosk) => !roster.isStolen(kiosk));
+    return (epochs.length + (hasUnloggedTheft ? 1.5 : 1)) * ROUNDS_PER_EPOCH;
   }
 
   /** Returns as much of a message as the peer may be told, or null. */

@@ -1,6 +1,6 @@
 import { isSameBallot, type Slot } from '../../shared/ballot';
-import { type Millis, STALL_MS } from '../paxos';
-import type { EngineDeps } from './effects';
+import type { Shop } from '../log/values';
+import { type Millis, type Replica, STALL_MS } from '../paxos';
 
 /** The limit while the leader's majority needs a disk that is slow but within STALL_MS. It leaves just enough time to serve offline. */
 const SLOW_STALL_MS: Millis = 1_400;
@@ -36,7 +36,7 @@ export class ProgressMonitor {
   private stallMs = STALL_MS;
   private commitIndex: Slot;
 
-  constructor(private readonly replica: EngineDeps['replica']) {
+  constructor(private readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>) {
     this.commitIndex = replica.commitIndex;
   }
 

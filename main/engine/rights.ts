@@ -64,13 +64,13 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   ping: { from: [...READERS, 'leaving'], fromIfCutOff: ['vouched'], to: [...READERS, 'leaving', 'vouched'] },
   pong: { from: [...READERS, 'leaving'], fromIfCutOff: ['vouched'], to: [...READERS, 'leaving', 'vouched'] },
 
-  // A member that is behind may vote for what a leader proposes, but contributes no values until it has caught up. Its promise is then
-  // taken whole or not at all, because leaving out an entry would break P2c of "Paxos Made Simple".
+  // A member that is behind may vote for what a leader proposes, but contributes no values and no ballots until it has caught up. Its
+  // promise is then taken whole or not at all, because leaving out an entry would break P2c of "Paxos Made Simple".
   prepare: { from: ['member'], to: MEMBERS },
   promise: { from: ['member'], to: MEMBERS },
   accept: { from: ['member'], to: READERS },
   accepted: { from: MEMBERS, to: MEMBERS },
-  reject: { from: MEMBERS, to: MEMBERS },
+  reject: { from: ['member'], to: MEMBERS },
   commit: { from: ['member'], to: [...READERS, 'leaving'] },
   hold: { from: ['member'], to: MEMBERS },
   held: { from: MEMBERS, to: MEMBERS },

@@ -54,7 +54,9 @@ describe.each([
 });
 
 it('a promise lists what was accepted before', () => {
-  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: command('b'), chosen: 1 }], (acceptor) => prepare(acceptor));
+  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: command('b'), chosen: 1 }], (acceptor) =>
+    prepare(acceptor),
+  );
   expect(messages).toMatchObject([{ message: { entries: [{ slot: 2, value: command('b') }] } }]);
 });
 

@@ -61,7 +61,7 @@ export class Core {
   lastVotedSlot: Slot = 0;
   private highestPromise: Ballot;
   /** The highest round that this node has seen in any ballot. */
-  highestRound: number;
+  private highestRound: number;
 
   constructor(
     readonly config: Required<ReplicaConfig>,

@@ -1,7 +1,7 @@
 /** The journal: what a replica writes to disk. `replay.ts` rebuilds the replica's state from it after a restart. */
 import { z } from 'zod';
 import { type Ballot, ballotSchema, incarnationSchema, kioskIdSchema, type Slot, slotSchema } from '../../shared/ballot';
-import { type AnyApp, type App, type AppSchemas, type Identity, type Snapshot } from './values';
+import type { AnyApp, App, AppSchemas, Identity, Snapshot } from './values';
 
 /** Returns the schema of journal records. As on the wire, `chosen` is a commit index and `founding` is the bootstrap entry. */
 export function createRecordSchema<A extends App>(app: AppSchemas<A>) {

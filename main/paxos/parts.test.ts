@@ -8,7 +8,7 @@ import type { Core } from './core';
 import { Log } from './core';
 import { DivergenceCheck } from './divergence';
 import type { Election } from './election';
-import { PAGE_BYTES, ballot, bootstrap, command, configuration, member } from './fixtures';
+import { ballot, bootstrap, command, configuration, member, PAGE_BYTES } from './fixtures';
 import type { JournalRecord } from './journal';
 import { entryBytes, type PeerStatus, takePage } from './messages';
 import { ObservedVotes } from './observedVotes';

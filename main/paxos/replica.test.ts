@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { FIRST_LOG_ID, IDLE_STATUS, peer, TestCluster, TestReplica } from './cluster.fixtures';
+import { FIRST_LOG_ID, IDLE_STATUS, peer, TestCluster, type TestReplica } from './cluster.fixtures';
 import { command, PAGE_BYTES } from './fixtures';
 
 /** Starts a cluster and lets it elect a leader. In a cluster of two, `other` is undefined. */

@@ -479,10 +479,6 @@ export class Replica<A extends App = AnyApp> {
     return this.core.promised;
   }
 
-  get highestRound(): number {
-    return this.core.highestRound;
-  }
-
   get commitIndex(): Slot {
     return this.core.log.commitIndex;
   }

@@ -53,9 +53,7 @@ describe('what a disk holds', () => {
     node.records.splice(0);
     node.step({ type: 'snapshot', snapshot: { slot: 1, hash: 'x', parts: [] } });
     const { kiosk, incarnation } = member(2);
-    expect(node.records).toMatchObject([
-      { t: 'peer', kiosk, incarnation, ballot: myBallot, slot: 0 },
-    ]);
+    expect(node.records).toMatchObject([{ t: 'peer', kiosk, incarnation, ballot: myBallot, slot: 0 }]);
   });
 });
 
@@ -341,10 +339,20 @@ describe('a kiosk that learns', () => {
     const recoveredLog = { generation: 2, recovery: '2.3:incarnation3' } as const;
     const firstNode = new TestReplica(9, []);
     firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...FIRST_LOG_ID });
-    firstNode.receive(3, { t: 'log-page', chosen: 3, entries: [{ slot: 2, ballot: ballot(1, 3), value: command('new') }], ...recoveredLog });
+    firstNode.receive(3, {
+      t: 'log-page',
+      chosen: 3,
+      entries: [{ slot: 2, ballot: ballot(1, 3), value: command('new') }],
+      ...recoveredLog,
+    });
     firstNode.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recoveredLog });
     expect([firstNode.applied.length, firstNode.sentMessages('snapshot-request').length]).toEqual([1, 0]);
-    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }], ...FIRST_LOG_ID });
+    firstNode.receive(2, {
+      t: 'log-page',
+      chosen: 2,
+      entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }],
+      ...FIRST_LOG_ID,
+    });
     expect(firstNode.applied.at(-1)?.value).toEqual(command('old'));
     expect(firstNode.view).toMatchObject(FIRST_LOG_ID);
 
@@ -360,7 +368,12 @@ describe('a kiosk that learns', () => {
     secondNode.step({ type: 'connected', peer: peer(2) });
     secondNode.receive(2, { t: 'log-request', from: 1, bytes: 1_000 });
     expect(secondNode.sentMessages('log-page').at(-1)).toMatchObject({ entries: [bootstrapEntry], ...recoveredLog });
-    secondNode.receive(2, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }], ...FIRST_LOG_ID });
+    secondNode.receive(2, {
+      t: 'log-page',
+      chosen: 2,
+      entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }],
+      ...FIRST_LOG_ID,
+    });
     const recovery: Value = { kind: 'recovery', generation: 2, members: [member(3)], at: 7 };
     secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recoveredLog });
     expect(secondNode.applied.map((entry) => entry.value)).toEqual([value, recovery]);

@@ -2,7 +2,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { hashBytes, hashText } from '../hash';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Election, Neighbour } from './election';
 import type { MessageOf } from './messages';
 import { type Millis, SNAPSHOT_RETENTION_MS, SNAPSHOT_RETRY_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
@@ -28,6 +28,8 @@ interface Download {
   /** The chunks received so far for the next part. */
   readonly chunks: Uint8Array[];
   requestedAt: Millis;
+  /** When the transfer from this peer began, or its latest chunk arrived. */
+  advancedAt: Millis;
 }
 
 /**
@@ -42,7 +44,7 @@ export class SnapshotExchange {
   /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
   private readonly pinned = new Map<string, { readonly snapshot: Snapshot; requestedAt: Millis }>();
   private download: Download | null = null;
-  /** When each peer last sent an unusable snapshot. */
+  /** When each peer last sent an unusable snapshot, or none at all. */
   private readonly rejectedAt = new Map<KioskId, Millis>();
   private readonly chunkSizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
 
@@ -75,6 +77,7 @@ export class SnapshotExchange {
     if (this.download === null || this.download.slot <= this.core.log.commitIndex)
       this.download = { ...EMPTY_DOWNLOAD, parts: [], chunks: [] };
     this.download.from = from;
+    this.download.advancedAt = this.core.now;
     this.requestChunk(this.download);
     return true;
   }
@@ -105,6 +108,7 @@ export class SnapshotExchange {
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
     this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.election.estimateRoundTrip(from.kiosk));
+    download.advancedAt = this.core.now;
     download.chunks.push(bytes);
     if (totalLength(download.chunks) >= size) download.parts.push({ kind, bytes: concat(download.chunks.splice(0)) });
     if (download.parts.length < download.partCount) {
@@ -137,7 +141,11 @@ export class SnapshotExchange {
       return;
     this.chunkSizer.onTimeout();
     const source = this.election.neighbour(download.from);
-    if (source === undefined || !this.election.isReachable(source)) download.from = null;
+    // A peer may respond to every heartbeat and still send no chunk. If another peer has the missing entries, that one gets a turn.
+    const hasMore = ({ peer, status }: Neighbour) => peer.kiosk !== download.from && (status?.chosen ?? 0) > this.core.log.commitIndex;
+    const isStuck = now - download.advancedAt > SNAPSHOT_RETRY_MS && this.election.allNeighbours().some(hasMore);
+    if (isStuck) this.rejectedAt.set(download.from, now);
+    if (isStuck || source === undefined || !this.election.isReachable(source)) download.from = null;
     else this.requestChunk(download);
   }
 
@@ -154,7 +162,7 @@ export class SnapshotExchange {
   }
 }
 
-const EMPTY_DOWNLOAD = { from: null, digest: '', slot: 0, hash: '', partCount: 0, requestedAt: 0 };
+const EMPTY_DOWNLOAD = { from: null, digest: '', slot: 0, hash: '', partCount: 0, requestedAt: 0, advancedAt: 0 };
 
 /** Returns the page with up to `length` bytes of a part, from offset `at`. */
 export function toSnapshotPage(snapshot: Snapshot, part: number, at: number, length: number): MessageOf<'snapshot-page'> {

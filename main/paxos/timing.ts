@@ -61,7 +61,7 @@ export const CHUNK_BYTES_MIN = 16 * 1024;
 export const CHUNK_TARGET_MS: Millis = 150;
 /** An old snapshot is kept for this long after the last request for it, so that an interrupted transfer can resume. */
 export const SNAPSHOT_RETENTION_MS: Millis = 10 * 60_000;
-/** A peer whose snapshot was unusable is not asked for one again for this long. */
+/** A peer whose snapshot was unusable, or that has sent no chunk for this long, is not asked for one again for this long. */
 export const SNAPSHOT_RETRY_MS: Millis = 10_000;
 /** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;

@@ -165,16 +165,17 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
 }
 
 /**
- * Returns the kiosks that `signers` have enrolled, directly or through other kiosks. It leaves out `self`, the signers themselves, and
- * kiosks whose keys are no longer trusted.
+ * Returns the kiosks that `signers` have enrolled, directly or through other kiosks, and those whose signers are unknown and so may lead to
+ * them. It leaves out `self`, the signers themselves, and kiosks whose keys are no longer trusted.
  */
 export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, addresses: AddressBook, self: KioskId): readonly KioskId[] {
   const kiosks = addresses.all().map(({ kiosk }) => kiosk);
-  // Iterating over a set also visits the elements that are added during the loop, so this finds indirect enrolments too.
-  const found = new Set(signers);
-  for (const signer of found) for (const kiosk of kiosks) if (keyring.get(kiosk)?.by === signer) found.add(kiosk);
+  const isSuspect = (kiosk: KioskId) => {
+    const chain = keyring.chain(kiosk);
+    return chain.some(({ by }) => by !== null && signers.includes(by)) || chain.at(-1)?.by != null;
+  };
   const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trustLevel(kiosk));
-  return kiosks.filter((kiosk) => found.has(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
+  return kiosks.filter((kiosk) => isSuspect(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
 }
 
 /**

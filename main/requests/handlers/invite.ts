@@ -4,11 +4,11 @@ import { KIOSK_NAME_LENGTH_MAX } from '../../../shared/constants';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { type MessageFields, messageFields, toEnglish } from '../../../shared/i18n/messages';
+import { MEMBERS_MAX } from '../../log/values';
 import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } from '../../mesh/addresses';
 import type { PeerAddress } from '../../mesh/options';
 import { type EnrolHandler, Inviter, type Joiner } from '../../pairing/inviter';
 import type { Welcome } from '../../pairing/protocol';
-import { MEMBERS_MAX } from '../../log/values';
 import { explainNotSent, type HandlerDeps } from './handler';
 import { enrolKiosk, type JoiningKiosk } from './roster';
 

@@ -101,6 +101,12 @@ describe('enrolling a machine', () => {
 });
 
 describe('entering a theft', () => {
+  it('lists a kiosk whose signer is unknown, because the thief may be behind it', async () => {
+    const { steal, keyring } = openKiosk();
+    keyring.setSitePins(keyring.listPinned().map((enrolment) => (enrolment.kiosk === 3 ? { ...enrolment, by: 98 } : enrolment)));
+    expect(await steal(2)).toMatchObject({ ok: true, enrolled: [3, 4] });
+  });
+
   it('lists what the kiosk has enrolled, directly or not, until that is entered too', async () => {
     const { steal } = openKiosk();
     expect(await steal(2)).toMatchObject({ ok: true, kiosks: [2], enrolled: [3, 4] });

@@ -19,7 +19,11 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
     patches: [patch(PROMISES, '&& commitIndex <= this.core.log.commitIndex', '')],
     caughtBy: DISAGREEMENT,
   },
-  { name: 'does not re-propose what it finds', patches: [patch(PROMISES, 'this.reported.get(slot)?.value ?? NO_OP', 'NO_OP')], caughtBy: DISAGREEMENT },
+  {
+    name: 'does not re-propose what it finds',
+    patches: [patch(PROMISES, 'this.reported.get(slot)?.value ?? NO_OP', 'NO_OP')],
+    caughtBy: DISAGREEMENT,
+  },
   {
     name: 're-proposes the value of the lowest ballot',
     patches: [patch(PROMISES, 'compareBallots(entry.ballot, previous.ballot) > 0', '!($&)')],
@@ -82,7 +86,11 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
     patches: [patch(CORE, 'findForSlot(slot)', 'newest')],
     caughtBy: /quorum:|one value per slot|would change its value|another value/,
   },
-  { name: 'lets two changes of the members overlap', patches: [patch(LEADER, 'get isChangePending(): boolean {', '$& return false;')], caughtBy: /one change at a time/ },
+  {
+    name: 'lets two changes of the members overlap',
+    patches: [patch(LEADER, 'get isChangePending(): boolean {', '$& return false;')],
+    caughtBy: /one change at a time/,
+  },
   {
     name: 'proposes in the new configuration before its members hold all earlier slots',
     patches: [patch(LEADER, 'config.self) && this.hasPassedBarrier(configuration)', 'config.self)')],

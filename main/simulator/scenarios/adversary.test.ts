@@ -83,13 +83,35 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     expect([attack.hasRejoined, attack.listForgeries()]).toEqual([true, []]);
   });
 
-  it('rejoins rather than spread a ballot that uses up the rounds', () => {
-    const attack = open();
-    const ballot = { round: Number.MAX_SAFE_INTEGER, priority: 0, ...attack.self };
-    attack.send({ t: 'accept', ballot, chosen: 1, entries: [{ slot: attack.kiosk.tickets.applied + 1, value: { kind: 'no-op' } }] });
-    attack.reunite();
-    expect([attack.hasRejoined, attack.site.view(1).ballot.round < 100]).toEqual([true, true]);
-  });
+  it.each([2 ** 20, 2 ** 32, 2 ** 33, Number.MAX_SAFE_INTEGER])(
+    'lets him depose nobody, and use up no rounds, with ballots up to %i',
+    (max) => {
+      const attack = open();
+      const { site, self } = attack;
+      const { ballot } = site.view(1);
+      // He keeps it from catching up, by answering its heartbeats and offering a snapshot that he never sends.
+      const situation = { self, members: [1], commitIndex: 1, round: 0, epochs: attack.kiosk.engine!.peers.epochs };
+      const status = { ...listAttacks(situation).pong[0]!.status, claims: false, serves: false };
+      site.onSent = (from, to, message) => {
+        if (from === ABSENT && to === self.kiosk && message.t === 'ping')
+          site.runLater(1, () => attack.kiosk.input({ type: 'message', from: self, message: { t: 'pong', round: message.round, status } }));
+      };
+      site.run(500);
+      attack.send({ t: 'log-page', entries: [], chosen: 1_000_000, base: 999_999, generation: 1, recovery: '' });
+      site.heal();
+      for (let step = 1; step <= 300; step += 1) {
+        const raised = { round: Math.floor(max / 300) * step, priority: 0, ...self };
+        attack.send({ t: 'prepare', ballot: raised, from: 1 });
+        attack.send({ t: 'accept', ballot: raised, chosen: 1, entries: [{ slot: 1e15, value: { kind: 'no-op' } }] });
+        if (step % 100 === 0) sell(site, 1);
+      }
+      expect(site.view(1).ballot).toEqual(ballot);
+      attack.reunite();
+      site.crash(site.awaitLeader());
+      sell(site, site.awaitLeader());
+      expect(attack.hasRejoined).toBe(false);
+    },
+  );
 
   it('does not resend after a restart a request that he made in its name', () => {
     const attack = open();
@@ -147,6 +169,24 @@ it('a kiosk that the thief has elected does not propose what he promised, once i
   for (const kiosk of [1, 4]) site.start(kiosk);
   for (const kiosk of [2, 1, 4]) sell(site, kiosk);
   expect(forged).toEqual([]);
+});
+
+it('a site elects a leader again once a member that has used up the rounds is marked as stolen', () => {
+  const site = openSite(1);
+  sell(site, 1);
+  const thief = site.kiosk(3).identity;
+  const rounds = [Number.MAX_SAFE_INTEGER, ...[4, 3, 2, 1].map((epochs) => epochs * 2 ** 32)];
+  for (const kiosk of [1, 2])
+    for (const round of rounds)
+      site
+        .kiosk(kiosk)
+        .input({ type: 'message', from: thief, message: { t: 'prepare', ballot: { round, priority: 0, ...thief }, from: 1 } });
+  site.crash(3);
+  site.run(5_000);
+  expect(site.leader()).toBeNull();
+  for (const kiosk of [1, 2]) site.lockOut(kiosk, 3);
+  waitUntil(site, () => site.view(1).members.length === 2);
+  for (const kiosk of [1, 2]) sell(site, kiosk);
 });
 
 it('a kiosk remembers a retirement over a power cut, even if that was the last thing that the site did', () => {

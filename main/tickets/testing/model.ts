@@ -9,8 +9,7 @@ import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves
 import type { SoldItem } from '../../../shared/domain/sales';
 import type { EventSpec } from '../../../shared/domain/site';
 import { canonicalJson } from '../../hash';
-import { commandsIn, type Value } from '../../log/values';
-import { MEMBERS_MAX } from '../../log/values';
+import { commandsIn, MEMBERS_MAX, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
