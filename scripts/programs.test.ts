@@ -66,7 +66,7 @@ describe('every program has a help text', () => {
 
   it('npm run simulate replays a seed', { timeout: 60_000 }, async () => {
     const { status, text } = await run('out/main/simulate.js', ['--seed', '25', '--kiosks', '3']);
-    expect(text).toMatch(/applies slot:1 .*founding/);
+    expect(text).toMatch(/applies slot:1 .*bootstrap/);
     expect(text).toMatch(/1 runs from seed 25, \d+ steps, \d+ slots chosen, no rule broken/);
     expect(status).toBe(0);
   });

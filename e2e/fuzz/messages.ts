@@ -4,15 +4,15 @@ import type { Command } from '../../shared/commands';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 
-const BALLOT = { round: 3, priority: 0, kiosk: 2, incarnation: '0123456789abcdef' };
+const BALLOT = { round: 3, priority: 0, node: 2, incarnation: '0123456789abcdef' };
 const STATUS = {
   promised: BALLOT,
   claims: false,
   serves: false,
-  connected: true,
+  reachesMajority: true,
   reaches: [],
-  content: true,
-  chosen: 4,
+  hasFitLeader: true,
+  commitIndex: 4,
   applied: 4,
   version: 1,
   firstSlot: 1,
@@ -22,7 +22,7 @@ const STATUS = {
   majorityMs: 0,
   quietMs: 0,
 };
-const MEMBER = { kiosk: 2, incarnation: '0123456789abcdef', name: 'Two', host: '127.0.0.1', port: 7402, priority: 0 };
+const MEMBER = { node: 2, incarnation: '0123456789abcdef', name: 'Two', host: '127.0.0.1', port: 7402, priority: 0 };
 const EVENT = { id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 1 }] };
 const COMMAND: Command = {
   op: 'buy',
@@ -37,18 +37,18 @@ const NO_OP = { kind: 'no-op' } as const;
 
 /** One valid message of each type. The fuzzer makes malformed messages by mutating these. */
 export const SAMPLES: readonly Message[] = [
-  { t: 'ping', round: 1, status: STATUS },
-  { t: 'pong', round: 1, status: STATUS },
-  { t: 'prepare', ballot: BALLOT, from: 1 },
-  { t: 'promise', ballot: BALLOT, from: 1, chosen: 4, entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }] },
-  { t: 'accept', ballot: BALLOT, chosen: 4, entries: [{ slot: 5, value: { kind: 'batch', at: 0, commands: [COMMAND] } }] },
+  { t: 'ping', heartbeatRound: 1, status: STATUS },
+  { t: 'pong', heartbeatRound: 1, status: STATUS },
+  { t: 'prepare', ballot: BALLOT, fromSlot: 1 },
+  { t: 'promise', ballot: BALLOT, fromSlot: 1, commitIndex: 4, entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }] },
+  { t: 'accept', ballot: BALLOT, commitIndex: 4, entries: [{ slot: 5, value: { kind: 'batch', at: 0, commands: [COMMAND] } }] },
   { t: 'accepted', ballot: BALLOT, slots: [5] },
   { t: 'reject', ballot: BALLOT, promised: BALLOT },
-  { t: 'commit', ballot: BALLOT, chosen: 4 },
-  { t: 'hold', ballot: BALLOT, slot: 4 },
-  { t: 'held', ballot: BALLOT, slot: 4 },
-  { t: 'log-request', from: 1, bytes: 1_000 },
-  { t: 'log-page', generation: 1, recovery: '', entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }], chosen: 5 },
+  { t: 'commit', ballot: BALLOT, commitIndex: 4 },
+  { t: 'barrier', ballot: BALLOT, slot: 4 },
+  { t: 'barrier-ack', ballot: BALLOT, slot: 4 },
+  { t: 'log-request', fromSlot: 1, bytes: 1_000 },
+  { t: 'log-page', generation: 1, recovery: '', entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }], commitIndex: 5 },
   { t: 'snapshot-request', digest: '', part: 0, at: 0, bytes: 1_000 },
   {
     t: 'snapshot-page',
@@ -65,10 +65,13 @@ export const SAMPLES: readonly Message[] = [
   { t: 'forward', commands: [COMMAND], applied: 1 },
   { t: 'read', id: 'r', hops: 0 },
   { t: 'read-index', id: 'r', index: 4 },
-  { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [MEMBER], events: [EVENT], version: 1 } },
-  { t: 'hand-over', ballot: BALLOT, chosen: 4 },
+  {
+    t: 'sign',
+    bootstrap: { kind: 'bootstrap', uid: 'uid00000', locality: VENUE_SETTINGS, members: [MEMBER], events: [EVENT], version: 1 },
+  },
+  { t: 'hand-over', ballot: BALLOT, commitIndex: 4 },
   { t: 'epochs', applied: 4, epochs: [{ slot: 2, hash: 'a' }], wantsResponse: true },
-  { t: 'archive-request', from: 1 },
+  { t: 'archive-request', fromSlot: 1 },
   { t: 'history-request', to: 4, bytes: 1_000 },
   { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },
   { t: 'report', report: GOOD_REPORT },

@@ -29,17 +29,17 @@ export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number
   try {
     const { name, host, port, priority } = self;
     const bootstrap: Bootstrap = {
-      kind: 'founding',
+      kind: 'bootstrap',
       uid,
       locality: pickVenueSettings(site.value),
-      members: [{ kiosk, incarnation: store.incarnation, name, host, port, priority }],
+      members: [{ node: kiosk, incarnation: store.incarnation, name, host, port, priority }],
       events,
       version: COMMANDS_VERSION,
     };
-    const bootstrapBallot = { round: 0, priority: 0, kiosk, incarnation: store.incarnation };
+    const bootstrapBallot = { round: 0, priority: 0, node: kiosk, incarnation: store.incarnation };
     const ballot = { ...bootstrapBallot, round: 1, priority: self.priority };
     await store.append([
-      { t: 'sign', founding: bootstrap },
+      { t: 'sign', bootstrap },
       { t: 'learn', slot: 1, ballot: bootstrapBallot, value: bootstrap },
       { t: 'promise', ballot },
     ]);
@@ -55,7 +55,7 @@ export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number
       entries = [];
     }
     await store.saveSnapshot(tickets.snapshot());
-    await store.checkpoint([{ t: 'chosen', slot: slotCount }]);
+    await store.checkpoint([{ t: 'commit', commitIndex: slotCount }]);
   } finally {
     await store.close();
   }

@@ -10,7 +10,7 @@ import { ALPHA } from '../paxos';
 import { SimulatedKeyring } from '../simulator/keyring';
 import { Driver, type DriverListener } from './driver';
 
-const MEMBER = { kiosk: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
+const MEMBER = { node: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
 
 const noop = async () => {};
 const STORE = { append: noop, checkpoint: noop, appendToLedger: noop, saveSnapshot: noop };

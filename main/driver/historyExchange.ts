@@ -36,7 +36,7 @@ export class HistoryExchange {
   /** Handles a message about the archive and returns true. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
     if (message.t === 'history-request') void this.sendPage(from, () => this.history.readPage(message.to, message.bytes));
-    else if (message.t === 'archive-request') void this.sendPage(from, () => this.readLogPage(message.from));
+    else if (message.t === 'archive-request') void this.sendPage(from, () => this.readLogPage(message.fromSlot));
     else if (message.t !== 'history-page') return false;
     else if (this.request?.kiosk === from && this.request.to === message.to) void this.receivePage(message);
     return true;
@@ -55,8 +55,8 @@ export class HistoryExchange {
 
   private async readLogPage(from: Slot): Promise<Message | null> {
     const entries = (await this.history.readForward(from)).map(({ slot, ballot, value }) => ({ slot, ballot, value }));
-    const { commitIndex: chosen, generation, recovery } = this.driver.view();
-    return entries.length === 0 ? null : { t: 'log-page', entries, chosen, generation, recovery };
+    const { commitIndex, generation, recovery } = this.driver.view();
+    return entries.length === 0 ? null : { t: 'log-page', entries, commitIndex, generation, recovery };
   }
 
   private async sendPage(to: KioskId, read: () => Promise<Message | null>): Promise<void> {
@@ -89,7 +89,7 @@ export class HistoryExchange {
 
   /** Returns a connected kiosk that has the whole history, or null. */
   private findSource(): KioskId | null {
-    return this.driver.view().peers.find(({ firstSlot, applied }) => firstSlot === 1 && applied > 0)?.kiosk ?? null;
+    return this.driver.view().peers.find(({ firstSlot, applied }) => firstSlot === 1 && applied > 0)?.node ?? null;
   }
 
   private reportFirstSlot(): void {

@@ -24,7 +24,7 @@ it('sends its report to all kiosks after a change, and to each new link', () => 
 
 it('keeps the latest report of each other kiosk', () => {
   const { reports, onChange } = createReports();
-  expect(reports.onMessage(2, { t: 'log-request', from: 1, bytes: 1_000 })).toBe(false);
+  expect(reports.onMessage(2, { t: 'log-request', fromSlot: 1, bytes: 1_000 })).toBe(false);
   expect([reports.onMessage(2, MESSAGE), reports.onMessage(2, MESSAGE)]).toEqual([true, true]);
   expect(onChange).toHaveBeenCalledTimes(1);
   reports.onMessage(2, { t: 'report', report: { ...GOOD_REPORT, disk: 'silent' } });
@@ -37,5 +37,5 @@ it('keeps incidents out of the reports that every clerk sees, and lists only tho
   const incidents = { rows: [], marks: [{ at: 1, serial: 7 }] };
   for (const kiosk of [2, 99]) reports.onMessage(kiosk, { t: 'report', report: { ...GOOD_REPORT, incidents } });
   expect(reports.get(2)).toEqual(GOOD_REPORT);
-  expect([...reports.listIncidents([{ kiosk: 2 }, { kiosk: 3 }])]).toEqual([[2, incidents]]);
+  expect([...reports.listIncidents([{ node: 2 }, { node: 3 }])]).toEqual([[2, incidents]]);
 });

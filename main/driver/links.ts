@@ -7,7 +7,7 @@ import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type Engine, haveLogsDiverged } from '../engine';
 import type { History } from '../history/history';
 import type { Hello, LogStatus, Message } from '../log/messages';
-import type { Value } from '../log/values';
+import type { Member, Value } from '../log/values';
 import { AddressBook, chooseListenHost } from '../mesh/addresses';
 import type { Discovery } from '../mesh/discovery';
 import { Mesh } from '../mesh/mesh';
@@ -129,7 +129,7 @@ export class Links {
       peers: this.addresses.peers(),
       onConnected: (hello, address) => this.onConnected(hello, address),
       onDisconnected: (kiosk) => this.onDisconnected(kiosk),
-      onMessage: (from, message) => this.onMessage(from, message),
+      onMessage: (from, message) => this.onMessage(toIdentity(from), message),
       // The message might say that this kiosk has stopped selling, so log it only after that state is saved in the fence file.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
       onIncident: this.deps.onIncident,
@@ -191,12 +191,12 @@ export class Links {
 
   /** Learns the membership and the addresses from a log entry that was just applied. */
   onApplied(value: Value): void {
-    if (value.kind === 'founding' || value.kind === 'configuration') this.addresses.learn(value.members);
+    if (value.kind === 'bootstrap' || value.kind === 'configuration') this.addresses.learn(value.members.map(toAddress));
   }
 
   /** Learns the members' addresses from the application's state. This is needed because `onApplied` never sees entries in a snapshot. */
   learnMemberAddresses(): void {
-    this.addresses.learn(this.deps.engine.tickets.memberships.flatMap(({ members }) => members));
+    this.addresses.learn(this.deps.engine.tickets.memberships.flatMap(({ members }) => members.map(toAddress)));
   }
 
   learnEnrolledAddresses(): void {
@@ -233,14 +233,14 @@ export class Links {
     const { engine, driver } = this.deps;
     if (this.hasFailed) return;
     // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
-    if (message.t === 'forward') for (const command of engine.peers.listProvedCommands(from.kiosk, message)) this.learnAddress(command);
+    if (message.t === 'forward') for (const command of engine.peers.listProvedCommands(from.node, message)) this.learnAddress(command);
     if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
-    else if (!this.reports.onMessage(from.kiosk, message) && !this.historyExchange.onMessage(from.kiosk, message))
+    else if (!this.reports.onMessage(from.node, message) && !this.historyExchange.onMessage(from.node, message))
       driver.dispatch({ type: 'message', from, message });
     // The link closes a moment later, but an election must not wait for that.
-    if (message.t === 'report' && message.report.failure !== null) this.onDisconnected(from.kiosk);
+    if (message.t === 'report' && message.report.failure !== null) this.onDisconnected(from.node);
     // Once both have a new epoch, the peer may begin to believe this kiosk's report, or to be told it.
-    if (message.t === 'epochs' && message.epochs.length === engine.tickets.epochs.length) this.reports.onConnected(from.kiosk);
+    if (message.t === 'epochs' && message.epochs.length === engine.tickets.epochs.length) this.reports.onConnected(from.node);
   }
 
   /** A kiosk that dials sends its hello before it knows whether the peer may link, so each part is left out unless the peer may be told. */
@@ -257,12 +257,12 @@ export class Links {
     const { self, engine, driver } = this.deps;
     const { kiosk } = hello;
     const logStatus = engine.guard.logStatus(driver.now());
-    this.reportPeerLogStatus(hello, hello);
+    this.reportPeerLogStatus(toIdentity(hello), hello);
     if (haveLogsDiverged(hello, logStatus) && engine.peers.mayTell(kiosk, 'log-status')) {
       const message = `since a recovery kiosk ${kiosk} (generation ${hello.generation}) and kiosk ${self.id} (generation ${logStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`;
       return { reason: 'other-log', message, logStatus };
     }
-    const bar = engine.peers.findBar(hello, hello);
+    const bar = engine.peers.findBar(toIdentity(hello), hello);
     if (bar === null) return this.refuseDuplicate(hello);
     const { standing, notice } = bar;
     if (standing === 'stolen')
@@ -285,7 +285,7 @@ export class Links {
       this.hasDuplicateId = true;
       onChange();
     }
-    if (logStatus !== undefined) this.reportPeerLogStatus({ kiosk, incarnation: '' }, logStatus);
+    if (logStatus !== undefined) this.reportPeerLogStatus({ node: kiosk, incarnation: '' }, logStatus);
   }
 
   private onReportedStolen(): void {
@@ -310,8 +310,8 @@ export class Links {
   private refuseDuplicate({ kiosk, incarnation }: Hello): LinkRefusal | null {
     const { engine } = this.deps;
     const members = engine.tickets.memberships.at(-1)?.members ?? [];
-    if (members.some((member) => member.kiosk === kiosk && member.incarnation === incarnation)) return null;
-    const linkedPeer = engine.view(performance.now()).peers.find((peer) => peer.kiosk === kiosk);
+    if (members.some((member) => member.node === kiosk && member.incarnation === incarnation)) return null;
+    const linkedPeer = engine.view(performance.now()).peers.find((peer) => peer.node === kiosk);
     if (linkedPeer === undefined || linkedPeer.incarnation === incarnation || linkedPeer.heardMs > PEER_SILENCE_TIMEOUT_MS) return null;
     return { reason: 'runs-twice', message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
@@ -322,9 +322,13 @@ export class Links {
     this.hasDuplicateId = false;
     // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
     if (engine.peers.standing(hello.kiosk, hello) !== 'vouched') this.addresses.learn([hello]);
-    driver.dispatch({ type: 'handshake', from: hello, status: hello, linked: true });
-    const observedVote = hello.remembers.find((vote) => vote.kiosk === self.id && vote.incarnation === incarnation) ?? null;
-    driver.dispatch({ type: 'connected', peer: { ...hello, keys: files.keyring.get(hello.kiosk), observedVote }, epochs: hello });
+    driver.dispatch({ type: 'handshake', from: toIdentity(hello), status: hello, linked: true });
+    const observedVote = hello.remembers.find((vote) => vote.node === self.id && vote.incarnation === incarnation) ?? null;
+    driver.dispatch({
+      type: 'connected',
+      peer: { ...hello, node: hello.kiosk, keys: files.keyring.get(hello.kiosk), observedVote },
+      epochs: hello,
+    });
     this.reports.onConnected(hello.kiosk);
     this.linkedPeers.set(hello.kiosk, { hello, address });
     this.shareAddresses();
@@ -341,10 +345,10 @@ export class Links {
 
   private onDisconnected(kiosk: KioskId): void {
     const now = performance.now();
-    const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
+    const peer = this.deps.engine.view(now).peers.find((other) => other.node === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.linkedPeers.delete(kiosk);
-    this.deps.driver.dispatch({ type: 'disconnected', kiosk });
+    this.deps.driver.dispatch({ type: 'disconnected', node: kiosk });
   }
 
   /** Starts mDNS discovery. The module is large, so it is imported lazily. */
@@ -368,4 +372,12 @@ export class Links {
     const versions = { protocol: PROTOCOL_VERSION, version: APP_VERSION, supports: COMMANDS_VERSION };
     return { site, uid, kiosk, incarnation, name, host, port, priority, ...versions };
   }
+}
+
+function toIdentity({ kiosk, incarnation }: Pick<Hello, 'kiosk' | 'incarnation'>): Identity {
+  return { node: kiosk, incarnation };
+}
+
+function toAddress({ node, name, host, port }: Member) {
+  return { kiosk: node, name, host, port };
 }

@@ -18,7 +18,7 @@ export function isAutomatic(command: Command): boolean {
 
 /** Returns a command that this kiosk issues by itself. `name` becomes part of its id, and must be unique within this run. */
 export function createAutomaticCommand({ config, tickets, replica }: EngineDeps, body: CommandBody, name: string): Command {
-  const { kiosk } = config.self;
+  const { node: kiosk } = config.self;
   const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${name}`;
   return { ...body, requestId, kiosk, clerk: SYSTEM_CLERK, issued: tickets().applied, at: replica.clusterTime };
 }

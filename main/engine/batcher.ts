@@ -125,7 +125,7 @@ export class Batcher {
     const { commandsVersion } = tickets();
     if (config.supports <= commandsVersion || leadership.isChangePending) return null;
     const peers = replica.configurations.newest!.members.filter((member) => !isSameIdentity(member, config.self));
-    const version = Math.min(config.supports, ...peers.map((member) => replica.heartbeats.findLinkedNeighbour(member)?.peer.supports ?? 0));
+    const version = Math.min(config.supports, ...peers.map((member) => replica.peers.findLinkedNeighbour(member)?.peer.supports ?? 0));
     return version > commandsVersion ? version : null;
   }
 

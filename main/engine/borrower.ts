@@ -109,7 +109,7 @@ export class Borrower {
 
   private nextLendCommand(requested: { event: string; n: number }[]): CommandBody | null {
     const { config, tickets } = this.deps;
-    const { kiosk, incarnation } = config.self;
+    const { node: kiosk, incarnation } = config.self;
     if (this.ledger.inUse)
       return {
         op: 'lend',
@@ -176,7 +176,7 @@ export class Borrower {
 
   private get fairShares(): FairShares {
     const { config, tickets } = this.deps;
-    const { kiosk, incarnation } = config.self;
+    const { node: kiosk, incarnation } = config.self;
     const { reserves, memberships, now } = tickets();
     const shares = reserves.computeFairShares(kiosk, memberships.at(-1)!.members.length, now);
     const mayHold = () => !this.isStopping && tickets().isMember(incarnation) && !tickets().roster.isStolen(kiosk);

@@ -44,12 +44,12 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
   // This request has already been applied, and the state machine will respond with the stored result. Do not change the members again.
   if (tickets.findKnownResult(command) !== null) return withOutcome('already');
   const { change } = command;
-  const member = members.find(({ kiosk }) => kiosk === change.kiosk);
+  const member = members.find(({ node: kiosk }) => kiosk === change.kiosk);
   switch (change.kind) {
     case 'add': {
       if (member !== undefined) {
         if (isChangePending) return null;
-        const neighbour = replica.heartbeats.neighbour(change.kiosk);
+        const neighbour = replica.peers.neighbour(change.kiosk);
         const hasLostData = neighbour !== undefined && !isSameIdentity(neighbour.peer, member);
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
@@ -74,7 +74,7 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
       if (veto !== null) return withOutcome(veto);
       const newcomer = findReadyKiosk(deps, change.kiosk);
       if (newcomer !== null && newcomer.incarnation === member.incarnation) return withOutcome('already');
-      if (isChangePending || newcomer === null) return member.kiosk === config.self.kiosk ? withOutcome('already') : null;
+      if (isChangePending || newcomer === null) return member.node === config.self.node ? withOutcome('already') : null;
       return toConfigurationEntry(command, [...members.filter((other) => other !== member), newcomer]);
     }
     case 'leader': {
@@ -102,7 +102,7 @@ function findVeto(
 ): 'not_allowed' | 'withdrawn' | null {
   if (tickets().roster.isStolen(change.kiosk)) return 'not_allowed';
   // An addition may wait for a long time, during which its issuer may be stolen or retired.
-  return issuer === config.self.kiosk || mayPropose(issuer) ? null : 'withdrawn';
+  return issuer === config.self.node || mayPropose(issuer) ? null : 'withdrawn';
 }
 
 /** Plans the removal of a kiosk that is not a member. This withdraws all queued `add` commands for it, whoever submitted them. */
@@ -119,13 +119,13 @@ function planWithdrawal({ now }: ChangeDeps, { queued, leadsSince }: LeaderState
  * 4.2.1).
  */
 function findReadyKiosk({ replica, tickets }: ChangeDeps, id: KioskId): Member | null {
-  const neighbour = replica.heartbeats.neighbour(id);
-  if (neighbour?.status == null || !replica.heartbeats.reaches(id)) return null;
+  const neighbour = replica.peers.neighbour(id);
+  if (neighbour?.status == null || !replica.peers.reaches(id)) return null;
   // A kiosk whose software is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < tickets().commandsVersion) return null;
-  if (neighbour.status.chosen + JOIN_LAG_SLOTS_MAX < replica.commitIndex || neighbour.status.chosen === 0) return null;
-  const { kiosk, incarnation, name, host, port, priority, keys } = neighbour.peer;
-  return { kiosk, incarnation, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
+  if (neighbour.status.commitIndex + JOIN_LAG_SLOTS_MAX < replica.commitIndex || neighbour.status.commitIndex === 0) return null;
+  const { node: kiosk, incarnation, name, host, port, priority, keys } = neighbour.peer;
+  return { node: kiosk, incarnation, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
 }
 
 /**
@@ -135,11 +135,11 @@ function findReadyKiosk({ replica, tickets }: ChangeDeps, id: KioskId): Member |
 function majorityHasFullHistory({ config, replica }: ChangeDeps, remainingMembers: readonly Member[]): boolean {
   const withFullHistory = remainingMembers.filter((member) => {
     if (isSameIdentity(member, config.self)) return replica.firstSlot === 1;
-    return replica.heartbeats.findLinkedNeighbour(member)?.status?.firstSlot === 1;
+    return replica.peers.findLinkedNeighbour(member)?.status?.firstSlot === 1;
   });
   return 2 * withFullHistory.length > remainingMembers.length;
 }
 
 function toConfigurationEntry(command: ChangeCommand, members: readonly Member[]): ConfigurationEntry {
-  return { kind: 'configuration', command, members: [...members].sort((a, b) => a.kiosk - b.kiosk) };
+  return { kind: 'configuration', command, members: [...members].sort((a, b) => a.node - b.node) };
 }

@@ -4,13 +4,15 @@ import type { BootstrapWait } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { Role } from '../../shared/commands/status';
+import type { Fault } from '../../shared/domain/faults';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { canonicalJson } from '../hash';
 import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaView } from '../paxos';
 
 /** The state of the replica, as status responses and screens show it. */
-export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'> {
+export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap' | 'faults'> {
+  readonly faults: readonly Fault[];
   readonly role: Exclude<Role, 'faulty'>;
   /** Why the kiosk does not have the site's first log entry (slot 1) yet; null once it has that entry. */
   readonly bootstrap: BootstrapWait | null;
@@ -21,7 +23,13 @@ export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'
 }
 
 export function toEngineView({ role, bootstrap, ...view }: ReplicaView<Shop>, own: Pick<EngineView, 'isStalled' | 'pending'>): EngineView {
-  return { ...view, ...own, role: role === 'bootstrapping' ? 'founding' : role, bootstrap: bootstrap && toBootstrapWait(bootstrap) };
+  return {
+    ...view,
+    ...own,
+    faults: view.faults.map(({ node, kind }) => ({ kiosk: node, kind })),
+    role: role === 'bootstrapping' ? 'founding' : role,
+    bootstrap: bootstrap && toBootstrapWait(bootstrap),
+  };
 }
 
 function toBootstrapWait(status: BootstrapStatus<Shop>): BootstrapWait {
@@ -33,11 +41,11 @@ function toBootstrapWait(status: BootstrapStatus<Shop>): BootstrapWait {
     case 'signing':
       return { kind: 'founding', awaited: status.awaited };
     case 'other-cluster':
-      return { kind: 'disagreement', said: localized('founder_of_other_site', status.kiosk) };
+      return { kind: 'disagreement', said: localized('founder_of_other_site', status.node) };
     case 'old-incarnation':
-      return { kind: 'disagreement', said: localized('founder_of_earlier_data', status.kiosk) };
+      return { kind: 'disagreement', said: localized('founder_of_earlier_data', status.node) };
     case 'other-entry':
-      return { kind: 'disagreement', said: describeDifference(status.kiosk, status.ours, status.theirs) };
+      return { kind: 'disagreement', said: describeDifference(status.node, status.ours, status.theirs) };
   }
 }
 

@@ -174,7 +174,7 @@ export class Engine {
   /** Returns a clerk's open shift at this kiosk, or null. A shift that was opened offline has the number 0 until it is reported. */
   findOpenShift(clerk: string): ShiftView | null {
     const opening = this.escrow.ledger.findUnreportedShift(clerk);
-    if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.kiosk, clerk);
+    if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.node, clerk);
     return toShiftView(createOpenShift(0, this.application.applied, opening, opening.action.float));
   }
 
@@ -226,11 +226,11 @@ export class Engine {
   }
 
   estimateRoundTrip(kiosk: KioskId): RoundTripEstimate {
-    return this.replica.heartbeats.estimateRoundTrip(kiosk);
+    return this.replica.peers.estimateRoundTrip(kiosk);
   }
 
   isSilent(kiosk: KioskId): boolean {
-    return this.replica.heartbeats.isSilent(kiosk);
+    return this.replica.peers.isSilent(kiosk);
   }
 
   view(now: Millis): EngineView {
@@ -277,10 +277,10 @@ export class Engine {
         this.peers.onConnected(event.peer, event.epochs);
         return;
       case 'disconnected':
-        this.peers.onDisconnected(event.kiosk);
+        this.peers.onDisconnected(event.node);
         return;
       case 'handshake':
-        if (!this.peers.believes(event.from.kiosk, 'log-status')) return;
+        if (!this.peers.believes(event.from.node, 'log-status')) return;
         if (event.linked) this.guard.onLinked(event.status);
         else this.guard.onPeerLogStatus(event.from, event.status);
         return;
@@ -290,7 +290,7 @@ export class Engine {
       case 'message': {
         const message = this.peers.receive(event.from, event.message);
         if (message?.t === 'forward') {
-          this.forwarder.onForward(event.from.kiosk, message);
+          this.forwarder.onForward(event.from.node, message);
           this.enqueueInput({ type: 'activity' });
         }
         if (message === null || !isPaxosMessage(message)) return;
@@ -475,7 +475,7 @@ export class Engine {
   private stopOnFault({ divergence, amnesia }: Ready<Shop>): void {
     if (divergence !== null) {
       const { slot, hash } = divergence;
-      const why = `kiosk ${this.config.self.kiosk} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
+      const why = `kiosk ${this.config.self.node} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
       this.stop({ kind: 'divergence', why });
     } else if (amnesia !== null) {
       const { peer, observed, stored } = amnesia;

@@ -154,7 +154,7 @@ export class Escrow {
     this.borrower.onApplied(command, result);
     const slot = this.deps.tickets().applied;
     if (OPS_NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index', slot });
-    if (command.op === 'buy' && command.kiosk === this.deps.config.self.kiosk) this.lastSaleSlot = slot;
+    if (command.op === 'buy' && command.kiosk === this.deps.config.self.node) this.lastSaleSlot = slot;
     this.isUpkeepDue ||= !result.ok || result.op !== 'buy';
   }
 

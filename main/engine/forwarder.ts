@@ -52,7 +52,7 @@ export class Forwarder {
     for (const id of this.pending.keys()) this.unacknowledged.add(id);
     // A proposer could name this kiosk in a command of its own, so only this kiosk's own records may make it resend a command.
     for (const command of replica.listEntries(replica.commitIndex + 1).flatMap(({ value }) => commandsIn(value)))
-      if (command.kiosk === config.self.kiosk && !resumesAfterRestart(command)) this.pending.set(command.requestId, command);
+      if (command.kiosk === config.self.node && !resumesAfterRestart(command)) this.pending.set(command.requestId, command);
     for (const { value } of replica.listEntries(deps.tickets().applied + 1, replica.commitIndex)) this.onCommitted(value);
     this.forgetSettled();
     for (const command of this.pending.values()) if (resumesAfterRestart(command)) this.add(command, true);
@@ -130,7 +130,7 @@ export class Forwarder {
     const { replica, config, emit } = this.deps;
     const { route } = replica;
     if (route?.isLeader !== true || replica.isSuspended) return;
-    if (route.via === config.self.kiosk) for (const command of message.commands) this.batcher.enqueue(command, message.applied);
+    if (route.via === config.self.node) for (const command of message.commands) this.batcher.enqueue(command, message.applied);
     else if (message.origin === undefined) emit({ type: 'send', to: route.via, message: { ...message, origin: from } });
   }
 
@@ -147,7 +147,7 @@ export class Forwarder {
     if (route === null) return false;
     const due = this.takeDue();
     const { applied } = tickets();
-    if (route.via === config.self.kiosk) {
+    if (route.via === config.self.node) {
       for (const { command } of due) this.batcher.enqueue(command, applied);
       return due.length > 0;
     }
@@ -163,7 +163,7 @@ export class Forwarder {
   onLeadershipLost(): void {
     for (const command of this.listOwnProposals().flatMap(({ value }) => commandsIn(value))) {
       this.unacknowledged.add(command.requestId);
-      if (command.kiosk === this.deps.config.self.kiosk) this.journal(command, false);
+      if (command.kiosk === this.deps.config.self.node) this.journal(command, false);
     }
   }
 

@@ -87,7 +87,7 @@ export class Peers {
    */
   listProvedCommands(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): Command[] {
     const mayRelay = origin === from || this.standing(from) === 'member';
-    if (!mayRelay || origin === this.deps.config.self.kiosk || !this.believes(origin, 'forward')) return [];
+    if (!mayRelay || origin === this.deps.config.self.node || !this.believes(origin, 'forward')) return [];
     return commands.filter((command) => findSubmitter(command) === origin);
   }
 
@@ -96,7 +96,7 @@ export class Peers {
    * nothing, because this kiosk may be the one that was deceived.
    */
   findBar(peer: Identity, epochs: EpochList): Bar | null {
-    const { kiosk } = peer;
+    const { node: kiosk } = peer;
     const standing = this.standing(kiosk, epochs);
     // An incarnation that was replaced has the keys of a member, but must not come back with its old votes.
     const removedFrom = this.isLogCurrent && !this.isInvited(kiosk) ? this.findRemovalSlot(peer) : null;
@@ -122,7 +122,7 @@ export class Peers {
     if (compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (!this.isLogCurrent || this.isInvited(from)) return true;
-    const wasMember = (index: number) => state.memberships[index]?.members.some(({ kiosk }) => kiosk === from) === true;
+    const wasMember = (index: number) => state.memberships[index]?.members.some(({ node: kiosk }) => kiosk === from) === true;
     return !state.memberships.some((entry, index) => {
       const removedFrom = getFirstGovernedSlot(entry);
       return removedFrom > applied && removedFrom <= state.applied && wasMember(index - 1) && !wasMember(index);
@@ -136,7 +136,7 @@ export class Peers {
   }
 
   onConnected(peer: Peer, epochs: EpochList): void {
-    const { kiosk } = peer;
+    const { node: kiosk } = peer;
     const relation = compareEpochs(this.epochs, epochs);
     const link: Link = {
       peer: { ...peer, observedVote: null },
@@ -157,11 +157,11 @@ export class Peers {
   }
 
   onDisconnected(kiosk: KioskId): void {
-    if (this.links.delete(kiosk)) this.deps.enqueueInput({ type: 'disconnected', kiosk });
+    if (this.links.delete(kiosk)) this.deps.enqueueInput({ type: 'disconnected', node: kiosk });
   }
 
   /** Returns as much of a peer's message as is believed, or null. */
-  receive({ kiosk, incarnation }: Identity, message: Message): Message | null {
+  receive({ node: kiosk, incarnation }: Identity, message: Message): Message | null {
     const link = this.links.get(kiosk);
     if (link?.peer.incarnation !== incarnation || !this.believes(kiosk, message.t)) return null;
     switch (message.t) {
@@ -175,7 +175,7 @@ export class Peers {
         const status = link.hearing === 'everything' ? this.checkStatus(link, message.status) : this.reduceStatus(link, message.status);
         if (status !== null) return { ...message, status };
         // The peer still gets its response, from which it learns that it is behind.
-        return message.t === 'ping' ? { t: 'ping', round: message.round } : null;
+        return message.t === 'ping' ? { t: 'ping', heartbeatRound: message.heartbeatRound } : null;
       }
       case 'prepare':
         return message.ballot.round <= this.roundMax ? message : null;
@@ -188,13 +188,13 @@ export class Peers {
         // Vote only within a window of the first epoch that this kiosk lacks. `findDeception` relies on that.
         const lastSlot = Math.min(link.relation.slot + ALPHA, this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX);
         if (message.ballot.round > this.roundMax) return null;
-        const isProposal = (value: Value) => value.kind !== 'founding' && value.kind !== 'recovery' && this.canApply(value);
+        const isProposal = (value: Value) => value.kind !== 'bootstrap' && value.kind !== 'recovery' && this.canApply(value);
         return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
       case 'log-page':
         if (!message.entries.every(({ value }) => this.canApply(value))) return null;
         if (message.base === undefined || this.believes(kiosk, 'snapshot-page')) return message;
-        this.send(kiosk, { t: 'archive-request', from: this.deps.tickets().applied + 1 });
+        this.send(kiosk, { t: 'archive-request', fromSlot: this.deps.tickets().applied + 1 });
         return null;
       case 'forward': {
         const commands = this.listProvedCommands(kiosk, message);
@@ -215,8 +215,8 @@ export class Peers {
     for (const link of this.links.values()) {
       if (hasStopped || link.askedAt !== Number.NEGATIVE_INFINITY) continue;
       link.askedAt = this.deps.now();
-      if (this.mayTell(link.peer.kiosk, 'epochs'))
-        allowed.push({ type: 'send', to: link.peer.kiosk, message: { t: 'epochs', ...this.epochs, wantsResponse: true } });
+      if (this.mayTell(link.peer.node, 'epochs'))
+        allowed.push({ type: 'send', to: link.peer.node, message: { t: 'epochs', ...this.epochs, wantsResponse: true } });
     }
     for (const effect of effects) {
       if (effect.type !== 'send') allowed.push(effect);
@@ -247,7 +247,7 @@ export class Peers {
       // If the replica is to hear less of a peer, it must also forget what it has heard.
       const hearing = this.findHearing(kiosk);
       const hearsLess = HEARING.indexOf(hearing) < HEARING.indexOf(link.hearing);
-      if (hearsLess) enqueueInput({ type: 'disconnected', kiosk });
+      if (hearsLess) enqueueInput({ type: 'disconnected', node: kiosk });
       if (hearing !== 'nothing' && (hearsLess || link.hearing === 'nothing')) enqueueInput({ type: 'connected', peer: link.peer });
       link.hearing = hearing;
       link.wasHeard ||= hearing !== 'nothing';
@@ -283,10 +283,13 @@ export class Peers {
     const { slot = 1, enrolledCount = 0, stolenCount = 0 } = epochs[trueEpochCount - 1] ?? {};
     const falseMembers = memberships.flatMap((entry) => (entry.slot > slot ? entry.members : []));
     const trueMembers = memberships.flatMap((entry) => (entry.slot > slot ? [] : entry.members));
-    const enrolled = [...roster.enrolledKiosks.slice(enrolledCount).map(({ enrolment }) => enrolment), ...falseMembers];
+    const enrolled = [
+      ...roster.enrolledKiosks.slice(enrolledCount).map(({ enrolment }) => enrolment.kiosk),
+      ...falseMembers.map(({ node }) => node),
+    ];
     return {
       kind: 'deceived',
-      falseEnrolments: enrolled.map(({ kiosk }) => kiosk).filter((kiosk) => !trueMembers.some((member) => member.kiosk === kiosk)),
+      falseEnrolments: enrolled.filter((kiosk) => !trueMembers.some((member) => member.node === kiosk)),
       falseThefts: roster.stolenKiosks.slice(stolenCount),
     };
   }
@@ -306,7 +309,7 @@ export class Peers {
   private isMember(kiosk: KioskId): boolean {
     const { configurations, commitIndex } = this.deps.replica;
     if (commitIndex === 0) return this.deps.config.initialMembers.includes(kiosk);
-    const includes = (member: Identity) => member.kiosk === kiosk;
+    const includes = (member: Identity) => member.node === kiosk;
     return configurations.newest!.members.some(includes) || configurations.findForSlot(commitIndex)!.members.some(includes);
   }
 
@@ -316,7 +319,7 @@ export class Peers {
    */
   private findRemovalSlot(identity: Identity): Slot | null {
     const { configurations, commitIndex } = this.deps.replica;
-    const from = configurations.removedFrom(identity) ?? configurations.findRemovalSlot(identity.kiosk);
+    const from = configurations.removedFrom(identity) ?? configurations.findRemovalSlot(identity.node);
     return from !== null && commitIndex >= from ? from : null;
   }
 
@@ -325,12 +328,12 @@ export class Peers {
     const { replica } = this.deps;
     return replica
       .listEntries(replica.commitIndex + 1)
-      .some(({ slot, ballot }) => slot >= (replica.configurations.findRemovalSlot(ballot.kiosk) ?? Number.POSITIVE_INFINITY));
+      .some(({ slot, ballot }) => slot >= (replica.configurations.findRemovalSlot(ballot.node) ?? Number.POSITIVE_INFINITY));
   }
 
   private wasDropped(kiosk: KioskId): boolean {
     const { memberships } = this.deps.tickets();
-    const lastIndex = memberships.findLastIndex(({ members }) => members.some((member) => member.kiosk === kiosk));
+    const lastIndex = memberships.findLastIndex(({ members }) => members.some((member) => member.node === kiosk));
     return memberships[lastIndex + 1]?.kind === 'recovery';
   }
 
@@ -364,7 +367,7 @@ export class Peers {
     const wasDiverged = link.relation.kind === 'diverged';
     link.epochs = { applied, epochs };
     link.relation = compareEpochs(this.epochs, link.epochs);
-    if (link.relation.kind === 'diverged' && !wasDiverged) this.deps.emit({ type: 'refused-message', kiosk: link.peer.kiosk });
+    if (link.relation.kind === 'diverged' && !wasDiverged) this.deps.emit({ type: 'refused-message', kiosk: link.peer.node });
   }
 
   /** Makes `finishStep` send this kiosk's epochs to the peer, and ask for the peer's. */
@@ -380,16 +383,16 @@ export class Peers {
   private checkStatus({ relation }: Link, status: PeerStatus): PeerStatus | null {
     const { promised } = status;
     // A member that is behind may have made its promise to a thief, who could then depose every leader through it.
-    if (relation.kind === 'behind' && (status.chosen >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))
+    if (relation.kind === 'behind' && (status.commitIndex >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))
       return null;
     const round = this.roundMax;
     return promised.round <= round ? status : { ...status, promised: { ...promised, round }, claims: false, serves: false };
   }
 
   /** Returns the status of a peer that is no member, without everything that could sway this kiosk. */
-  private reduceStatus({ hearing }: Link, { chosen, applied, quietMs, clock, reaches }: PeerStatus): PeerStatus {
-    const limit = hearing === 'source' ? chosen : this.deps.tickets().applied;
-    return { ...NO_CLAIMS, chosen: Math.min(chosen, limit), applied: Math.min(applied, limit), quietMs, clock, reaches };
+  private reduceStatus({ hearing }: Link, { commitIndex, applied, quietMs, clock, reaches }: PeerStatus): PeerStatus {
+    const limit = hearing === 'source' ? commitIndex : this.deps.tickets().applied;
+    return { ...NO_CLAIMS, commitIndex: Math.min(commitIndex, limit), applied: Math.min(applied, limit), quietMs, clock, reaches };
   }
 
   /** An entry that needs a newer program would stop this kiosk at every start. If it is real, the members' heartbeats say so too. */
@@ -409,9 +412,9 @@ export class Peers {
     const standing = this.standing(to);
     if (!RIGHTS[message.t].to.includes(standing)) return null;
     if (standing !== 'leaving' || message.t !== 'log-page') return message;
-    const lastSlot: Slot = this.findRemovalSlot({ kiosk: to, incarnation: '' }) ?? 0;
+    const lastSlot: Slot = this.findRemovalSlot({ node: to, incarnation: '' }) ?? 0;
     const entries = message.entries.filter(({ slot }) => slot <= lastSlot);
-    return entries.length === 0 ? null : { ...message, entries, chosen: Math.min(message.chosen, lastSlot) };
+    return entries.length === 0 ? null : { ...message, entries, commitIndex: Math.min(message.commitIndex, lastSlot) };
   }
 }
 
@@ -423,8 +426,8 @@ const NO_CLAIMS = {
   promised: ZERO_BALLOT,
   claims: false,
   serves: false,
-  connected: false,
-  content: false,
+  reachesMajority: false,
+  hasFitLeader: false,
   version: 0,
   firstSlot: 0,
   behind: false,

@@ -47,7 +47,7 @@ export class ProgressMonitor {
 
   /** Whether the members that this kiosk knows can't help it: it reaches no leader, and can't expect them to elect one. */
   get isCutOff(): boolean {
-    return this.replica.route === null && (this.isStalled || !this.replica.heartbeats.reachesMajority());
+    return this.replica.route === null && (this.isStalled || !this.replica.peers.reachesMajority());
   }
 
   mark(): Mark {
@@ -56,14 +56,14 @@ export class ProgressMonitor {
 
   /** Call this at the end of every step. `oldestCommand` says when this kiosk's oldest uncommitted command was submitted. */
   update(oldestCommand: Mark | null): void {
-    const { canPropose, commitIndex, health, heartbeats } = this.replica;
+    const { canPropose, commitIndex, health, peers } = this.replica;
     const hasAdvanced = commitIndex > this.commitIndex;
     this.commitIndex = commitIndex;
     if (canPropose && oldestCommand === null && !this.awaitsSlot) this.waitingSince = null;
     else if (this.waitingSince === null || (canPropose && hasAdvanced)) this.waitingSince = health.runningMs;
 
     // If the leader knows that its majority is too slow, there is no need to wait and find out again with every command.
-    const { leaderVoteMs } = heartbeats;
+    const { leaderVoteMs } = peers;
     if (leaderVoteMs > STALL_MS + 2 * health.diskMs) this.tooSlowAt = health.runningMs;
     const isTooSlow = leaderVoteMs > 0 && health.runningMs - this.tooSlowAt < TOO_SLOW_MEMORY_MS;
     // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time. The first of the two need
@@ -72,13 +72,13 @@ export class ProgressMonitor {
     const isTrickling =
       oldestCommand !== null &&
       this.committedCount - oldestCommand.committedCount < TRICKLE_COMMANDS &&
-      heartbeats.isOverdue(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, this.stallMs));
-    this.isStalled = heartbeats.isOverdue(this.waitMs, this.stallMs) || isTrickling || isTooSlow;
+      peers.isOverdue(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, this.stallMs));
+    this.isStalled = peers.isOverdue(this.waitMs, this.stallMs) || isTrickling || isTooSlow;
   }
 
   /** Whether the next slot has been waiting too long for its votes. */
   get isSlotOverdue(): boolean {
-    return this.replica.heartbeats.isOverdue(this.waitMs, this.stallMs) && this.awaitsSlot;
+    return this.replica.peers.isOverdue(this.waitMs, this.stallMs) && this.awaitsSlot;
   }
 
   private get waitMs(): Millis {

@@ -62,6 +62,6 @@ it.each([
   ['other', false],
 ])('counts a linked kiosk with %s as the holder: %s', (incarnation, isHolder) => {
   const { replica, escrow, office } = new EscrowRig();
-  Object.assign(replica, { view: () => ({ peers: [{ kiosk: 2, incarnation, isReachable: true }] }) });
+  Object.assign(replica, { view: () => ({ peers: [{ node: 2, incarnation, isReachable: true }] }) });
   expect(escrow.isHolderReachable({ ...office.tickets.reserves.get(RESERVE_ID)!, kiosk: 2 })).toBe(isHolder);
 });

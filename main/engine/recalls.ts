@@ -104,9 +104,9 @@ export class Recalls {
   isHolderReachable({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;
-    if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.mayBeMissingSales(id);
+    if (kiosk === config.self.node) return incarnation === config.self.incarnation && !this.ledger.mayBeMissingSales(id);
     const peers = replica.view(now()).peers.filter(({ isReachable }) => isReachable);
-    const directPeer = peers.find((peer) => peer.kiosk === kiosk);
+    const directPeer = peers.find((peer) => peer.node === kiosk);
     return directPeer === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : directPeer.incarnation === incarnation;
   }
 

@@ -49,7 +49,7 @@ export class Reconciler {
 
   private listSteps(): readonly CommandBody[] {
     const { config, replica, now } = this.deps;
-    const { kiosk: self, host, port } = config.self;
+    const { node: self, host, port } = config.self;
     const tickets = this.deps.tickets();
     const { roster, members } = tickets;
     if (!replica.canPropose || roster.isStolen(self)) return [];
@@ -58,11 +58,11 @@ export class Reconciler {
     if (kiosks.length > 0 && checkTheftReport(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
     if (roster.isJoining(self) && members.length < MEMBERS_MAX)
       steps.push({ op: 'change', change: { kind: 'add', kiosk: self, host, port } });
-    const stolenMember = members.find(({ kiosk }) => roster.isStolen(kiosk));
+    const stolenMember = members.find(({ node: kiosk }) => roster.isStolen(kiosk));
     if (stolenMember !== undefined) {
       // Only the leader proposes the removal, so that the log gets one command and not one from each member.
       const { role, areMembersEffective } = replica.view(now());
-      if (role === 'leader' && areMembersEffective) steps.push({ op: 'change', change: { kind: 'remove', kiosk: stolenMember.kiosk } });
+      if (role === 'leader' && areMembersEffective) steps.push({ op: 'change', change: { kind: 'remove', kiosk: stolenMember.node } });
     }
     return steps;
   }

@@ -72,8 +72,8 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   accepted: { from: MEMBERS, to: MEMBERS },
   reject: { from: ['member'], to: MEMBERS },
   commit: { from: ['member'], to: [...READERS, 'leaving'] },
-  hold: { from: ['member'], to: MEMBERS },
-  held: { from: MEMBERS, to: MEMBERS },
+  barrier: { from: ['member'], to: MEMBERS },
+  'barrier-ack': { from: MEMBERS, to: MEMBERS },
   'hand-over': { from: ['member'], to: MEMBERS },
   sign: { from: ['member'], to: MEMBERS },
 

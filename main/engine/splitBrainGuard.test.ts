@@ -18,7 +18,7 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
   const inputs: Input[] = [];
   const effects: Effect[] = [];
   const deps = {
-    config: { self: { kiosk: 1 } },
+    config: { self: { node: 1 } },
     replica: {
       view: () => view,
       get clusterTime() {
@@ -39,8 +39,8 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
 
 it('the age of a recovery is right even if the wall clock was ahead when it was made', () => {
   const memberships = [
-    { kind: 'founding', members: [{ kiosk: 1, incarnation: 'zero' }] },
-    { kind: 'recovery', members: [{ kiosk: 1, incarnation: 'one' }], at: EPOCH + HOUR },
+    { kind: 'bootstrap', members: [{ node: 1, incarnation: 'zero' }] },
+    { kind: 'recovery', members: [{ node: 1, incarnation: 'one' }], at: EPOCH + HOUR },
   ];
   const { guard, clock } = startGuard({}, [1], memberships);
   expect(guard.logStatus(clock.now).recoveries).toEqual([{ incarnation: 'one', ms: 0 }]);
@@ -82,7 +82,7 @@ it('a kiosk that was offline during a recovery stops its offline sales as soon a
   guard.onSelling();
   clock.now += 1_000;
   const status = { generation: 2, recovery: 'two', openMs: 0, soldMs: null, recoveries: [{ incarnation: 'two', ms: 0 }] };
-  guard.onPeerLogStatus({ kiosk: 2, incarnation: 'two' }, status);
+  guard.onPeerLogStatus({ node: 2, incarnation: 'two' }, status);
   expect(fences.isFenced).toBe(true);
   expect(inputs).toEqual([]);
 });

@@ -131,7 +131,7 @@ export class SplitBrainGuard {
   onPeerLogStatus(from: Identity, status: LogStatus): void {
     const now = this.deps.now();
     if (!haveLogsDiverged(status, this.logStatus(now))) return;
-    this.otherLogs.record(from.kiosk, status, now);
+    this.otherLogs.record(from.node, status, now);
     this.reevaluate();
   }
 
@@ -143,7 +143,7 @@ export class SplitBrainGuard {
   reevaluate(): void {
     if (this.isLeaving) return;
     const { config, replica, enqueueInput, emit } = this.deps;
-    const { kiosk } = config.self;
+    const { node: kiosk } = config.self;
     const now = this.deps.now();
     const previousProblem = this.problem;
     const localLog = this.buildLocalLog(now);
@@ -204,13 +204,13 @@ export class SplitBrainGuard {
       return Math.min(seenAt, toMonotonic(at));
     };
     return {
-      kiosk: config.self.kiosk,
+      kiosk: config.self.node,
       sellingSince: this.sellingSince,
       lastCommandAt: findLatest(isAgeKnown ? toMonotonic(ownCommandAt) : null, this.peerCommandAt),
       recoveries: memberships.flatMap(({ kind, members, at = 0 }, index) => {
         if (kind !== 'recovery') return [];
         const { incarnation } = members[0]!;
-        return [{ incarnation, at: recoveredAt(incarnation, at), before: memberships[index - 1]!.members.map(({ kiosk }) => kiosk) }];
+        return [{ incarnation, at: recoveredAt(incarnation, at), before: memberships[index - 1]!.members.map(({ node }) => node) }];
       }),
     };
   }

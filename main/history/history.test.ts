@@ -11,7 +11,7 @@ import { Archive } from '../storage';
 import { chainHash, INITIAL_HASH } from '../tickets';
 import { History } from './history';
 
-const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
+const BALLOT = { round: 1, priority: 0, node: 1, incarnation: 'incarnation1' };
 /** The number of entries in the test log. It is more than fit into one archive file or one message. */
 const ENTRY_COUNT = 10_000;
 
@@ -41,7 +41,7 @@ class TestKiosk {
     const driver = {
       now: () => this.now,
       engine: { estimateRoundTrip: () => ({ baseMs: 0, timeoutMs: 0 }) },
-      view: () => ({ peers: [{ kiosk: 2, firstSlot: 1, applied: 1 }] }),
+      view: () => ({ peers: [{ node: 2, firstSlot: 1, applied: 1 }] }),
       dispatch: ({ firstSlot }: { firstSlot: number }) => Object.assign(this, { firstSlot }),
       fail: (error: Error) => this.faults.push(error),
     };

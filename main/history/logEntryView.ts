@@ -6,10 +6,10 @@ import { ALPHA } from '../paxos';
 /** Returns the public form of an entry, for `show` and the window. It contains no PIN hashes or ticket secrets. */
 export function toLogEntryView(entry: AppliedEntry): LogEntryView {
   const { slot, value } = entry;
-  const base = { slot, ballot: formatBallot(entry.ballot), kind: value.kind };
-  const members = 'members' in value ? value.members.map(({ kiosk }) => kiosk) : [];
+  const base = { slot, ballot: formatBallot(entry.ballot), kind: toClientKind(value.kind) };
+  const members = 'members' in value ? value.members.map(({ node }) => node) : [];
   switch (value.kind) {
-    case 'founding':
+    case 'bootstrap':
       return { ...base, commands: [], members, events: value.events.map(({ id, capacity }) => ({ id, capacity })), inForce: slot };
     case 'no-op':
       return { ...base, commands: [] };
@@ -35,4 +35,9 @@ export function toLogEntryView(entry: AppliedEntry): LogEntryView {
         ...(entry.results[0]!.ok && !entry.results[0]!.duplicate ? { inForce: slot + ALPHA } : {}),
       };
   }
+}
+
+/** The client's JSON and the screens call the bootstrap entry `founding`. */
+export function toClientKind<Kind extends string>(kind: Kind): Exclude<Kind, 'bootstrap'> | 'founding' {
+  return kind === 'bootstrap' ? 'founding' : (kind as Exclude<Kind, 'bootstrap'>);
 }

@@ -66,7 +66,7 @@ class Attacker {
   private mesh!: Mesh;
 
   private constructor(
-    readonly self: { readonly kiosk: number; readonly incarnation: string },
+    readonly self: { readonly node: number; readonly incarnation: string },
     private readonly victim: number,
   ) {}
 
@@ -81,12 +81,12 @@ class Attacker {
     const file = await site.readSite();
     const { kiosk } = keys.chain[0]!;
     const findSpec = (id: number) => file.kiosks.find((spec) => spec.id === id);
-    const attacker = new Attacker({ kiosk, incarnation: 'badbadbadbadbad0' }, victim);
+    const attacker = new Attacker({ node: kiosk, incarnation: 'badbadbadbadbad0' }, victim);
     const { incarnation } = await site.status(victim);
     // He claims to remember a vote that the victim has lost, unless he passes for a member: then that would work.
-    const ballot = { round: 99, priority: 0, kiosk: victim, incarnation };
-    const remembers = victim === ABSENT ? [] : [{ kiosk: victim, incarnation, ballot, slot: 99_999 }];
-    const hello = makeHello(kiosk, { site: file.site, uid: file.uid, ...attacker.self, ...epochs, remembers });
+    const ballot = { round: 99, priority: 0, node: victim, incarnation };
+    const remembers = victim === ABSENT ? [] : [{ node: victim, incarnation, ballot, slot: 99_999 }];
+    const hello = makeHello(kiosk, { site: file.site, uid: file.uid, incarnation: attacker.self.incarnation, ...epochs, remembers });
     const ignore = () => undefined;
     attacker.mesh = await Mesh.start({
       hello,
@@ -215,7 +215,7 @@ describe('an attacker', () => {
     // No-ops replace the news, and a new manager follows beyond the end of the true log.
     const values = Array.from({ length: trueSlot + 50 - applied }, (): Value => ({ kind: 'no-op' })).concat(toBatch(addManager(1)));
     const entries = values.map((value, index) => ({ slot: applied + 1 + index, ballot: { round: 1, priority: 0, ...thief.self }, value }));
-    await thief.send({ t: 'log-page', entries, chosen: entries.at(-1)!.slot, generation: 1, recovery: '' });
+    await thief.send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot, generation: 1, recovery: '' });
     await site.expectStatus(ABSENT, { applied: entries.at(-1)!.slot });
 
     await site.startAll([1, 2]);
@@ -256,7 +256,7 @@ describe('an attacker', () => {
     };
     const value = toBatch({ op: 'enrol', ...fields, enrolment: forged.chain[0]! });
     const entries = [{ slot: applied + 1, ballot: { round: 1, priority: 0, ...thief.self }, value }];
-    await thief.send({ t: 'log-page', entries, chosen: applied + 1, generation: 1, recovery: '' });
+    await thief.send({ t: 'log-page', entries, commitIndex: applied + 1, generation: 1, recovery: '' });
     await thief.leave();
     const accomplice = await Attacker.dial(site, forged, ABSENT, NO_EPOCHS);
     expect(accomplice.isLinked).toBe(true);

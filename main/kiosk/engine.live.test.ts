@@ -215,7 +215,7 @@ describe('lost data', () => {
     const appliedBefore = (await site.status(leader)).applied;
     await site.sell(leader, 10);
     // Each kiosk periodically saves the latest vote it has seen from each peer, and reports it to that peer at their next handshake.
-    const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === victim && record.slot > appliedBefore;
+    const isAhead = (record: JournalRecord) => record.t === 'observed-vote' && record.node === victim && record.slot > appliedBefore;
     await expect.poll(async () => (await readJournal(leader)).some(isAhead)).toBe(true);
     await site.kill(victim);
     await writeFile(file, oldJournal);

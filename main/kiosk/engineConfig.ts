@@ -23,7 +23,7 @@ export function createEngineConfig(
   const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;
   return {
-    self: { kiosk, incarnation, name, host, port, priority },
+    self: { node: kiosk, incarnation, name, host, port, priority },
     uid: site.uid,
     initialMembers: site.members,
     events: site.events,

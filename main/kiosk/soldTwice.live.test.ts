@@ -36,17 +36,17 @@ async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Pr
     THREE_KIOSKS.map((kiosk) => Store.open({ folder: site.dataFolder(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
   );
   const members = stores.map(({ incarnation }, index) => {
-    const { id: kiosk, keys: _, ...address } = kiosks[index]!;
-    return { kiosk, incarnation, ...address };
+    const { id: node, keys: _, ...address } = kiosks[index]!;
+    return { node, incarnation, ...address };
   });
-  const founding: Bootstrap = { kind: 'founding', uid, locality: VENUE_SETTINGS, members, events, version: COMMANDS_VERSION };
-  const ballot = { round: 1, priority: 0, kiosk: 1, incarnation: members[0]!.incarnation };
+  const founding: Bootstrap = { kind: 'bootstrap', uid, locality: VENUE_SETTINGS, members, events, version: COMMANDS_VERSION };
+  const ballot = { round: 1, priority: 0, node: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
     const learnRecords = Array.from({ length: HASH_INTERVAL_SLOTS }, (_, slotIndex): JournalRecord => {
       const slot = slotIndex + 1;
       return { t: 'learn', slot, ballot, value: slot === 1 ? founding : saleBatch(slot, buyers[index]!) };
     });
-    await store.append([{ t: 'sign', founding }, ...learnRecords]);
+    await store.append([{ t: 'sign', bootstrap: founding }, ...learnRecords]);
     await store.close();
   }
 }

@@ -20,8 +20,8 @@ export const messageSchema = z.discriminatedUnion('t', [
   z.object({ t: z.literal('forward'), commands: z.array(commandSchema).min(1), applied: slotSchema, origin: kioskIdSchema.optional() }),
   /** The sender's epochs. They are sent when they change, and for as long as they differ from the receiver's. */
   epochListSchema.extend({ t: z.literal('epochs'), wantsResponse: z.boolean() }),
-  /** Requests a `log-page` with compacted entries, starting at `from`. The peer reads them from its archive. */
-  z.object({ t: z.literal('archive-request'), from: z.int().min(1) }),
+  /** Requests a `log-page` with compacted entries, starting at `fromSlot`. The peer reads them from its archive. */
+  z.object({ t: z.literal('archive-request'), fromSlot: z.int().min(1) }),
   /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. */
   z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
   /** The response to `history-request`: consecutive entries ending at slot `to`. `before` is the state hash before the first entry. */
@@ -84,7 +84,7 @@ export const helloSchema = logStatusSchema.extend({
    * compares them with its journal to detect lost votes.
    */
   remembers: z
-    .array(z.object({ kiosk: kioskIdSchema, incarnation: z.string().max(32), ballot: ballotSchema, slot: slotSchema }))
+    .array(z.object({ node: kioskIdSchema, incarnation: z.string().max(32), ballot: ballotSchema, slot: slotSchema }))
     .max(INCARNATIONS_MAX),
 });
 export type Hello = z.infer<typeof helloSchema>;

@@ -138,7 +138,7 @@ export const snapshotHeaderSchema = z.strictObject({
     .array(
       z.strictObject({
         slot: z.int().min(1),
-        kind: z.enum(['founding', 'configuration', 'recovery']),
+        kind: z.enum(['bootstrap', 'configuration', 'recovery']),
         members: z.array(memberSchema).min(1),
         generation: z.int().min(1),
         at: z.int().min(0).optional(),

@@ -12,7 +12,7 @@ export const MEMBERS_MAX = 9;
 
 /** A voting member, identified by its kiosk id and its incarnation. */
 export const memberSchema = z.strictObject({
-  kiosk: kioskIdSchema,
+  node: kioskIdSchema,
   incarnation: incarnationSchema,
   name: z.string().max(80),
   host: hostSchema,
@@ -24,7 +24,7 @@ export const memberSchema = z.strictObject({
 export type Member = paxos.Member;
 
 export const bootstrapSchema = z.strictObject({
-  kind: z.literal('founding'),
+  kind: z.literal('bootstrap'),
   /** The site's unique id, from the site file. It distinguishes the logs of different sites. */
   uid: z.string().max(64),
   /** The venue settings: currency, time zone and name. */

@@ -75,7 +75,7 @@ export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello 
 
 /** Returns a small message. Use different values of `from` to tell messages apart. */
 export function makeMessage(from: number): Message {
-  return { t: 'log-request', from, bytes: 1_000 };
+  return { t: 'log-request', fromSlot: from, bytes: 1_000 };
 }
 
 export class TestMesh {

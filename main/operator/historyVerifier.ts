@@ -96,7 +96,7 @@ export class HistoryVerifier {
         entry,
         `the results are wrong: command ${mismatchIndex + 1} has ${canonicalJson(results[mismatchIndex] ?? null)} and should have ${canonicalJson(expectedResults[mismatchIndex] ?? null)}`,
       );
-    if (value.kind === 'founding') this.bootstrap = value;
+    if (value.kind === 'bootstrap') this.bootstrap = value;
     this.hash = entry.hash;
     this.nextSlot += 1;
     for (const result of expectedResults) this.addToTotals(result);

@@ -71,7 +71,7 @@ export async function inspectBackup(
     fingerprint: isSigned ? fingerprint : null,
     chain: (isSigned ? chain : []).map((id) => ({
       kiosk: id,
-      name: metadata.members.findLast((member) => member.kiosk === id)?.name ?? `Kiosk ${id}`,
+      name: metadata.members.findLast((member) => member.node === id)?.name ?? `Kiosk ${id}`,
       isStolen: stolen.includes(id),
     })),
     sales: result.totals.sales,
@@ -104,7 +104,7 @@ export async function restoreAsNewSite(
   const { enrolments, stolen } = keyring.export();
   const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
-  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...metadata.members.map(({ kiosk }) => kiosk)) + 1;
+  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...metadata.members.map(({ node }) => node)) + 1;
   let kiosk = self.id ?? nextKiosk;
   while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;
   if (kiosk > KIOSK_ID_MAX) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
@@ -126,7 +126,7 @@ export async function restoreAsNewSite(
     if (await isUnfinished(folder)) await rm(folder, { recursive: true });
     await makeFolder(folder, FOLDER_MODE);
     await writeDurably(marker, '');
-    const generation = await writeDataFolder({ data: folder, source: source.value, audit, self: { kiosk, ...member }, soldUpTo });
+    const generation = await writeDataFolder({ data: folder, source: source.value, audit, self: { node: kiosk, ...member }, soldUpTo });
     await rm(marker);
     await syncFolder(folder);
     return {

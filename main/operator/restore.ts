@@ -64,7 +64,7 @@ export async function restore(
   const reopened = await openSourceWithSiteCode(backup, code, anchor.backupCode);
   if (!reopened.ok) return reopened;
   const { id: kiosk, name, host, port, priority } = spec;
-  const self = { kiosk, name, host, port, priority };
+  const self = { node: kiosk, name, host, port, priority };
   try {
     return { ok: true, value: await writeDataFolder({ data, source: reopened.value, audit, self, soldUpTo }) };
   } catch (error) {
@@ -112,7 +112,7 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: W
   const { uid } = source;
   const entries = source.entries as AsyncGenerator<AppliedEntry, HistoryEnd>;
   // Open the store with `rejoin`, so that the folder can't be used to bootstrap a new site if the restore is interrupted.
-  const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.kiosk, uid, rejoin: true });
+  const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.node, uid, rejoin: true });
   try {
     const tickets = new Tickets();
     let maxRound = 0;
@@ -148,7 +148,7 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: W
       at: chooseRecoveryTime(lastCommandAt, Date.now()),
       ...(heldBack.length === 0 ? {} : { heldBack }),
     };
-    const ballot: Ballot = { round: maxRound + 1, priority: self.priority, kiosk: self.kiosk, incarnation };
+    const ballot: Ballot = { round: maxRound + 1, priority: self.priority, node: self.node, incarnation };
     const apply = (entryValue: Value) => {
       const results = tickets.apply(tickets.applied + 1, entryValue);
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });

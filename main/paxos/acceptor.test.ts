@@ -8,7 +8,7 @@ import { ballot, command, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { replayJournal } from './replay';
 
-/** The ballot in which kiosk 2 sends all of its messages in these tests. */
+/** The ballot in which node 2 sends all of its messages in these tests. */
 const BALLOT = ballot(5, 2);
 const LEARN_RECORD: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: command('a') };
 
@@ -24,9 +24,9 @@ function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: 
   return { messages, written, promised: core.promised, restored: replay(written).promised };
 }
 
-const prepare = (acceptor: Acceptor, from = member(2)) => acceptor.onPrepare(from, { t: 'prepare', ballot: BALLOT, from: 2 });
+const prepare = (acceptor: Acceptor, from = member(2)) => acceptor.onPrepare(from, { t: 'prepare', ballot: BALLOT, fromSlot: 2 });
 const accept = (acceptor: Acceptor, from = member(2)) =>
-  acceptor.onAccept(from, { t: 'accept', ballot: BALLOT, chosen: 1, entries: [{ slot: 2, value: command('a') }] });
+  acceptor.onAccept(from, { t: 'accept', ballot: BALLOT, commitIndex: 1, entries: [{ slot: 2, value: command('a') }] });
 
 describe.each([
   ['a Prepare', [], prepare, 'promise'],
@@ -54,7 +54,7 @@ describe.each([
 });
 
 it('a promise lists what was accepted before', () => {
-  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: command('b'), chosen: 1 }], (acceptor) =>
+  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: command('b'), commitIndex: 1 }], (acceptor) =>
     prepare(acceptor),
   );
   expect(messages).toMatchObject([{ message: { entries: [{ slot: 2, value: command('b') }] } }]);
@@ -65,12 +65,15 @@ it('a late Accept gets no vote for a slot that was chosen in a higher ballot', (
 });
 
 it('a barrier is confirmed only for a chosen slot, and after that fact is written', () => {
-  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: command('a'), chosen: 1 };
-  const sendBarrier = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
+  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: command('a'), commitIndex: 1 };
+  const sendBarrier = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'barrier', ballot: BALLOT, slot: 2 });
   expect(run([acceptRecord], sendBarrier).messages).toEqual([]);
   const chosenInMemory = run([LEARN_RECORD], (acceptor, core) => {
     core.savedCommitIndex = 1;
     sendBarrier(acceptor);
   });
-  expect(chosenInMemory).toMatchObject({ written: [{ t: 'chosen', slot: 2 }], messages: [{ message: { t: 'held' }, afterLsn: 1 }] });
+  expect(chosenInMemory).toMatchObject({
+    written: [{ t: 'commit', commitIndex: 2 }],
+    messages: [{ message: { t: 'barrier-ack' }, afterLsn: 1 }],
+  });
 });

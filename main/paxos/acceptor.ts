@@ -22,15 +22,15 @@ export class Acceptor {
     const { core } = this;
     if (!this.mayVote(from, message.ballot)) return false;
     if (!isSameBallot(message.ballot, core.promised)) core.promise(message.ballot);
-    const start = Math.max(message.from, core.log.commitIndex + 1);
+    const start = Math.max(message.fromSlot, core.log.commitIndex + 1);
     const { entries, more } = takePage(core.log.range(start, core.log.last), core.config.pageBytes);
-    core.out.sendAfterWrites(from.kiosk, {
+    core.out.sendAfterWrites(from.node, {
       t: 'promise',
       ballot: message.ballot,
-      from: message.from,
-      chosen: core.log.commitIndex,
+      fromSlot: message.fromSlot,
+      commitIndex: core.log.commitIndex,
       entries,
-      ...(more === null ? {} : { more: more.slot }),
+      ...(more === null ? {} : { nextSlot: more.slot }),
     });
     return true;
   }
@@ -67,7 +67,7 @@ export class Acceptor {
       }
       invariant(stored === undefined || compareBallots(stored.ballot, message.ballot) < 0, `slot ${slot}: the accepted ballot would fall`);
       core.log.put(slot, message.ballot, value);
-      core.write({ t: 'accept', slot, ballot: message.ballot, value, chosen: core.log.commitIndex });
+      core.write({ t: 'accept', slot, ballot: message.ballot, value, commitIndex: core.log.commitIndex });
       wrote = true;
     }
     if (!isSameBallot(message.ballot, core.promised)) {
@@ -77,7 +77,7 @@ export class Acceptor {
     }
     if (slots.length === 0) return true;
     core.lastVotedSlot = Math.max(core.lastVotedSlot, ...slots);
-    core.out.sendAfterWrites(from.kiosk, { t: 'accepted', ballot: message.ballot, slots });
+    core.out.sendAfterWrites(from.node, { t: 'accepted', ballot: message.ballot, slots });
     return true;
   }
 
@@ -85,11 +85,11 @@ export class Acceptor {
    * Acknowledges a `Barrier` once this node has journaled a commit index of at least the barrier's slot. A node
    * that has not committed that slot yet stays silent, and the leader asks again.
    */
-  onBarrier(from: Identity, message: MessageOf<'hold'>): void {
+  onBarrier(from: Identity, message: MessageOf<'barrier'>): void {
     const { core } = this;
     if (core.log.commitIndex < message.slot) return;
     if (core.savedCommitIndex < message.slot) core.saveCommitIndex();
-    core.out.sendAfterWrites(from.kiosk, { t: 'held', ballot: message.ballot, slot: message.slot });
+    core.out.sendAfterWrites(from.node, { t: 'barrier-ack', ballot: message.ballot, slot: message.slot });
   }
 
   /** An acceptor never votes in a ballot below the one that it has promised (P1a). It tells the proposer, who then gives up. */
@@ -98,7 +98,7 @@ export class Acceptor {
     // Only the incarnation named in a ballot may use it, which guarantees that two proposers never share one.
     if (!isSameIdentity(ballot, from)) return false;
     if (compareBallots(ballot, promised) >= 0) return true;
-    out.send(from.kiosk, { t: 'reject', ballot, promised });
+    out.send(from.node, { t: 'reject', ballot, promised });
     return false;
   }
 }

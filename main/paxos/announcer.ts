@@ -1,6 +1,6 @@
-import type { Ballot, KioskId, Slot } from '../../shared/ballot';
+import type { Ballot, NodeId, Slot } from '../../shared/ballot';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 
 /**
  * Tells the other nodes the leader's commit index. Every Accept carries it, and a Commit for every slot would double the traffic of a
@@ -8,37 +8,37 @@ import type { Election } from './election';
  */
 export class Announcer {
   /** The nodes that wait for a slot. If a slot is not listed, everybody does. */
-  private readonly waiting = new Map<Slot, readonly KioskId[]>();
+  private readonly waiting = new Map<Slot, readonly NodeId[]>();
   /** The commit index that was last sent to each node. */
-  private readonly sent = new Map<KioskId, Slot>();
+  private readonly sent = new Map<NodeId, Slot>();
   /** The nodes to which `advance` will send the commit index. */
-  private readonly recipients = new Set<KioskId>();
+  private readonly recipients = new Set<NodeId>();
   private lastSeenSlot: Slot;
   private commitIndexAtTick: Slot = 0;
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
     private readonly ballot: Ballot,
   ) {
     this.lastSeenSlot = core.log.commitIndex;
   }
 
-  setWaiting(slot: Slot, kiosks: readonly KioskId[]): void {
-    this.waiting.set(slot, kiosks);
+  setWaiting(slot: Slot, nodes: readonly NodeId[]): void {
+    this.waiting.set(slot, nodes);
   }
 
-  onAcceptSent(kiosk: KioskId): void {
-    this.sent.set(kiosk, this.core.log.commitIndex);
+  onAcceptSent(node: NodeId): void {
+    this.sent.set(node, this.core.log.commitIndex);
   }
 
   notifyAll(): void {
-    for (const { peer } of this.election.allNeighbours()) this.recipients.add(peer.kiosk);
+    for (const { peer } of this.heartbeats.allNeighbours()) this.recipients.add(peer.node);
   }
 
   tick(): void {
-    for (const { peer } of this.election.allNeighbours())
-      if ((this.sent.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.recipients.add(peer.kiosk);
+    for (const { peer } of this.heartbeats.allNeighbours())
+      if ((this.sent.get(peer.node) ?? 0) < this.commitIndexAtTick) this.recipients.add(peer.node);
     this.commitIndexAtTick = this.core.log.commitIndex;
   }
 
@@ -50,20 +50,20 @@ export class Announcer {
       const waiting = this.waiting.get(this.lastSeenSlot);
       this.waiting.delete(this.lastSeenSlot);
       if (waiting === undefined) this.notifyAll();
-      else for (const kiosk of waiting) if (kiosk !== config.self.kiosk) this.recipients.add(kiosk);
+      else for (const node of waiting) if (node !== config.self.node) this.recipients.add(node);
     }
     if (this.recipients.size === 0) return;
     // A node that this leader does not reach learns the result from its relay, which may be any peer.
-    const needsRelay = [...this.recipients].some((kiosk) => !this.election.reaches(kiosk));
-    for (const { peer } of this.election.allNeighbours()) if (needsRelay || this.recipients.has(peer.kiosk)) this.sendTo(peer.kiosk);
+    const needsRelay = [...this.recipients].some((node) => !this.heartbeats.reaches(node));
+    for (const { peer } of this.heartbeats.allNeighbours()) if (needsRelay || this.recipients.has(peer.node)) this.sendTo(peer.node);
     this.recipients.clear();
   }
 
   /** Sends the commit index to a node, unless that node has already been sent this index. */
-  sendTo(kiosk: KioskId): void {
+  sendTo(node: NodeId): void {
     const { commitIndex } = this.core.log;
-    if ((this.sent.get(kiosk) ?? 0) >= commitIndex) return;
-    this.sent.set(kiosk, commitIndex);
-    this.core.out.send(kiosk, { t: 'commit', ballot: this.ballot, chosen: commitIndex });
+    if ((this.sent.get(node) ?? 0) >= commitIndex) return;
+    this.sent.set(node, commitIndex);
+    this.core.out.send(node, { t: 'commit', ballot: this.ballot, commitIndex });
   }
 }

@@ -1,7 +1,7 @@
 import { type Ballot, isSameBallot, type Slot } from '../../shared/ballot';
 import { type Configuration, isMajority, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import type { Lsn } from './io';
 import type { MessageOf } from './messages';
 import type { Millis } from './timing';
@@ -21,11 +21,11 @@ export class Barrier {
   /** Starts the barrier. The last slot of the old members must be committed. */
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
     private readonly ballot: Ballot,
     readonly configuration: Configuration,
   ) {
-    this.slot = configuration.from - 1;
+    this.slot = configuration.fromSlot - 1;
     this.ownLsn = core.saveCommitIndex();
   }
 
@@ -36,18 +36,18 @@ export class Barrier {
   }
 
   /** Counts an acknowledgement, unless it is for another ballot or an earlier barrier. */
-  onAck(from: Identity, { ballot, slot }: MessageOf<'held'>): void {
+  onAck(from: Identity, { ballot, slot }: MessageOf<'barrier-ack'>): void {
     if (isSameBallot(ballot, this.ballot) && slot >= this.slot) this.acks.add(voterKey(from));
   }
 
   /** Asks the members that have not acknowledged the barrier, and asks them again from time to time. */
   advance(): void {
-    const { core, election, ballot, slot } = this;
-    if (core.now - this.sentAt < election.resendMs) return;
+    const { core, heartbeats, ballot, slot } = this;
+    if (core.now - this.sentAt < heartbeats.resendMs) return;
     this.sentAt = core.now;
     for (const member of this.configuration.members) {
-      if (!this.acks.has(voterKey(member)) && election.findLinkedNeighbour(member) !== undefined)
-        core.out.send(member.kiosk, { t: 'hold', ballot, slot });
+      if (!this.acks.has(voterKey(member)) && heartbeats.findLinkedNeighbour(member) !== undefined)
+        core.out.send(member.node, { t: 'barrier', ballot, slot });
     }
   }
 }

@@ -1,19 +1,19 @@
-import type { Ballot, KioskId } from '../../shared/ballot';
+import type { Ballot, NodeId } from '../../shared/ballot';
 import { canonicalJson } from '../hash';
 import { isSameIdentity } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import { HEARTBEAT_MS, type Millis } from './timing';
 import type { AnyApp, App, Bootstrap, Identity, Member } from './values';
 
 /** A reason why the initial members will never agree on slot 1. The operator has to resolve it. */
 type Conflict<A extends App = AnyApp> =
   /** The peer is configured with another cluster id. */
-  | { readonly kind: 'other-cluster'; readonly kiosk: KioskId }
+  | { readonly kind: 'other-cluster'; readonly node: NodeId }
   /** The peer has signed a bootstrap entry that lists an earlier incarnation of this node. */
-  | { readonly kind: 'old-incarnation'; readonly kiosk: KioskId }
+  | { readonly kind: 'old-incarnation'; readonly node: NodeId }
   /** The peer has signed a bootstrap entry whose members or application data differ from this node's. */
-  | { readonly kind: 'other-entry'; readonly kiosk: KioskId; readonly ours: A['bootstrap']; readonly theirs: A['bootstrap'] };
+  | { readonly kind: 'other-entry'; readonly node: NodeId; readonly ours: A['bootstrap']; readonly theirs: A['bootstrap'] };
 
 /** What a node is waiting for while it does not know slot 1. */
 export type BootstrapStatus<A extends App = AnyApp> =
@@ -22,7 +22,7 @@ export type BootstrapStatus<A extends App = AnyApp> =
   /** The node has lost its data, and no connected peer has a log. */
   | { readonly kind: 'no-log' }
   /** The node is waiting for these initial members to connect or, once all are connected, to sign. */
-  | { readonly kind: 'signing'; readonly awaited: readonly KioskId[] }
+  | { readonly kind: 'signing'; readonly awaited: readonly NodeId[] }
   | Conflict<A>;
 
 /**
@@ -34,31 +34,30 @@ export type BootstrapStatus<A extends App = AnyApp> =
  */
 export class Bootstrapper {
   /** The entry that each peer has signed, as canonical JSON. */
-  private readonly signatures = new Map<KioskId, string>();
+  private readonly signatures = new Map<NodeId, string>();
   private sentAt: Millis = Number.NEGATIVE_INFINITY;
-  private readonly conflicts = new Map<KioskId, Conflict>();
+  private readonly conflicts = new Map<NodeId, Conflict>();
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
   ) {}
 
   get isInitialMember(): boolean {
-    return this.core.config.mayBootstrap && this.core.config.initialMembers.includes(this.core.config.self.kiosk);
+    return this.core.config.mayBootstrap && this.core.config.initialMembers.includes(this.core.config.self.node);
   }
 
   /** What the bootstrap is waiting for, or null once slot 1 is known. */
   get status(): BootstrapStatus | null {
     if (this.core.isBootstrapped) return null;
     if (!this.isInitialMember) {
-      const hasLog = this.election.allNeighbours().some(({ status }) => status !== null && status.chosen > 0);
+      const hasLog = this.heartbeats.allNeighbours().some(({ status }) => status !== null && status.commitIndex > 0);
       return { kind: this.core.config.mayBootstrap || hasLog ? 'joining' : 'no-log' };
     }
     const [conflict] = this.conflicts.values();
     if (conflict !== undefined) return conflict;
-    const disconnectedMembers = this.otherMembers().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
-    const awaited =
-      disconnectedMembers.length > 0 ? disconnectedMembers : this.otherMembers().filter((kiosk) => !this.signatures.has(kiosk));
+    const disconnectedMembers = this.otherMembers().filter((node) => this.heartbeats.neighbour(node) === undefined);
+    const awaited = disconnectedMembers.length > 0 ? disconnectedMembers : this.otherMembers().filter((node) => !this.signatures.has(node));
     return { kind: 'signing', awaited };
   }
 
@@ -73,12 +72,12 @@ export class Bootstrapper {
       const bootstrap = this.buildEntry();
       if (bootstrap === null) return;
       core.signedBootstrap = bootstrap;
-      core.write({ t: 'sign', founding: bootstrap });
+      core.write({ t: 'sign', bootstrap });
       this.sentAt = Number.NEGATIVE_INFINITY;
     }
     if (core.now - this.sentAt >= HEARTBEAT_MS) {
       this.sentAt = core.now;
-      for (const kiosk of this.otherMembers()) this.sendSignature(kiosk);
+      for (const node of this.otherMembers()) this.sendSignature(node);
     }
     this.commitIfSigned(core.signedBootstrap);
   }
@@ -86,57 +85,57 @@ export class Bootstrapper {
   onSign(from: Identity, bootstrap: Bootstrap): void {
     const { core } = this;
     if (core.isBootstrapped || !bootstrap.members.some((member) => isSameIdentity(member, from))) return;
-    this.signatures.set(from.kiosk, canonicalJson(bootstrap));
-    const selfEntry = bootstrap.members.find((member) => member.kiosk === core.config.self.kiosk);
-    const conflict = this.findConflict(from.kiosk, bootstrap, selfEntry);
-    if (conflict === null) this.conflicts.delete(from.kiosk);
-    else this.conflicts.set(from.kiosk, conflict);
+    this.signatures.set(from.node, canonicalJson(bootstrap));
+    const selfEntry = bootstrap.members.find((member) => member.node === core.config.self.node);
+    const conflict = this.findConflict(from.node, bootstrap, selfEntry);
+    if (conflict === null) this.conflicts.delete(from.node);
+    else this.conflicts.set(from.node, conflict);
   }
 
-  onConnected(kiosk: KioskId): void {
-    if (!this.core.isBootstrapped && this.core.signedBootstrap !== null) this.sendSignature(kiosk);
+  onConnected(node: NodeId): void {
+    if (!this.core.isBootstrapped && this.core.signedBootstrap !== null) this.sendSignature(node);
   }
 
-  private findConflict(kiosk: KioskId, bootstrap: Bootstrap, selfEntry: Member | undefined): Conflict | null {
+  private findConflict(node: NodeId, bootstrap: Bootstrap, selfEntry: Member | undefined): Conflict | null {
     const { core } = this;
-    if (bootstrap.uid !== core.config.uid) return { kind: 'other-cluster', kiosk };
-    if (selfEntry !== undefined && selfEntry.incarnation !== core.config.self.incarnation) return { kind: 'old-incarnation', kiosk };
+    if (bootstrap.uid !== core.config.uid) return { kind: 'other-cluster', node };
+    if (selfEntry !== undefined && selfEntry.incarnation !== core.config.self.incarnation) return { kind: 'old-incarnation', node };
     if (core.signedBootstrap === null || canonicalJson(core.signedBootstrap) === canonicalJson(bootstrap)) return null;
-    return { kind: 'other-entry', kiosk, ours: core.signedBootstrap, theirs: bootstrap };
+    return { kind: 'other-entry', node, ours: core.signedBootstrap, theirs: bootstrap };
   }
 
-  private otherMembers(): readonly KioskId[] {
-    return this.core.config.initialMembers.filter((kiosk) => kiosk !== this.core.config.self.kiosk);
+  private otherMembers(): readonly NodeId[] {
+    return this.core.config.initialMembers.filter((node) => node !== this.core.config.self.node);
   }
 
-  private sendSignature(kiosk: KioskId): void {
-    if (this.core.signedBootstrap === null || this.election.neighbour(kiosk) === undefined || !this.otherMembers().includes(kiosk)) return;
-    this.core.out.sendAfterWrites(kiosk, { t: 'sign', founding: this.core.signedBootstrap });
+  private sendSignature(node: NodeId): void {
+    if (this.core.signedBootstrap === null || this.heartbeats.neighbour(node) === undefined || !this.otherMembers().includes(node)) return;
+    this.core.out.sendAfterWrites(node, { t: 'sign', bootstrap: this.core.signedBootstrap });
   }
 
   /** Returns the bootstrap entry, or null while an initial member is not connected. */
   private buildEntry(): Bootstrap | null {
     const members: Member[] = [];
     let version = this.core.config.bootstrapVersion;
-    for (const kiosk of [...this.core.config.initialMembers].sort((a, b) => a - b)) {
-      if (kiosk === this.core.config.self.kiosk) members.push(this.core.config.self);
+    for (const node of [...this.core.config.initialMembers].sort((a, b) => a - b)) {
+      if (node === this.core.config.self.node) members.push(this.core.config.self);
       else {
-        const neighbour = this.election.neighbour(kiosk);
+        const neighbour = this.heartbeats.neighbour(node);
         // If a peer already has a log, the cluster exists, and this node must learn that log instead of starting another.
-        if (neighbour === undefined || neighbour.status === null || neighbour.status.chosen > 0) return null;
+        if (neighbour === undefined || neighbour.status === null || neighbour.status.commitIndex > 0) return null;
         const { incarnation, name, host, port, priority } = neighbour.peer;
-        members.push({ kiosk, incarnation, name, host, port, priority });
+        members.push({ node, incarnation, name, host, port, priority });
         version = Math.min(version, neighbour.peer.supports);
       }
     }
     const { uid, bootstrapFields } = this.core.config;
-    return { kind: 'founding', uid, members, ...bootstrapFields, version };
+    return { kind: 'bootstrap', uid, members, ...bootstrapFields, version };
   }
 
   private commitIfSigned(signed: Bootstrap): void {
     const { core } = this;
     const signedJson = canonicalJson(signed);
-    if (!this.otherMembers().every((kiosk) => this.signatures.get(kiosk) === signedJson)) return;
+    if (!this.otherMembers().every((node) => this.signatures.get(node) === signedJson)) return;
     const ballot = bootstrapBallot(signed);
     core.log.put(1, ballot, signed);
     core.write({ t: 'learn', slot: 1, ballot, value: signed });
@@ -147,5 +146,5 @@ export class Bootstrapper {
 /** Returns the ballot of slot 1. It is the same at every node, and lower than the ballot of any election. */
 function bootstrapBallot(bootstrap: Bootstrap): Ballot {
   const firstMember = bootstrap.members[0]!;
-  return { round: 0, priority: 0, kiosk: firstMember.kiosk, incarnation: firstMember.incarnation };
+  return { round: 0, priority: 0, node: firstMember.node, incarnation: firstMember.incarnation };
 }

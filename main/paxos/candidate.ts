@@ -1,5 +1,5 @@
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import { Promises } from './promises';
 import { CAMPAIGN_TIMEOUT_MS, type Millis } from './timing';
 
@@ -12,11 +12,11 @@ export class Candidate {
   /** @param failedCampaigns how many of this node's campaigns in a row have timed out */
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
     readonly failedCampaigns: number,
   ) {
     this.startedAt = core.now;
-    this.promises = new Promises(core, election, core.nextBallot());
+    this.promises = new Promises(core, heartbeats, core.nextBallot());
   }
 
   get hasWon(): boolean {
@@ -26,6 +26,6 @@ export class Candidate {
 
   get hasTimedOut(): boolean {
     const { now, health } = this.core;
-    return now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * (this.election.estimateVotesMs() + health.diskMs);
+    return now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * (this.heartbeats.estimateVotesMs() + health.diskMs);
   }
 }

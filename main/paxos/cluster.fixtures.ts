@@ -10,7 +10,7 @@ import type { Snapshot, Value } from './values';
 
 const STEP_MS = 25;
 
-interface Packet {
+export interface Packet {
   readonly from: number;
   readonly to: number;
   readonly message: Message;
@@ -21,19 +21,19 @@ class Network {
   now = 0;
   /** The messages that were sent, and not delivered yet. */
   readonly queue: Packet[] = [];
-  /** Returns the state hash that a kiosk reports for a slot. */
-  hash = (_kiosk: number, slot: number) => `state ${slot}`;
+  /** Returns the state hash that a node reports for a slot. */
+  hash = (_id: number, slot: number) => `state ${slot}`;
 
   constructor(readonly initialMembers: readonly number[] = [1, 2, 3]) {}
 }
 
-/** The journal record of slot 1, which bootstrapped a cluster of kiosks 1, 2 and 3. */
+/** The journal record of slot 1, which bootstrapped a cluster of nodes 1, 2 and 3. */
 export const BOOTSTRAP_RECORD = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) } as const;
 /** The `LogId` of a cluster that has never been recovered. */
 export const FIRST_LOG_ID = { generation: 1, recovery: '' } as const;
 
-export function peer(kiosk: number): Peer {
-  return { ...member(kiosk), supports: 1, observedVote: null };
+export function peer(id: number): Peer {
+  return { ...member(id), supports: 1, observedVote: null };
 }
 
 const SMALL_SNAPSHOT: Snapshot = { slot: 30, hash: 'x', parts: [{ kind: 'head', bytes: new Uint8Array(1) }] };
@@ -54,16 +54,16 @@ export class TestReplica {
   /** The replica's own state hash if it has found that the majority has a different one, and otherwise null. */
   divergence: StateHash | null = null;
 
-  /** Starts a replica from a journal. By default its peers are the rest of kiosks 1, 2 and 3, which the test impersonates. */
+  /** Starts a replica from a journal. By default its peers are the rest of nodes 1, 2 and 3, which the test impersonates. */
   constructor(
-    readonly kiosk: number,
+    readonly id: number,
     readonly journal: readonly JournalRecord[] = [BOOTSTRAP_RECORD],
     readonly network = new Network(),
     peers: readonly number[] = network.initialMembers,
   ) {
     this.replica = new Replica(
       {
-        self: member(kiosk),
+        self: member(id),
         initialMembers: network.initialMembers,
         firstRound: 0,
         random: () => 0.5,
@@ -72,7 +72,7 @@ export class TestReplica {
       },
       { snapshot: null, promised: ZERO_BALLOT, records: journal },
     );
-    for (const other of peers) if (other !== kiosk) this.step({ type: 'connected', peer: peer(other) });
+    for (const other of peers) if (other !== id) this.step({ type: 'connected', peer: peer(other) });
   }
 
   get view() {
@@ -86,11 +86,11 @@ export class TestReplica {
 
   /** Gives the replica an input, and then handles its output until there is none left. */
   step(input: Input): void {
-    const { kiosk, replica, network } = this;
+    const { id, replica, network } = this;
     replica.step(network.now, input);
     for (;;) {
       const { messages, writes, committed, reads, install, amnesia, divergence } = replica.takeReady();
-      network.queue.push(...messages.map(({ to, message }) => ({ from: kiosk, to, message })));
+      network.queue.push(...messages.map(({ to, message }) => ({ from: id, to, message })));
       this.records.push(...writes.map(({ record }) => record));
       this.applied.push(...committed.map(({ slot, value }) => ({ slot, value })));
       this.reads.push(...reads.map(({ id }) => id));
@@ -98,7 +98,7 @@ export class TestReplica {
       this.hasAmnesia ||= amnesia !== null;
       this.divergence ??= divergence;
       if (writes.length > 0) replica.step(network.now, { type: 'durable', lsn: writes.at(-1)!.lsn });
-      for (const { slot } of committed) replica.step(network.now, { type: 'applied', slot, hash: network.hash(kiosk, slot) });
+      for (const { slot } of committed) replica.step(network.now, { type: 'applied', slot, hash: network.hash(id, slot) });
       if (writes.length + committed.length + messages.length === 0) return;
     }
   }
@@ -118,7 +118,7 @@ export class TestReplica {
   }
 
   sentMessages<T extends Message['t']>(type: T) {
-    const messages = this.network.queue.flatMap(({ from, message }) => (from === this.kiosk && message.t === type ? [message] : []));
+    const messages = this.network.queue.flatMap(({ from, message }) => (from === this.id && message.t === type ? [message] : []));
     return messages as Extract<Message, { t: T }>[];
   }
 
@@ -135,35 +135,36 @@ export class TestReplica {
     return this.sentMessages('prepare').at(-1)!.ballot;
   }
 
-  /** Makes the replica the leader, with an empty promise from kiosk 2. Returns its ballot. */
+  /** Makes the replica the leader, with an empty promise from node 2. Returns its ballot. */
   becomeLeader(): Ballot {
     const leaderBallot = this.campaign();
-    this.receive(2, { t: 'promise', ballot: leaderBallot, from: 2, chosen: 1, entries: [] });
+    this.receive(2, { t: 'promise', ballot: leaderBallot, fromSlot: 2, commitIndex: 1, entries: [] });
     return leaderBallot;
   }
 
-  /** Responds to the replica's pings on behalf of the given kiosks, or of all kiosks by default. */
-  answerPings(promised: Ballot, kiosks?: readonly number[]): void {
+  /** Responds to the replica's pings on behalf of the given nodes, or of all nodes by default. */
+  answerPings(promised: Ballot, ids?: readonly number[]): void {
     const status = { ...IDLE_STATUS, promised };
     for (const packet of this.network.queue.splice(0)) {
       const { to, message } = packet;
-      if (message.t === 'ping' && kiosks?.includes(to) !== false) this.receive(to, { t: 'pong', round: message.round, status });
+      if (message.t === 'ping' && ids?.includes(to) !== false)
+        this.receive(to, { t: 'pong', heartbeatRound: message.heartbeatRound, status });
       else this.network.queue.push(packet);
     }
   }
 }
 
-/** The status of a kiosk that has applied slot 1 and knows no leader. */
+/** The status of a node that has applied slot 1 and knows no leader. */
 export const IDLE_STATUS: PeerStatus = {
   promised: ZERO_BALLOT,
   claims: false,
   serves: false,
-  connected: true,
+  reachesMajority: true,
   reaches: [],
   clock: 0,
   wrongClock: false,
-  content: false,
-  chosen: 1,
+  hasFitLeader: false,
+  commitIndex: 1,
   applied: 1,
   version: 1,
   firstSlot: 1,
@@ -189,33 +190,37 @@ export class TestCluster extends Network {
   private readonly runningReplicas = new Map<number, TestReplica>();
   private readonly latestReplicas = new Map<number, TestReplica>();
 
-  constructor(initialMembers: readonly number[], kiosks = initialMembers) {
+  constructor(initialMembers: readonly number[], ids = initialMembers) {
     super(initialMembers);
-    for (const kiosk of kiosks) this.start(kiosk);
+    for (const id of ids) this.start(id);
   }
 
-  /** Returns a kiosk's replica, even if it has stopped. */
-  node(kiosk: number): TestReplica {
-    return this.latestReplicas.get(kiosk)!;
+  /** Returns a node's replica, even if it has stopped. */
+  node(id: number): TestReplica {
+    return this.latestReplicas.get(id)!;
   }
 
-  /** Returns everything that a kiosk has written in all of its runs. */
-  journal(kiosk: number): JournalRecord[] {
-    const { journal = [], records = [] } = this.latestReplicas.get(kiosk) ?? {};
+  /** Returns everything that a node has written in all of its runs. */
+  journal(id: number): JournalRecord[] {
+    const { journal = [], records = [] } = this.latestReplicas.get(id) ?? {};
     return [...journal, ...records];
   }
 
-  start(kiosk: number, journal = this.journal(kiosk)): TestReplica {
-    const node = new TestReplica(kiosk, journal, this, [...this.runningReplicas.keys()]);
-    for (const other of this.runningReplicas.values()) if (other.kiosk !== kiosk) other.step({ type: 'connected', peer: peer(kiosk) });
-    this.runningReplicas.set(kiosk, node);
-    this.latestReplicas.set(kiosk, node);
+  start(id: number, journal = this.journal(id)): TestReplica {
+    const node = new TestReplica(id, journal, this, [...this.runningReplicas.keys()]);
+    for (const other of this.runningReplicas.values()) if (other.id !== id) other.step({ type: 'connected', peer: peer(id) });
+    this.runningReplicas.set(id, node);
+    this.latestReplicas.set(id, node);
     return node;
   }
 
-  stop(kiosk: number): void {
-    this.runningReplicas.delete(kiosk);
-    for (const other of this.runningReplicas.values()) other.step({ type: 'disconnected', kiosk });
+  isRunning(id: number): boolean {
+    return this.runningReplicas.has(id);
+  }
+
+  stop(id: number): void {
+    this.runningReplicas.delete(id);
+    for (const other of this.runningReplicas.values()) other.step({ type: 'disconnected', node: id });
   }
 
   run(ms: number): void {

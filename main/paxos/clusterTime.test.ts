@@ -54,7 +54,7 @@ class Clocks {
 
   /** Returns the nodes whose correct clock any node calls wrong. */
   listWronglyBlamed(): number[] {
-    return this.nodes.flatMap(({ dispute }) => dispute?.wrong ?? []).filter((kiosk) => this.errors[kiosk - 1] === 0);
+    return this.nodes.flatMap(({ dispute }) => dispute?.wrong ?? []).filter((id) => this.errors[id - 1] === 0);
   }
 
   private read(index: number): number {
@@ -70,7 +70,7 @@ class Clocks {
 }
 
 function identify(index: number) {
-  return { kiosk: index + 1, incarnation: `incarnation${index}` };
+  return { node: index + 1, incarnation: `incarnation${index}` };
 }
 
 function startCorrect(size: number): Clocks {

@@ -1,4 +1,4 @@
-import type { KioskId } from '../../shared/ballot';
+import type { NodeId } from '../../shared/ballot';
 import { doClocksAgree, isClearlyAfter, isPossibleTime } from '../../shared/clocks';
 import { isMember } from './configurations';
 import type { Core } from './core';
@@ -36,9 +36,9 @@ interface Choice {
 /** The clocks of this node and of the members that it hears, if any of them is impossible or differs from the cluster time. */
 export interface ClockDispute {
   /** What each clock shows, in milliseconds since 1970, ordered by node. */
-  readonly clocks: readonly { readonly kiosk: KioskId; readonly time: number }[];
+  readonly clocks: readonly { readonly node: NodeId; readonly time: number }[];
   /** The nodes whose clocks are wrong. It is empty unless this is clear for every clock that differs. */
-  readonly wrong: readonly KioskId[];
+  readonly wrong: readonly NodeId[];
 }
 
 /**
@@ -55,7 +55,7 @@ export interface ClockDispute {
  * Among equals the earlier time wins, because a time that is too late would stop sales.
  */
 export class ClusterTime {
-  private readonly readings = new Map<KioskId, Reading>();
+  private readonly readings = new Map<NodeId, Reading>();
   /** The latest confirmed time, or null if there has been none since this node started or slept. */
   private agreedOffset: Offset | null = null;
   /** The settings of the local clock that a majority has confirmed, oldest first. */
@@ -96,15 +96,15 @@ export class ClusterTime {
   get dispute(): ClockDispute | null {
     const { config, now } = this.core;
     const { localOffset, readings, majority, confirmed, chosen } = this.getChoice();
-    const clocks = [{ peer: config.self, offset: localOffset }, ...readings].sort((a, b) => a.peer.kiosk - b.peer.kiosk);
+    const clocks = [{ peer: config.self, offset: localOffset }, ...readings].sort((a, b) => a.peer.node - b.peer.node);
     const differing = clocks.filter(({ offset }) => chosen === null || !this.isPossible(offset) || !doClocksAgree(offset, chosen));
     if (differing.length === 0) return null;
     // A clock that a majority once confirmed is never called wrong: the others may be the ones that have jumped.
     const isWrong = ({ offset }: { offset: Offset }) =>
       !this.isPossible(offset) || (majority === chosen && !confirmed.some((other) => doClocksAgree(offset, other)));
     return {
-      clocks: clocks.map(({ peer, offset }) => ({ kiosk: peer.kiosk, time: Math.round(offset + now) })),
-      wrong: differing.every(isWrong) ? differing.map(({ peer }) => peer.kiosk) : [],
+      clocks: clocks.map(({ peer, offset }) => ({ node: peer.node, time: Math.round(offset + now) })),
+      wrong: differing.every(isWrong) ? differing.map(({ peer }) => peer.node) : [],
     };
   }
 
@@ -112,12 +112,12 @@ export class ClusterTime {
   onStatus(peer: Identity, { clock, confirmedTime }: Pick<PeerStatus, 'clock' | 'confirmedTime'>): void {
     const { now } = this.core;
     const confirmedOffset = confirmedTime === undefined ? null : confirmedTime - now;
-    this.readings.set(peer.kiosk, { peer, readAt: now, offset: clock - now, confirmedOffset });
+    this.readings.set(peer.node, { peer, readAt: now, offset: clock - now, confirmedOffset });
     this.update();
   }
 
-  onDisconnected(kiosk: KioskId): void {
-    this.readings.delete(kiosk);
+  onDisconnected(node: NodeId): void {
+    this.readings.delete(node);
     this.update();
   }
 

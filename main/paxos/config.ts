@@ -1,4 +1,4 @@
-import type { KioskId } from '../../shared/ballot';
+import type { NodeId } from '../../shared/ballot';
 import type { Proposal } from './io';
 import { ALPHA } from './timing';
 import type { AnyApp, App, Bootstrap, Member, Snapshot, Value } from './values';
@@ -8,7 +8,7 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   /** This node, as it would appear in a configuration. */
   readonly self: Member;
   /** The nodes that bootstrap the cluster. They must all be given the same list. It is ignored once slot 1 is known. */
-  readonly initialMembers: readonly KioskId[];
+  readonly initialMembers: readonly NodeId[];
   /**
    * The number of the first heartbeat round. This run's round numbers must differ from those of every earlier run of this node. Otherwise a
    * late response to an earlier run could confirm a stale read.
@@ -22,7 +22,7 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   /** Returns the wall-clock time in milliseconds since 1970. The clock may be wrong and may jump. The default always returns 0. */
   readonly clock?: () => number;
   /** Reports whether the application can be restored from this peer's snapshot. If not, the snapshot is dropped. The default is true. */
-  readonly canRestore?: (snapshot: Snapshot<A['partKind']>, from: KioskId) => boolean;
+  readonly canRestore?: (snapshot: Snapshot<A['partKind']>, from: NodeId) => boolean;
   /** Reports whether a value may change which peers the transport believes; see `Core.affectsPeers`. The default is false. */
   readonly affectsPeers?: (value: Value<A>) => boolean;
 

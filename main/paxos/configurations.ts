@@ -1,4 +1,4 @@
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { NodeId, Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { ALPHA } from './timing';
 import type { App, Identity, Member, Value } from './values';
@@ -6,12 +6,12 @@ import type { App, Identity, Member, Value } from './values';
 /** Identifies a voter in a set of votes. It includes the incarnation, so that a node that has lost its disk cannot vote twice. */
 export type VoterKey = string;
 
-export function voterKey({ kiosk, incarnation }: Identity): VoterKey {
-  return `${kiosk}:${incarnation}`;
+export function voterKey({ node, incarnation }: Identity): VoterKey {
+  return `${node}:${incarnation}`;
 }
 
 export function isSameIdentity(a: Identity, b: Identity): boolean {
-  return a.kiosk === b.kiosk && a.incarnation === b.incarnation;
+  return a.node === b.node && a.incarnation === b.incarnation;
 }
 
 export function isMember(members: readonly Member[], identity: Identity): boolean {
@@ -34,7 +34,7 @@ export function isMajority(members: readonly Member[], voters: ReadonlySet<Voter
  */
 export interface MembershipEntry {
   readonly slot: Slot;
-  readonly kind: 'founding' | 'configuration' | 'recovery';
+  readonly kind: 'bootstrap' | 'configuration' | 'recovery';
   readonly members: readonly Member[];
   /** The bootstrap starts generation 1, and each recovery starts the next. */
   readonly generation: number;
@@ -47,7 +47,7 @@ export interface MembershipEntry {
  * know which members decide each of them (Lamport, "Paxos Made Simple", section 3).
  */
 export function getFirstGovernedSlot({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind'>): Slot {
-  return kind === 'founding' ? 1 : kind === 'recovery' ? slot + 1 : slot + ALPHA;
+  return kind === 'bootstrap' ? 1 : kind === 'recovery' ? slot + 1 : slot + ALPHA;
 }
 
 /**
@@ -60,14 +60,14 @@ export function getFirstGovernedSlot({ slot, kind }: Pick<MembershipEntry, 'slot
 export function toMembershipEntry(
   slot: Slot,
   entry: Value<App>,
-  previous: { readonly generation: number; readonly from: Slot } | null,
+  previous: { readonly generation: number; readonly fromSlot: Slot } | null,
 ): MembershipEntry | null {
   const value = entry as Value;
   switch (value.kind) {
-    case 'founding':
-      return { slot, kind: 'founding', members: value.members, generation: 1 };
+    case 'bootstrap':
+      return { slot, kind: 'bootstrap', members: value.members, generation: 1 };
     case 'configuration':
-      return previous === null || slot < previous.from
+      return previous === null || slot < previous.fromSlot
         ? null
         : { slot, kind: 'configuration', members: value.members, generation: previous.generation };
     case 'recovery':
@@ -91,7 +91,7 @@ export interface Configuration extends LogId {
   /** The slot of the entry that set this configuration. */
   readonly slot: Slot;
   /** The first slot that this configuration's members decide. */
-  readonly from: Slot;
+  readonly fromSlot: Slot;
   readonly members: readonly Member[];
 }
 
@@ -103,7 +103,7 @@ export class Configurations {
   findForSlot(slot: Slot): Configuration | null {
     for (let index = this.list.length - 1; index >= 0; index -= 1) {
       const configuration = this.list[index]!;
-      if (configuration.from <= slot) return configuration;
+      if (configuration.fromSlot <= slot) return configuration;
     }
     return null;
   }
@@ -124,7 +124,7 @@ export class Configurations {
   /** Returns every configuration that governs this slot or a later one. */
   listFromSlot(slot: Slot): readonly Configuration[] {
     const first = this.findForSlot(slot);
-    return this.list.filter((configuration) => configuration === first || configuration.from > slot);
+    return this.list.filter((configuration) => configuration === first || configuration.fromSlot > slot);
   }
 
   /**
@@ -134,21 +134,21 @@ export class Configurations {
   add({ slot, kind, members, generation }: MembershipEntry): void {
     const previous = this.newest;
     const from = getFirstGovernedSlot({ slot, kind });
-    if (kind === 'founding') {
+    if (kind === 'bootstrap') {
       invariant(slot === 1 && previous === null, `a bootstrap entry in slot ${slot}: only slot 1 may hold one`);
-      this.list.push({ slot, from, members, generation, recovery: '' });
+      this.list.push({ slot, fromSlot: from, members, generation, recovery: '' });
       return;
     }
     invariant(previous !== null && previous.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
     if (kind === 'recovery') {
       invariant(generation === previous.generation + 1, `slot ${slot} begins generation ${generation} after ${previous.generation}`);
       // A recovery drops any configuration that is not yet in force, because the members of that configuration are lost.
-      this.list = this.list.filter((configuration) => configuration.from <= slot);
-      this.list.push({ slot, from, members, generation, recovery: `${slot}.${members.map(voterKey).join()}` });
+      this.list = this.list.filter((configuration) => configuration.fromSlot <= slot);
+      this.list.push({ slot, fromSlot: from, members, generation, recovery: `${slot}.${members.map(voterKey).join()}` });
       return;
     }
-    invariant(previous.from <= slot, `a configuration in slot ${slot} while that of slot ${previous.slot} is not yet in force`);
-    this.list.push({ slot, from, members, generation, recovery: previous.recovery });
+    invariant(previous.fromSlot <= slot, `a configuration in slot ${slot} while that of slot ${previous.slot} is not yet in force`);
+    this.list.push({ slot, fromSlot: from, members, generation, recovery: previous.recovery });
   }
 
   replace(entries: readonly MembershipEntry[]): void {
@@ -160,8 +160,8 @@ export class Configurations {
    * Returns the slot from which no incarnation of this node is a member, or null if the node is still a member or never was one. The
    * transport can use this to refuse a removed node, whose keys stay valid even if its data is wiped.
    */
-  findRemovalSlot(kiosk: KioskId): Slot | null {
-    return this.findEndOfMembership((members) => members.some((member) => member.kiosk === kiosk));
+  findRemovalSlot(node: NodeId): Slot | null {
+    return this.findEndOfMembership((members) => members.some((member) => member.node === node));
   }
 
   /** Returns the slot from which this incarnation is no longer a member, or null if it still is or never was. */
@@ -171,6 +171,6 @@ export class Configurations {
 
   private findEndOfMembership(includes: (members: readonly Member[]) => boolean): Slot | null {
     const lastIndex = this.list.findLastIndex(({ members }) => includes(members));
-    return lastIndex === -1 ? null : (this.list[lastIndex + 1]?.from ?? null);
+    return lastIndex === -1 ? null : (this.list[lastIndex + 1]?.fromSlot ?? null);
   }
 }

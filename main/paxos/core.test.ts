@@ -7,7 +7,7 @@ const SNAPSHOT: Snapshot = { slot: 1, hash: '', parts: [] };
 const AMNESIA = { peer: 2, observed: { ballot: ballot(2), slot: 3 }, stored: { ballot: ballot(1), slot: 2 } };
 
 it.each<[string, (out: Output) => void, object]>([
-  ['a record', (out) => out.write({ t: 'chosen', slot: 1 }), { writes: [{ lsn: 1, record: { t: 'chosen', slot: 1 } }] }],
+  ['a record', (out) => out.write({ t: 'commit', commitIndex: 1 }), { writes: [{ lsn: 1, record: { t: 'commit', commitIndex: 1 } }] }],
   [
     'a message',
     (out) => out.send(2, { t: 'read', id: 'r', hops: 0 }),

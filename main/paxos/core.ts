@@ -1,5 +1,5 @@
 /** What the components of a replica share: its state (`Core`), its log in memory (`Log`) and its pending output (`Output`). */
-import { type Ballot, compareBallots, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type NodeId, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { ReplicaConfig } from './config';
 import { Configurations, isMember, type LogId, toMembershipEntry, type VoterKey } from './configurations';
@@ -40,8 +40,8 @@ export class Core {
   /** Whether the application has suspended this node with a `suspend` input. */
   suspendedByApp = false;
   /** The members whose state hash differs from this node's. It is set only while neither state has a majority; see `DivergenceCheck`. */
-  disputedBy: readonly KioskId[] = [];
-  /** The highest commit index saved in a `chosen` journal record or in a snapshot. The node must not acknowledge a barrier beyond it. */
+  disputedBy: readonly NodeId[] = [];
+  /** The highest commit index saved in a `commit` journal record or in a snapshot. The node must not acknowledge a barrier beyond it. */
   savedCommitIndex: Slot;
   /**
    * The commit index in the latest `accept` record written since startup. Once that record is on disk, the node can replay the log at least
@@ -84,7 +84,7 @@ export class Core {
   }
 
   write(record: JournalRecord): Lsn {
-    if (record.t === 'accept') this.commitIndexInLastVote = record.chosen;
+    if (record.t === 'accept') this.commitIndexInLastVote = record.commitIndex;
     return this.out.write(record);
   }
 
@@ -107,8 +107,8 @@ export class Core {
 
   /** Returns a ballot above every one that this node has used or seen, so that no ballot is used twice. */
   nextBallot(): Ballot {
-    const { kiosk, incarnation, priority } = this.config.self;
-    return { round: this.highestRound + 1, priority, kiosk, incarnation };
+    const { node, incarnation, priority } = this.config.self;
+    return { round: this.highestRound + 1, priority, node, incarnation };
   }
 
   /** Whether this node knows slot 1. It does not vote before that. */
@@ -142,12 +142,12 @@ export class Core {
   /** Writes the commit index to the journal. */
   saveCommitIndex(): Lsn {
     this.savedCommitIndex = this.log.commitIndex;
-    return this.write({ t: 'chosen', slot: this.log.commitIndex });
+    return this.write({ t: 'commit', commitIndex: this.log.commitIndex });
   }
 
   /** Tells a peer to campaign at once. This node must be the leader. */
-  sendHandOver(kiosk: KioskId): void {
-    this.out.send(kiosk, { t: 'hand-over', ballot: this.promised, chosen: this.log.commitIndex });
+  sendHandOver(node: NodeId): void {
+    this.out.send(node, { t: 'hand-over', ballot: this.promised, commitIndex: this.log.commitIndex });
   }
 
   /**
@@ -182,7 +182,7 @@ export class Core {
    * beyond such a slot, so that the transport can judge the sender anew before it takes any more on that sender's word.
    */
   affectsPeers(slot: Slot): boolean {
-    return slot === this.log.configurations.newest?.from || this.config.affectsPeers(this.log.get(slot)!.value);
+    return slot === this.log.configurations.newest?.fromSlot || this.config.affectsPeers(this.log.get(slot)!.value);
   }
 
   /** Whether this incarnation was a member and no longer is. */
@@ -196,9 +196,9 @@ export class Core {
 
   /** Whether the newest configuration names another incarnation of this node. If so, this node cannot vote until it is readmitted. */
   get hasLostData(): boolean {
-    const { kiosk, incarnation } = this.config.self;
+    const { node, incarnation } = this.config.self;
     const members = this.log.configurations.newest?.members ?? [];
-    return members.some((member) => member.kiosk === kiosk && member.incarnation !== incarnation);
+    return members.some((member) => member.node === node && member.incarnation !== incarnation);
   }
 }
 
@@ -366,17 +366,17 @@ export class Output {
   }
 
   /** Sends a message without waiting for the disk. Votes must never be sent this way. */
-  send(to: KioskId, message: Message): void {
+  send(to: NodeId, message: Message): void {
     this.messages.push({ to, message, afterLsn: 0 });
   }
 
   /** Sends a message once all records written so far are on disk. Votes are sent this way. */
-  sendAfterWrites(to: KioskId, message: Message): void {
+  sendAfterWrites(to: NodeId, message: Message): void {
     this.messages.push({ to, message, afterLsn: this.newestLsn });
   }
 
   /** Sends a message once all records up to `lsn` are on disk. */
-  sendAfter(lsn: Lsn, to: KioskId, message: Message): void {
+  sendAfter(lsn: Lsn, to: NodeId, message: Message): void {
     this.messages.push({ to, message, afterLsn: lsn });
   }
 

@@ -21,7 +21,7 @@ class Node {
   private readonly proposals: Value<Counter>[] = [];
 
   constructor(readonly id: number) {
-    this.self = { kiosk: id, incarnation: `disk-${id}`, name: `node ${id}`, host: 'localhost', port: id, priority: 0 };
+    this.self = { node: id, incarnation: `disk-${id}`, name: `node ${id}`, host: 'localhost', port: id, priority: 0 };
     const nextProposal = () => (this.proposals.length > 0 ? { value: this.proposals.shift()! } : null);
     this.replica = new Replica<Counter>({ self: this.self, initialMembers: [1, 2, 3], firstRound: 0, random: () => id / 10, nextProposal });
     for (const other of nodes.values()) {
@@ -50,7 +50,7 @@ class Node {
 
   crash(): void {
     nodes.delete(this.id);
-    for (const other of nodes.values()) other.step({ type: 'disconnected', kiosk: this.id });
+    for (const other of nodes.values()) other.step({ type: 'disconnected', node: this.id });
   }
 }
 
@@ -83,7 +83,7 @@ test('a counter survives the crash of its leader and a change of members', () =>
   const node4 = new Node(4);
   node2.propose({ kind: 'configuration', members: [node2.self, node3.self, node4.self] });
   expect(settle()).toEqual([11, 11, 11]);
-  expect(node4.replica.view(now).members.map(({ kiosk }) => kiosk)).toEqual([2, 3, 4]);
+  expect(node4.replica.view(now).members.map(({ node }) => node)).toEqual([2, 3, 4]);
 
   // Two of the first three nodes are now gone, but nodes 3 and 4 are a majority of the new members.
   node2.crash();

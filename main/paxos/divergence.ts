@@ -1,7 +1,7 @@
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { NodeId, Slot } from '../../shared/ballot';
 import { isMajority, isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import type { StateHash } from './io';
 import type { PeerStatus } from './messages';
 import { DIVERGENCE_ROUNDS, HASH_INTERVAL_SLOTS, HEARTBEAT_MS } from './timing';
@@ -15,10 +15,10 @@ export type Verdict =
   /** A majority agrees on another state, so this node is wrong and must stop. */
   | { readonly kind: 'wrong'; readonly own: StateHash }
   /** Neither state has a majority yet. The node is suspended until more members report their hashes or the peers in `by` disconnect. */
-  | { readonly kind: 'disputed'; readonly by: readonly KioskId[] };
+  | { readonly kind: 'disputed'; readonly by: readonly NodeId[] };
 
 interface PeerHash {
-  readonly kiosk: KioskId;
+  readonly node: NodeId;
   readonly slot: Slot;
   readonly hash: string;
   readonly matchesOwn: boolean;
@@ -38,13 +38,13 @@ export class DivergenceCheck {
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
   ) {}
 
   onApplied(slot: Slot, hash: string): void {
     if (slot % HASH_INTERVAL_SLOTS !== 0) return;
     this.localHashes.set(slot, hash);
-    this.election.stateHash = { slot, hash };
+    this.heartbeats.stateHash = { slot, hash };
     if (this.localHashes.size > HASHES_KEPT) this.localHashes.delete(this.localHashes.keys().next().value!);
   }
 
@@ -53,7 +53,7 @@ export class DivergenceCheck {
     const { slot, hash } = status.hash;
     const localHash = this.localHashes.get(slot);
     if (localHash === undefined) return;
-    this.peerHashes.set(voterKey(from), { kiosk: from.kiosk, slot, hash, matchesOwn: localHash === hash });
+    this.peerHashes.set(voterKey(from), { node: from.node, slot, hash, matchesOwn: localHash === hash });
     this.updateHasMismatch();
   }
 
@@ -84,8 +84,8 @@ export class DivergenceCheck {
       else if (slot >= firstMismatchSlot) agreeingVoters.add(voter);
     }
     for (const side of votersByState.values())
-      if (isMajority(voters, side)) return { kind: 'wrong', own: this.election.stateHash ?? { slot: 0, hash: 'none' } };
-    const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.matchesOwn === false).map(({ kiosk }) => kiosk);
+      if (isMajority(voters, side)) return { kind: 'wrong', own: this.heartbeats.stateHash ?? { slot: 0, hash: 'none' } };
+    const dissenters = voters.filter((member) => this.peerHashes.get(voterKey(member))?.matchesOwn === false).map(({ node }) => node);
     if (isMajority(voters, agreeingVoters) || dissenters.length === 0 || !isMember(voters, config.self)) return null;
     this.mismatchSince ??= now;
     // Wait a few rounds before suspending, because the remaining members may be about to give one side a majority.

@@ -13,7 +13,7 @@ export interface Contender {
 
 /** Orders contenders by fitness, then by the highest priority, then by the lowest id. */
 export function compareContenders(a: Contender, b: Contender): number {
-  return compareFitness(a.status, b.status) || b.peer.priority - a.peer.priority || a.peer.kiosk - b.peer.kiosk;
+  return compareFitness(a.status, b.status) || b.peer.priority - a.peer.priority || a.peer.node - b.peer.node;
 }
 
 /**

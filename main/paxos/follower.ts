@@ -1,7 +1,7 @@
 import { isMajority, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
 import { compareContenders } from './fitness';
+import type { Heartbeats } from './heartbeats';
 import {
   CAMPAIGN_BACKOFF_MAX_MS,
   CAMPAIGN_BACKOFF_MS,
@@ -27,7 +27,7 @@ export class Follower {
   /** @param failedCampaigns how many of this node's campaigns in a row have timed out */
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
     public failedCampaigns = 0,
   ) {}
 
@@ -53,37 +53,37 @@ export class Follower {
 
   /** Reports whether this node should campaign now. It runs after every step, and returns early while the leader is healthy. */
   shouldCampaign(): boolean {
-    const { core, election } = this;
+    const { core, heartbeats } = this;
     if (!this.mayCampaign) return false;
-    if (election.isContent) {
+    if (heartbeats.hasFitLeader) {
       this.leaderless = null;
       this.failedCampaigns = 0;
       return false;
     }
     if (core.now < this.earliestCampaignAt) return false;
     if (this.leaderless === null) {
-      election.onActivity();
-      this.leaderless = { since: core.now, round: election.startRound() };
+      heartbeats.onActivity();
+      this.leaderless = { since: core.now, round: heartbeats.startRound() };
     }
-    if (!election.reachesMajority()) return false;
+    if (!heartbeats.reachesMajority()) return false;
 
     // Give the peers that still seem alive a moment to respond to the new round. Responses to earlier rounds don't count, because they may
     // date from before the leader was lost.
     const { since, round } = this.leaderless;
-    const roundTripMs = election.measureMajority(({ roundTrip }) => roundTrip.timeoutMs);
-    const unfitLeader = election.isLeaderUnfit ? election.leaderNeighbour() : null;
-    const asked = election.allNeighbours().filter((neighbour) => neighbour !== unfitLeader);
-    const isAwaited = asked.some((neighbour) => neighbour.lastRound < round && !election.isSuspected(neighbour));
+    const roundTripMs = heartbeats.measureMajority(({ roundTrip }) => roundTrip.timeoutMs);
+    const unfitLeader = heartbeats.isLeaderUnfit ? heartbeats.leaderNeighbour() : null;
+    const asked = heartbeats.allNeighbours().filter((neighbour) => neighbour !== unfitLeader);
+    const isAwaited = asked.some((neighbour) => neighbour.lastRound < round && !heartbeats.isSuspected(neighbour));
     if (isAwaited && core.now - since < Math.max(HEARTBEAT_MS, roundTripMs)) return false;
-    const responders = asked.filter((neighbour) => neighbour.lastRound >= round && election.isReachable(neighbour));
-    if (responders.some(({ status }) => status?.content === true)) return false;
+    const responders = asked.filter((neighbour) => neighbour.lastRound >= round && heartbeats.isReachable(neighbour));
+    if (responders.some(({ status }) => status?.hasFitLeader === true)) return false;
     if (!isMajority(core.voters, new Set([core.config.self, ...responders.map(({ peer }) => peer)].map(voterKey)))) return false;
 
     // The best contender goes first. A less fit one leaves time for a whole campaign: it may be the last to hear of the winner, and would
     // then depose it.
-    const self = { peer: core.config.self, status: election.fitness() };
-    const rank = election.listContenders(responders).filter((other) => compareContenders(other, self) < 0).length;
-    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (election.isOutrankedBy(responders) ? CAMPAIGN_TIMEOUT_MS : 0);
+    const self = { peer: core.config.self, status: heartbeats.fitness() };
+    const rank = heartbeats.listContenders(responders).filter((other) => compareContenders(other, self) < 0).length;
+    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (heartbeats.isOutrankedBy(responders) ? CAMPAIGN_TIMEOUT_MS : 0);
     return core.now - since >= waitMs;
   }
 }

@@ -1,5 +1,5 @@
 /** What goes into a replica through `step`, and what comes out of it through `takeReady`. */
-import type { Ballot, KioskId, Slot } from '../../shared/ballot';
+import type { Ballot, NodeId, Slot } from '../../shared/ballot';
 import type { MembershipEntry } from './configurations';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { Message } from './messages';
@@ -36,13 +36,13 @@ export interface StateSummary {
 export interface Proposal<A extends App = AnyApp> {
   readonly value: Value<A>;
   /** The nodes that must be told at once when the value is committed. The default is all. */
-  readonly waiting?: readonly KioskId[] | undefined;
+  readonly waiting?: readonly NodeId[] | undefined;
 }
 
 /** Where a node sends what is meant for the leader. */
 export interface Route {
   /** The node itself if it leads, and otherwise the leader or a peer that reaches the leader. */
-  readonly via: KioskId;
+  readonly via: NodeId;
   readonly isLeader: boolean;
   /** The round that `via` has promised. */
   readonly round: number;
@@ -53,12 +53,12 @@ export type Input<A extends App = AnyApp> =
   | { readonly type: 'tick' }
   /** A link to a peer has opened. There is at most one link per peer, and messages from a peer without a link are ignored. */
   | { readonly type: 'connected'; readonly peer: Peer }
-  | { readonly type: 'disconnected'; readonly kiosk: KioskId }
+  | { readonly type: 'disconnected'; readonly node: NodeId }
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message<A> }
   /** Asks for a read index, which will appear in `Ready.reads`. Ask again if it does not, or if `Replica.route` changes. */
   | { readonly type: 'read'; readonly id: ReadId }
   /** Makes a leader transfer the leadership. */
-  | { readonly type: 'hand-over'; readonly to: KioskId }
+  | { readonly type: 'hand-over'; readonly to: NodeId }
   /** Adds a record of the application to `Ready.writes`. A deferred one waits for the next write or tick, which may save a sync. */
   | { readonly type: 'write'; readonly record: A['record']; readonly isDeferred: boolean }
   /** All journal records up to and including `lsn` are on disk. */
@@ -122,7 +122,7 @@ export interface WriteRequest<A extends App = AnyApp> {
 }
 
 export interface Envelope<A extends App = AnyApp> {
-  readonly to: KioskId;
+  readonly to: NodeId;
   readonly message: Message<A>;
   /** The message may be sent once all journal records up to this LSN are on disk. 0 means that it may be sent immediately. */
   readonly afterLsn: Lsn;
@@ -130,7 +130,7 @@ export interface Envelope<A extends App = AnyApp> {
 
 /** Evidence of lost votes: `peer` has seen this node vote in a higher ballot or slot than this node's disk shows. */
 export interface Amnesia {
-  readonly peer: KioskId;
+  readonly peer: NodeId;
   readonly observed: { readonly ballot: Ballot; readonly slot: Slot };
   readonly stored: { readonly ballot: Ballot; readonly slot: Slot };
 }

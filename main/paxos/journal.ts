@@ -1,26 +1,32 @@
 /** The journal: what a replica writes to disk. `replay.ts` rebuilds the replica's state from it after a restart. */
 import { z } from 'zod';
-import { type Ballot, ballotSchema, incarnationSchema, kioskIdSchema, type Slot, slotSchema } from '../../shared/ballot';
+import { type Ballot, ballotSchema, incarnationSchema, nodeIdSchema, type Slot, slotSchema } from '../../shared/ballot';
 import type { AnyApp, App, AppSchemas, Identity, Snapshot } from './values';
 
-/** Returns the schema of journal records. As on the wire, `chosen` is a commit index and `founding` is the bootstrap entry. */
+/** Returns the schema of journal records. */
 export function createRecordSchema<A extends App>(app: AppSchemas<A>) {
   const { value } = app;
   return z.discriminatedUnion('t', [
     /** This node has signed a bootstrap entry. An incarnation never signs a second one. */
-    z.strictObject({ t: z.literal('sign'), founding: app.bootstrap }),
+    z.strictObject({ t: z.literal('sign'), bootstrap: app.bootstrap }),
     /** This node will not vote in a lower ballot. A candidate also writes this for its own ballot before it sends Prepare. */
     z.strictObject({ t: z.literal('promise'), ballot: ballotSchema }),
     /** This node has accepted a value, which implies a promise of the ballot. The record also notes the current commit index. */
-    z.strictObject({ t: z.literal('accept'), slot: slotSchema, ballot: ballotSchema, value, chosen: slotSchema }),
+    z.strictObject({ t: z.literal('accept'), slot: slotSchema, ballot: ballotSchema, value, commitIndex: slotSchema }),
     /** This node has learned a committed entry from a peer. That is not a vote and implies no promise. */
     z.strictObject({ t: z.literal('learn'), slot: slotSchema, ballot: ballotSchema, value }),
     /** The commit index has reached this slot. */
-    z.strictObject({ t: z.literal('chosen'), slot: slotSchema }),
+    z.strictObject({ t: z.literal('commit'), commitIndex: slotSchema }),
     /** This node has begun to fetch the log with this `LogId`. It must not switch to another fork of the log, even after a restart. */
     z.strictObject({ t: z.literal('follow'), generation: z.int().min(1), recovery: z.string().max(80) }),
     /** The highest vote that this node has seen from a peer; see `observedVotes.ts`. */
-    z.strictObject({ t: z.literal('peer'), kiosk: kioskIdSchema, incarnation: incarnationSchema, ballot: ballotSchema, slot: slotSchema }),
+    z.strictObject({
+      t: z.literal('observed-vote'),
+      node: nodeIdSchema,
+      incarnation: incarnationSchema,
+      ballot: ballotSchema,
+      slot: slotSchema,
+    }),
   ]);
 }
 export type JournalRecord<A extends App = AnyApp> = z.infer<ReturnType<typeof createRecordSchema<A>>> | A['record'];

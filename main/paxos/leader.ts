@@ -1,10 +1,10 @@
-import { type Ballot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
+import { type Ballot, isSameBallot, type NodeId, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { Announcer } from './announcer';
 import { Barrier } from './barrier';
 import { type Configuration, isMajority, isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import type { Lsn, Proposal } from './io';
 import { entryBytes, type Message, type MessageOf } from './messages';
 import type { Promises } from './promises';
@@ -37,16 +37,16 @@ export class Leader {
   /** Since when slots have been in flight without a commit, as a reading of `Health.runningMs`. */
   private waiting: { readonly since: Millis; readonly commitIndex: Slot } | null = null;
   /** The target of a leadership transfer, and the time at which it was told to campaign. */
-  private successor: { readonly kiosk: KioskId; askedAt: Millis | null } | null = null;
+  private successor: { readonly node: NodeId; askedAt: Millis | null } | null = null;
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
     readonly promises: Promises,
   ) {
     this.ballot = promises.ballot;
     this.nextSlot = core.log.commitIndex + 1;
-    this.announcer = new Announcer(core, election, this.ballot);
+    this.announcer = new Announcer(core, heartbeats, this.ballot);
   }
 
   /** Counts this node's own votes, and proposes in the next slots as far as it may. It runs after every step. */
@@ -66,9 +66,9 @@ export class Leader {
       this.skipChosenSlots();
     }
     this.advanceHandOver();
-    const recipients = new Set(proposed.flatMap(({ slot }) => core.electorate(slot).map(({ kiosk }) => kiosk)));
+    const recipients = new Set(proposed.flatMap(({ slot }) => core.electorate(slot).map(({ node }) => node)));
     this.sendAccepts(recipients, proposed);
-    for (const kiosk of recipients) this.announcer.onAcceptSent(kiosk);
+    for (const node of recipients) this.announcer.onAcceptSent(node);
     this.announcer.advance();
     const { commitIndex } = core.log;
     if (this.isIdle) this.waiting = null;
@@ -83,7 +83,7 @@ export class Leader {
     const { core } = this;
     if (!core.isWithinWindow(slot) || !this.promises.hasMajorityOf(core.electorate(slot))) return false;
     const configuration = core.log.configurations.findForSlot(slot)!;
-    if (core.log.commitIndex >= configuration.from) return true;
+    if (core.log.commitIndex >= configuration.fromSlot) return true;
     return isMember(configuration.members, core.config.self) && this.hasPassedBarrier(configuration);
   }
 
@@ -98,7 +98,7 @@ export class Leader {
       return proposal;
     }
     // A new configuration must come into force even if no commands arrive, so fill the log with no-ops up to and including its first slot.
-    return slot <= log.configurations.newest!.from ? { value: NO_OP } : null;
+    return slot <= log.configurations.newest!.fromSlot ? { value: NO_OP } : null;
   }
 
   /** Phase 2a at this node, which also votes for its own proposal. */
@@ -106,7 +106,7 @@ export class Leader {
     const { core, ballot } = this;
     invariant(isSameBallot(core.promised, ballot), `a leader proposes in ${ballot.round} after it promised ${core.promised.round}`);
     core.log.put(slot, ballot, value);
-    const ownLsn = core.write({ t: 'accept', slot, ballot, value, chosen: core.log.commitIndex });
+    const ownLsn = core.write({ t: 'accept', slot, ballot, value, commitIndex: core.log.commitIndex });
     const proposal: InFlight = { slot, value, voters: new Set(), ownLsn, proposedAt: core.now, sentAt: core.now };
     this.inFlight.set(slot, proposal);
     this.lastProposedAt = core.now;
@@ -161,7 +161,7 @@ export class Leader {
   /** How long this leader's slots have been waiting without a commit if that is too long, and otherwise 0. */
   get overdueMs(): Millis {
     const ms = this.waiting === null ? 0 : this.core.health.runningMs - this.waiting.since;
-    return this.election.isOverdue(ms, STALL_MS) ? ms : 0;
+    return this.heartbeats.isOverdue(ms, STALL_MS) ? ms : 0;
   }
 
   /** Reports whether any value that is proposed but not yet applied satisfies the predicate. */
@@ -176,32 +176,32 @@ export class Leader {
   /** Whether a configuration is proposed or committed, but not yet in force. No other may be proposed meanwhile. */
   get isChangePending(): boolean {
     const { log } = this.core;
-    if (log.commitIndex < log.configurations.newest!.from) return true;
+    if (log.commitIndex < log.configurations.newest!.fromSlot) return true;
     // Scan all uncommitted slots, not just `inFlight`. A slot that is chosen out of order has left `inFlight`, but is not yet committed.
     return [...log.range(log.commitIndex + 1, this.nextSlot - 1)].some(({ value }) => value.kind === 'configuration');
   }
 
   private advanceBarrier(): void {
-    const { core, election, ballot } = this;
+    const { core, heartbeats, ballot } = this;
     const configuration = core.log.configurations.newest!;
-    if (core.log.commitIndex !== configuration.from - 1) return;
-    if (this.barrier?.configuration !== configuration) this.barrier = new Barrier(core, election, ballot, configuration);
+    if (core.log.commitIndex !== configuration.fromSlot - 1) return;
+    if (this.barrier?.configuration !== configuration) this.barrier = new Barrier(core, heartbeats, ballot, configuration);
     this.barrier.advance();
   }
 
-  onBarrierAck(from: Identity, message: MessageOf<'held'>): void {
+  onBarrierAck(from: Identity, message: MessageOf<'barrier-ack'>): void {
     this.barrier?.onAck(from, message);
   }
 
   private hasPassedBarrier(configuration: Configuration): boolean {
-    return this.core.applied >= configuration.from - 1 && this.barrier?.configuration === configuration && this.barrier.isPassed;
+    return this.core.applied >= configuration.fromSlot - 1 && this.barrier?.configuration === configuration && this.barrier.isPassed;
   }
 
   /** Whether this leader has been removed, and the new members can do without it. */
   get isRemovalComplete(): boolean {
     const { log, isVoter } = this.core;
     const configuration = log.configurations.findForSlot(log.commitIndex + 1)!;
-    return !isVoter && (log.commitIndex >= configuration.from || this.hasPassedBarrier(configuration));
+    return !isVoter && (log.commitIndex >= configuration.fromSlot || this.hasPassedBarrier(configuration));
   }
 
   /**
@@ -209,44 +209,44 @@ export class Leader {
    * committed. If the target does not take over in time, the leader resumes (Ongaro, "Consensus: Bridging Theory and Practice", section
    * 3.10).
    */
-  handOverTo(kiosk: KioskId): void {
-    this.successor = { kiosk, askedAt: null };
+  handOverTo(node: NodeId): void {
+    this.successor = { node, askedAt: null };
   }
 
   private advanceHandOver(): void {
     const { successor, core } = this;
     if (successor === null) return;
     if (successor.askedAt !== null) {
-      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.election.estimateRoundTrip(successor.kiosk).timeoutMs)
+      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.heartbeats.estimateRoundTrip(successor.node).timeoutMs)
         this.successor = null;
       return;
     }
     if (!this.isIdle || core.log.commitIndex + 1 < this.nextSlot) return;
     successor.askedAt = core.now;
-    core.sendHandOver(successor.kiosk);
+    core.sendHandOver(successor.node);
   }
 
   /** Resends the slots in flight to a peer that has reconnected. */
-  onConnected(kiosk: KioskId): void {
-    this.sendAccepts([kiosk], [...this.inFlight.values()]);
+  onConnected(node: NodeId): void {
+    this.sendAccepts([node], [...this.inFlight.values()]);
   }
 
   /** Resends overdue Accepts. */
   tick(): void {
     const { now } = this.core;
-    const { resendMs } = this.election;
+    const { resendMs } = this.heartbeats;
     this.announcer.tick();
     for (const proposal of this.inFlight.values()) {
       // Back off, because the votes may be late only because the link is congested.
       if (now - proposal.sentAt < Math.max(resendMs, Math.min(RESEND_MAX_MS, proposal.sentAt - proposal.proposedAt))) continue;
       proposal.sentAt = now;
       const silentMembers = this.core.electorate(proposal.slot).filter((member) => !proposal.voters.has(voterKey(member)));
-      for (const { kiosk } of silentMembers) this.sendAccepts([kiosk], [proposal]);
+      for (const { node } of silentMembers) this.sendAccepts([node], [proposal]);
     }
   }
 
   /** Sends the proposals to those of the nodes that are connected, in messages of about `pageBytes`. */
-  private sendAccepts(kiosks: Iterable<KioskId>, proposals: readonly InFlight[]): void {
+  private sendAccepts(nodes: Iterable<NodeId>, proposals: readonly InFlight[]): void {
     if (proposals.length === 0) return;
     const { log, config, out } = this.core;
     const pages: { slot: Slot; value: Value }[][] = [[]];
@@ -260,7 +260,7 @@ export class Leader {
       pages.at(-1)!.push({ slot, value });
       bytes += size;
     }
-    const messages = pages.map((entries): Message => ({ t: 'accept', ballot: this.ballot, chosen: log.commitIndex, entries }));
-    for (const kiosk of kiosks) if (this.election.neighbour(kiosk) !== undefined) for (const message of messages) out.send(kiosk, message);
+    const messages = pages.map((entries): Message => ({ t: 'accept', ballot: this.ballot, commitIndex: log.commitIndex, entries }));
+    for (const node of nodes) if (this.heartbeats.neighbour(node) !== undefined) for (const message of messages) out.send(node, message);
   }
 }

@@ -3,12 +3,9 @@
  *
  * The two phases are those of Lamport, "Paxos Made Simple", extended to many slots as in van Renesse and Altinbuken, "Paxos Made
  * Moderately Complex". Heartbeats follow Ng, Haridi and Carbone, "Omni-Paxos" (EuroSys 2023), section 5.
- *
- * A few keys on the wire are older than the terms in the code: `chosen` is a commit index, `hold` and `held` are the barrier and its
- * acknowledgement, `founding` is the bootstrap entry, and `content` means that the sender has a healthy leader.
  */
 import { z } from 'zod';
-import { ballotSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { ballotSchema, nodeIdSchema, slotSchema } from '../../shared/ballot';
 import { PAGE_ENTRIES_MAX } from './timing';
 import { type AnyApp, type App, type AppSchemas, type Entry, SNAPSHOT_PART_BYTES, type Value } from './values';
 
@@ -24,15 +21,15 @@ const statusSchema = z.object({
   /** Whether the node passes new commands into the log: it is the leader and accepts them, or it reaches such a leader directly. */
   serves: z.boolean(),
   /** The peer through which the node reaches the leader, if it does not reach the leader directly. */
-  relay: kioskIdSchema.optional(),
+  relay: nodeIdSchema.optional(),
   /** Whether the node reaches a majority of the members, counting itself ("quorum-connected" in Omni-Paxos). */
-  connected: z.boolean(),
-  /** Whether the node has a healthy leader and therefore wants no election. */
-  content: z.boolean(),
+  reachesMajority: z.boolean(),
+  /** Whether the node has a leader that is healthy and fit, and therefore wants no election. */
+  hasFitLeader: z.boolean(),
   /** The time since the last activity in the cluster, as far as this node knows. */
   quietMs: z.int().min(0),
   /** The node's commit index. */
-  chosen: slotSchema,
+  commitIndex: slotSchema,
   applied: slotSchema,
   /** The current command version of the node's log. */
   version: z.int().min(0),
@@ -53,7 +50,7 @@ const statusSchema = z.object({
   /** Whether the node's wall clock is far from the cluster time. */
   wrongClock: z.boolean(),
   /** The peers that the node reaches. Paxos does not use this; it only passes it on to the application. */
-  reaches: z.array(kioskIdSchema).max(255),
+  reaches: z.array(nodeIdSchema).max(255),
   /** The node's state hash at the last applied slot that is a multiple of HASH_INTERVAL_SLOTS. */
   hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
 });
@@ -68,22 +65,29 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
   const entries = z.array(z.strictObject({ slot: slotSchema, ballot: ballotSchema, value }));
   return z.discriminatedUnion('t', [
     /** Starts a heartbeat round. A routine ping has no status, because the peer gets that in response to its own pings. */
-    z.object({ t: z.literal('ping'), round: z.int().min(0), status: statusSchema.optional() }),
+    z.object({ t: z.literal('ping'), heartbeatRound: z.int().min(0), status: statusSchema.optional() }),
     /** The response to a ping, which proves that the link works in both directions. */
-    z.object({ t: z.literal('pong'), round: z.int().min(0), status: statusSchema }),
-    /** Phase 1a, for all slots from `from` on. */
-    z.object({ t: z.literal('prepare'), ballot: ballotSchema, from: slotSchema }),
+    z.object({ t: z.literal('pong'), heartbeatRound: z.int().min(0), status: statusSchema }),
+    /** Phase 1a, for all slots from `fromSlot` on. */
+    z.object({ t: z.literal('prepare'), ballot: ballotSchema, fromSlot: slotSchema }),
     /**
-     * Phase 1b: the entries that the sender has accepted, starting at slot `from`. Entries that the sender has already committed are
-     * omitted, and the candidate fetches them as log pages. If the entries do not fit into one message, `more` is the slot at which the
+     * Phase 1b: the entries that the sender has accepted, starting at slot `fromSlot`. Entries that the sender has already committed are
+     * omitted, and the candidate fetches them as log pages. If the entries do not fit into one message, `nextSlot` is the slot at which the
      * next Prepare should start.
      */
-    z.object({ t: z.literal('promise'), ballot: ballotSchema, from: slotSchema, chosen: slotSchema, entries, more: slotSchema.optional() }),
+    z.object({
+      t: z.literal('promise'),
+      ballot: ballotSchema,
+      fromSlot: slotSchema,
+      commitIndex: slotSchema,
+      entries,
+      nextSlot: slotSchema.optional(),
+    }),
     /** Phase 2a, for one or more slots. It also carries the leader's commit index, which saves a Commit. */
     z.object({
       t: z.literal('accept'),
       ballot: ballotSchema,
-      chosen: slotSchema,
+      commitIndex: slotSchema,
       entries: z.array(z.strictObject({ slot: slotSchema, value })).min(1),
     }),
     /** Phase 2b: the sender has accepted these slots and written them to disk. */
@@ -91,13 +95,13 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     /** The sender refuses a Prepare or an Accept, because it has promised a higher ballot. */
     z.object({ t: z.literal('reject'), ballot: ballotSchema, promised: ballotSchema }),
     /** The leader of `ballot` announces its commit index. */
-    z.object({ t: z.literal('commit'), ballot: ballotSchema, chosen: slotSchema }),
+    z.object({ t: z.literal('commit'), ballot: ballotSchema, commitIndex: slotSchema }),
     /** Asks a member to write a commit index of at least `slot` to disk. This is the barrier that precedes a new configuration. */
-    z.object({ t: z.literal('hold'), ballot: ballotSchema, slot: slotSchema }),
+    z.object({ t: z.literal('barrier'), ballot: ballotSchema, slot: slotSchema }),
     /** Acknowledges the barrier: the sender has a commit index of at least `slot` on disk. */
-    z.object({ t: z.literal('held'), ballot: ballotSchema, slot: slotSchema }),
-    /** Requests roughly `bytes` bytes of committed entries, starting at `from`. */
-    z.object({ t: z.literal('log-request'), from: slotSchema, bytes: z.int().min(1).max(pageBytes) }),
+    z.object({ t: z.literal('barrier-ack'), ballot: ballotSchema, slot: slotSchema }),
+    /** Requests roughly `bytes` bytes of committed entries, starting at `fromSlot`. */
+    z.object({ t: z.literal('log-request'), fromSlot: slotSchema, bytes: z.int().min(1).max(pageBytes) }),
     /**
      * Consecutive committed entries, with the sender's commit index and `LogId`. If the sender has compacted the requested slot, the
      * page is empty and `base` is the last compacted slot; the receiver then has to fetch a snapshot.
@@ -105,7 +109,7 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     z.object({
       t: z.literal('log-page'),
       entries,
-      chosen: slotSchema,
+      commitIndex: slotSchema,
       base: slotSchema.optional(),
       generation: z.int().min(1),
       recovery: z.string().max(80),
@@ -137,9 +141,9 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     /** The read may be served from the local state as soon as slot `index` is applied. */
     z.object({ t: z.literal('read-index'), id: app.readId, index: slotSchema }),
     /** The sender has signed this bootstrap entry and written it to disk. */
-    z.object({ t: z.literal('sign'), founding: app.bootstrap }),
+    z.object({ t: z.literal('sign'), bootstrap: app.bootstrap }),
     /** The leader asks the receiver to start an election at once, like TimeoutNow in Raft. */
-    z.object({ t: z.literal('hand-over'), ballot: ballotSchema, chosen: slotSchema }),
+    z.object({ t: z.literal('hand-over'), ballot: ballotSchema, commitIndex: slotSchema }),
   ]);
 }
 export type Message<A extends App = AnyApp> = z.infer<ReturnType<typeof createMessageSchema<A>>>;

@@ -1,4 +1,4 @@
-import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { type Ballot, compareBallots, type NodeId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { type VoterKey, voterKey } from './configurations';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { Identity } from './values';
@@ -23,15 +23,15 @@ export class ObservedVotes {
     if (!isHigherBallot && slot <= (previous?.slot ?? 0)) return;
     if (previous !== undefined && !isHigherBallot) previous.slot = slot;
     else {
-      const { kiosk, incarnation } = from;
-      this.votes.set(key, { kiosk, incarnation, ballot: isHigherBallot ? ballot : ZERO_BALLOT, slot: Math.max(slot, previous?.slot ?? 0) });
+      const { node, incarnation } = from;
+      this.votes.set(key, { node, incarnation, ballot: isHigherBallot ? ballot : ZERO_BALLOT, slot: Math.max(slot, previous?.slot ?? 0) });
     }
     this.dirtyKeys.add(key);
   }
 
   /** Returns a journal record for each observed vote that has changed since the last call. */
   takeUnsaved(): JournalRecord[] {
-    const records = [...this.dirtyKeys].map((key): JournalRecord => ({ t: 'peer', ...this.votes.get(key)! }));
+    const records = [...this.dirtyKeys].map((key): JournalRecord => ({ t: 'observed-vote', ...this.votes.get(key)! }));
     this.dirtyKeys.clear();
     return records;
   }
@@ -40,7 +40,7 @@ export class ObservedVotes {
     return [...this.votes.values()];
   }
 
-  forKiosk(kiosk: KioskId): readonly ObservedVote[] {
-    return this.all().flatMap((vote) => (vote.kiosk === kiosk ? [{ ...vote }] : []));
+  forNode(node: NodeId): readonly ObservedVote[] {
+    return this.all().flatMap((vote) => (vote.node === node ? [{ ...vote }] : []));
   }
 }

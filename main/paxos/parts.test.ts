@@ -7,8 +7,8 @@ import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey }
 import type { Core } from './core';
 import { Log } from './core';
 import { DivergenceCheck } from './divergence';
-import type { Election } from './election';
 import { ballot, bootstrap, command, configuration, member, PAGE_BYTES } from './fixtures';
+import type { Heartbeats } from './heartbeats';
 import type { JournalRecord } from './journal';
 import { entryBytes, type PeerStatus, takePage } from './messages';
 import { ObservedVotes } from './observedVotes';
@@ -16,7 +16,7 @@ import { replayJournal } from './replay';
 import { ALPHA, CHUNK_BYTES_MIN, CHUNK_TARGET_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
 
-const ballotArbitrary = fc.record({ round: fc.nat(3), priority: fc.nat(2), kiosk: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
+const ballotArbitrary = fc.record({ round: fc.nat(3), priority: fc.nat(2), node: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
 
 describe('ballots', () => {
   it('are totally ordered', () => {
@@ -29,7 +29,7 @@ describe('ballots', () => {
     );
   });
 
-  it('are shown as round.priority.kiosk', () => {
+  it('are shown as round.priority.node', () => {
     expect(formatBallot(ballot(7, 2))).toBe('7.0.2');
   });
 });
@@ -53,8 +53,8 @@ describe('a majority', () => {
 });
 
 describe('a voter', () => {
-  it('is one incarnation of one kiosk', () => {
-    const keys = [1, 2, 1, 2].map((kiosk) => voterKey(member(kiosk, 'twin00000')));
+  it('is one incarnation of one node', () => {
+    const keys = [1, 2, 1, 2].map((id) => voterKey(member(id, 'twin00000')));
     expect(new Set(keys).size).toBe(2);
     expect(keys[2]).toBe(keys[0]);
     expect(voterKey(member(1, 'other0000'))).not.toBe(keys[0]);
@@ -65,33 +65,33 @@ describe('the votes heard from a peer', () => {
   it('only grow, are saved when they do, and are returned as copies', () => {
     const memory = new ObservedVotes(new Map());
     memory.observe(member(2), ZERO_BALLOT, 0);
-    expect(memory.forKiosk(2)).toHaveLength(0);
+    expect(memory.forNode(2)).toHaveLength(0);
     memory.observe(member(2), ballot(3), 0);
     memory.observe(member(2), ballot(3), 5);
-    const copy = memory.forKiosk(2);
-    expect(copy).toEqual([{ kiosk: 2, incarnation: 'incarnation2', ballot: ballot(3), slot: 5 }]);
-    expect(memory.takeUnsaved()).toMatchObject([{ t: 'peer', slot: 5 }]);
+    const copy = memory.forNode(2);
+    expect(copy).toEqual([{ node: 2, incarnation: 'incarnation2', ballot: ballot(3), slot: 5 }]);
+    expect(memory.takeUnsaved()).toMatchObject([{ t: 'observed-vote', slot: 5 }]);
     memory.observe(member(2), ballot(2), 4);
     expect(memory.takeUnsaved()).toEqual([]);
     memory.observe(member(2), ballot(2), 6);
     memory.observe(member(2), ballot(4), 1);
-    expect(memory.forKiosk(2)).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
+    expect(memory.forNode(2)).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
     expect(memory.takeUnsaved()).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
     expect(copy).toMatchObject([{ ballot: ballot(3), slot: 5 }]);
     memory.observe(member(3), ballot(1), 0);
-    expect(memory.forKiosk(2)).toHaveLength(1);
+    expect(memory.forNode(2)).toHaveLength(1);
     expect(memory.all()).toHaveLength(2);
   });
 });
 
 describe('a state hash that differs from that of a peer', () => {
-  it('blocks a kiosk after a few rounds, unless that peer has gone by then', () => {
+  it('blocks a node after a few rounds, unless that peer has gone by then', () => {
     const [self, peer] = [member(1), member(2)] as const;
     const core = { voters: [self, peer], config: { self }, now: 1_000 };
-    const election = { stateHash: { slot: 64, hash: 'mine' } };
+    const heartbeats = { stateHash: { slot: 64, hash: 'mine' } };
     for (const disconnects of [true, false]) {
       core.now = 1_000;
-      const check = new DivergenceCheck(core as unknown as Core, election as unknown as Election);
+      const check = new DivergenceCheck(core as unknown as Core, heartbeats as unknown as Heartbeats);
       check.onApplied(64, 'mine');
       check.onStatus(peer, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
       expect(check.evaluate()).toBeNull();
@@ -115,7 +115,7 @@ describe('configurations', () => {
     learn(configurations, 5, configuration(1, 2, 3, 4));
     expect(configurations.findForSlot(4 + ALPHA)?.members).toHaveLength(3);
     expect(configurations.findForSlot(5 + ALPHA)?.members).toHaveLength(4);
-    expect(configurations.listFromSlot(6).map(({ from }) => from)).toEqual([1, 5 + ALPHA]);
+    expect(configurations.listFromSlot(6).map(({ fromSlot: from }) => from)).toEqual([1, 5 + ALPHA]);
     expect(configurations.removedFrom(member(3))).toBeNull();
     expect(configurations.removedFrom(member(3, 'another0'))).toBeNull();
     learn(configurations, 30, configuration(1, 2));
@@ -129,7 +129,7 @@ describe('configurations', () => {
     learn(configurations, 1, bootstrap(1));
     learn(configurations, 2, configuration(1, 2));
     learn(configurations, 1 + ALPHA, configuration(1));
-    expect(configurations.newest).toMatchObject({ slot: 2, from: 2 + ALPHA });
+    expect(configurations.newest).toMatchObject({ slot: 2, fromSlot: 2 + ALPHA });
     const membership = { kind: 'configuration', members: [member(1)], generation: 1 } as const;
     expect(() => configurations.add({ ...membership, slot: 1 + ALPHA })).toThrow(/not yet in force/);
     learn(configurations, 2 + ALPHA, configuration(1));
@@ -195,7 +195,7 @@ describe('the replayed journal', () => {
   it('knows the highest promise; an acceptance implies one', () => {
     const records: JournalRecord[] = [
       { t: 'promise', ballot: ballot(3) },
-      { t: 'accept', slot: 2, ballot: ballot(5), value: NO_OP, chosen: 1 },
+      { t: 'accept', slot: 2, ballot: ballot(5), value: NO_OP, commitIndex: 1 },
       { t: 'promise', ballot: ballot(4) },
     ];
     expect(replayJournal([BOOTSTRAP_RECORD, ...records], null, ZERO_BALLOT).promised).toEqual(ballot(5));
@@ -208,7 +208,7 @@ describe('the replayed journal', () => {
       records.push(
         slot % 5 === 0
           ? { t: 'learn', slot, ballot: ballot(slot), value: NO_OP }
-          : { t: 'accept', slot, ballot: ballot(slot), value: NO_OP, chosen: slot - 1 },
+          : { t: 'accept', slot, ballot: ballot(slot), value: NO_OP, commitIndex: slot - 1 },
       );
     }
     let previous = replayJournal([], null, ZERO_BALLOT);

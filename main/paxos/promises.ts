@@ -1,7 +1,7 @@
-import { type Ballot, compareBallots, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type NodeId, type Slot } from '../../shared/ballot';
 import { isMajority, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import type { Lsn } from './io';
 import type { MessageOf } from './messages';
 import type { Millis } from './timing';
@@ -39,7 +39,7 @@ export class Promises {
   /** Phase 1a: promises the ballot at this node, and asks the other members to do the same. */
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
     readonly ballot: Ballot,
   ) {
     const { log } = core;
@@ -101,9 +101,9 @@ export class Promises {
     if (!isSameBallot(message.ballot, this.ballot)) return;
     const previous = this.received.get(voterKey(from)) ?? { receivedBelow: this.firstSlot, commitIndex: 0 };
     // Ignore a page that would leave a gap in the promise. This happens if `onDisconnected` has discarded the earlier pages.
-    if (message.from > previous.receivedBelow) return;
-    const receivedBelow = Math.max(previous.receivedBelow, message.more ?? Number.POSITIVE_INFINITY);
-    this.received.set(voterKey(from), { from, receivedBelow, commitIndex: Math.max(previous.commitIndex, message.chosen) });
+    if (message.fromSlot > previous.receivedBelow) return;
+    const receivedBelow = Math.max(previous.receivedBelow, message.nextSlot ?? Number.POSITIVE_INFINITY);
+    this.received.set(voterKey(from), { from, receivedBelow, commitIndex: Math.max(previous.commitIndex, message.commitIndex) });
     for (const entry of message.entries) this.report(entry);
     if (receivedBelow !== Number.POSITIVE_INFINITY) this.sendPrepare(from);
   }
@@ -113,12 +113,12 @@ export class Promises {
   }
 
   /** Discards a peer's promise if it does not count yet, because the peer can no longer supply what is missing. */
-  onDisconnected(kiosk: KioskId): void {
-    for (const [voter, promise] of this.received) if (promise.from.kiosk === kiosk && !this.counts(promise)) this.received.delete(voter);
+  onDisconnected(node: NodeId): void {
+    for (const [voter, promise] of this.received) if (promise.from.node === node && !this.counts(promise)) this.received.delete(voter);
   }
 
   tick(): void {
-    if (this.core.now - this.preparedAt >= this.election.resendMs) this.sendPrepares();
+    if (this.core.now - this.preparedAt >= this.heartbeats.resendMs) this.sendPrepares();
   }
 
   /** Runs after every step. The members of a new configuration are asked at once, so that they have promised when it comes into force. */
@@ -131,7 +131,7 @@ export class Promises {
   private sendPrepares(): void {
     this.preparedAt = this.core.now;
     this.preparedConfigurationSlot = this.core.log.configurations.newest!.slot;
-    for (const { peer } of this.election.allNeighbours()) if (this.isAwaited(peer)) this.sendPrepare(peer);
+    for (const { peer } of this.heartbeats.allNeighbours()) if (this.isAwaited(peer)) this.sendPrepare(peer);
   }
 
   /** Reports whether a peer decides any uncommitted slot, and has yet to send a promise that counts. */
@@ -145,6 +145,6 @@ export class Promises {
     const from = receivedBelow === Number.POSITIVE_INFINITY ? this.firstSlot : receivedBelow;
     // Send the Prepare only once this node's own promise is on disk. Otherwise the node could crash, use the same ballot again, and propose
     // two different values for one slot in that ballot.
-    this.core.out.sendAfter(this.ownLsn, peer.kiosk, { t: 'prepare', ballot: this.ballot, from });
+    this.core.out.sendAfter(this.ownLsn, peer.node, { t: 'prepare', ballot: this.ballot, fromSlot: from });
   }
 }

@@ -1,7 +1,7 @@
-import { type Ballot, compareBallots, type KioskId, type Slot } from '../../shared/ballot';
+import { type Ballot, compareBallots, type NodeId, type Slot } from '../../shared/ballot';
 import { isMajority, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import type { Leader } from './leader';
 import type { MessageOf } from './messages';
 import type { ReadId } from './values';
@@ -13,7 +13,7 @@ const RELAYED_READS_MAX = 1_000;
 
 interface WaitingRead {
   /** The node that gets the response. */
-  readonly from: KioskId;
+  readonly from: NodeId;
   /** The commit index for this read, and the heartbeat round in which a majority must confirm it. Null until the leader is up to date. */
   confirmation: { readonly index: Slot; readonly round: number } | null;
 }
@@ -27,20 +27,20 @@ export class Reads {
   /** The reads that wait at this node while it leads. */
   private readonly waiting = new Map<ReadId, WaitingRead>();
   /** Maps each relayed read to the node that is waiting for its read index. */
-  private readonly relayed = new Map<ReadId, KioskId>();
+  private readonly relayed = new Map<ReadId, NodeId>();
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
   ) {}
 
   /** Takes a read from this node or a peer one step towards the leader. Without a route, the read is dropped. */
-  onRead(from: KioskId, { id, hops }: Pick<MessageOf<'read'>, 'id' | 'hops'>): void {
+  onRead(from: NodeId, { id, hops }: Pick<MessageOf<'read'>, 'id' | 'hops'>): void {
     const { out, config } = this.core;
-    const route = this.election.findRoute();
+    const route = this.heartbeats.findRoute();
     if (route === null) return;
-    if (route.via === config.self.kiosk) this.waiting.set(id, { from, confirmation: null });
-    else if (from === config.self.kiosk) out.send(route.via, { t: 'read', id, hops });
+    if (route.via === config.self.node) this.waiting.set(id, { from, confirmation: null });
+    else if (from === config.self.node) out.send(route.via, { t: 'read', id, hops });
     else if (route.isLeader && hops < HOPS_MAX) {
       if (this.relayed.size >= RELAYED_READS_MAX) this.relayed.clear();
       this.relayed.set(id, from);
@@ -61,18 +61,18 @@ export class Reads {
 
   /** Starts a heartbeat round for the new reads, and responds to those that a majority has confirmed. It runs after every step. */
   advance(leader: Leader): void {
-    const { core, election, waiting } = this;
+    const { core, heartbeats, waiting } = this;
     if (waiting.size === 0) return;
     const newReads = leader.isUpToDate ? [...waiting.values()].filter(({ confirmation }) => confirmation === null) : [];
     if (newReads.length > 0) {
-      const confirmation = { index: core.log.commitIndex, round: election.startRound() };
+      const confirmation = { index: core.log.commitIndex, round: heartbeats.startRound() };
       for (const read of newReads) read.confirmation = confirmation;
     }
     for (const [id, { from, confirmation }] of waiting) {
       if (confirmation === null || !this.isConfirmed(leader.ballot, confirmation.index, confirmation.round)) continue;
       const { index } = confirmation;
       waiting.delete(id);
-      if (from === core.config.self.kiosk) core.out.confirmRead(id, index);
+      if (from === core.config.self.node) core.out.confirmRead(id, index);
       else {
         leader.announcer.sendTo(from);
         core.out.send(from, { t: 'read-index', id, index });
@@ -85,7 +85,7 @@ export class Reads {
    * an earlier round proves nothing, because it may predate a new leader.
    */
   private isConfirmed(ballot: Ballot, index: Slot, round: number): boolean {
-    const confirming = this.election
+    const confirming = this.heartbeats
       .allNeighbours()
       .filter(({ lastPong }) => lastPong !== null && lastPong.round >= round && compareBallots(lastPong.promised, ballot) <= 0);
     const voters = [this.core.config.self, ...confirming.map(({ peer }) => peer)].map(voterKey);

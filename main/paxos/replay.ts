@@ -26,7 +26,7 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
   for (const record of records) {
     switch (record.t) {
       case 'sign':
-        state.signedBootstrap = record.founding;
+        state.signedBootstrap = record.bootstrap;
         break;
       case 'promise':
         raisePromise(record.ballot);
@@ -34,21 +34,21 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
       case 'accept':
         raisePromise(record.ballot);
         state.log.put(record.slot, record.ballot, record.value);
-        commitIndex = Math.max(commitIndex, record.chosen);
+        commitIndex = Math.max(commitIndex, record.commitIndex);
         break;
       case 'learn':
         // Chosen entries are learned in order, so all slots below this one are chosen too.
         state.log.put(record.slot, record.ballot, record.value);
         commitIndex = Math.max(commitIndex, record.slot);
         break;
-      case 'chosen':
-        commitIndex = Math.max(commitIndex, record.slot);
-        state.savedCommitIndex = Math.max(state.savedCommitIndex, record.slot);
+      case 'commit':
+        commitIndex = Math.max(commitIndex, record.commitIndex);
+        state.savedCommitIndex = Math.max(state.savedCommitIndex, record.commitIndex);
         break;
       case 'follow':
         state.followedLog = { generation: record.generation, recovery: record.recovery };
         break;
-      case 'peer': {
+      case 'observed-vote': {
         const { t: _t, ...vote } = record;
         state.observedVotes.set(voterKey(record), vote);
         break;

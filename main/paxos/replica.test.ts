@@ -4,11 +4,11 @@ import { FIRST_LOG_ID, IDLE_STATUS, peer, TestCluster, type TestReplica } from '
 import { command, PAGE_BYTES } from './fixtures';
 
 /** Starts a cluster and lets it elect a leader. In a cluster of two, `other` is undefined. */
-function elect(initialMembers = [1, 2, 3], kiosks = initialMembers) {
-  const cluster = new TestCluster(initialMembers, kiosks);
+function elect(initialMembers = [1, 2, 3], ids = initialMembers) {
+  const cluster = new TestCluster(initialMembers, ids);
   cluster.run(500);
   const leader = cluster.leader()!;
-  const [follower, other] = initialMembers.filter((kiosk) => kiosk !== leader.kiosk).map((kiosk) => cluster.node(kiosk));
+  const [follower, other] = initialMembers.filter((id) => id !== leader.id).map((id) => cluster.node(id));
   return { cluster, leader, follower: follower!, other: other! };
 }
 
@@ -20,7 +20,7 @@ describe('a replica', () => {
   it('gives up the leadership if its slots get no votes, although every heartbeat says that all is well', () => {
     const { cluster, leader, follower } = elect();
     const deliver = cluster.deliver.bind(cluster);
-    cluster.deliver = (packet) => (packet.from === leader.kiosk && packet.message.t === 'accept' ? undefined : deliver(packet));
+    cluster.deliver = (packet) => (packet.from === leader.id && packet.message.t === 'accept' ? undefined : deliver(packet));
     sell(leader, 'r1');
     cluster.run(1_000);
     expect(cluster.leader()).toBe(leader);
@@ -33,7 +33,7 @@ describe('a replica', () => {
     sell(leader, 'r1');
     cluster.run(500);
     for (const node of [leader, follower, other]) {
-      node.receive(node.kiosk === 1 ? 2 : 1, { t: 'log-request', from: 1, bytes: 2_000 });
+      node.receive(node.id === 1 ? 2 : 1, { t: 'log-request', fromSlot: 1, bytes: 2_000 });
       expect(node.sentMessages('log-page')[0]!.entries).toMatchObject(node.applied);
       expect([node.commands, node.view.bootstrap]).toEqual([['r1'], null]);
     }
@@ -61,7 +61,7 @@ describe('a replica', () => {
     const [ping] = node.sentMessages('ping');
     node.tick(10_000);
     node.receive(2, { ...ping!, t: 'pong', status: IDLE_STATUS });
-    expect(node.replica.heartbeats.estimateRoundTrip(2).timeoutMs).toBe(0);
+    expect(node.replica.peers.estimateRoundTrip(2).timeoutMs).toBe(0);
   });
 
   it('expects responses to be as slow as the slow ones, even if every other one is fast', () => {
@@ -75,7 +75,7 @@ describe('a replica', () => {
       wait(round % 2 === 0 ? 25 : 300);
       node.receive(2, { ...ping, t: 'pong', status: IDLE_STATUS });
     }
-    expect(node.replica.heartbeats.estimateRoundTrip(2).timeoutMs).toBeGreaterThan(300);
+    expect(node.replica.peers.estimateRoundTrip(2).timeoutMs).toBeGreaterThan(300);
   });
 
   it('sends long entries in pages, and marks a promise that continues', () => {
@@ -83,19 +83,19 @@ describe('a replica', () => {
     const slots = [1, 2, 3].map((offset) => leader.view.commitIndex + offset);
     for (const slot of slots) leader.propose(command(`${slot}`.repeat(PAGE_BYTES)));
     cluster.queue.splice(0);
-    leader.step({ type: 'connected', peer: peer(follower.kiosk) });
+    leader.step({ type: 'connected', peer: peer(follower.id) });
     const accepts = leader.sentMessages('accept');
     expect(accepts.map(({ entries }) => entries.map(({ slot }) => slot))).toEqual(slots.map((slot) => [slot]));
-    for (const message of accepts) follower.receive(leader.kiosk, message);
-    const ballot = { ...accepts[0]!.ballot, round: 9, kiosk: other.kiosk, incarnation: `incarnation${other.kiosk}` };
-    for (const from of slots) follower.receive(other.kiosk, { t: 'prepare', ballot, from });
-    expect(follower.sentMessages('promise').map(({ entries, more }) => [entries.map(({ slot }) => slot), more])).toEqual([
+    for (const message of accepts) follower.receive(leader.id, message);
+    const ballot = { ...accepts[0]!.ballot, round: 9, node: other.id, incarnation: `incarnation${other.id}` };
+    for (const from of slots) follower.receive(other.id, { t: 'prepare', ballot, fromSlot: from });
+    expect(follower.sentMessages('promise').map(({ entries, nextSlot: more }) => [entries.map(({ slot }) => slot), more])).toEqual([
       [[slots[0]], slots[1]],
       [[slots[1]], slots[2]],
       [[slots[2]], undefined],
     ]);
     // A follower follows a candidate from its first Prepare on.
-    expect(follower.view).toMatchObject({ role: 'follower', leader: other.kiosk });
+    expect(follower.view).toMatchObject({ role: 'follower', leader: other.id });
   });
 
   it('leads again without touching a slot that was chosen early, and does not resend one that it learned from a page', () => {
@@ -113,7 +113,7 @@ describe('a replica', () => {
     sell(leader, 'third');
     const [third] = leader.sentMessages('accept');
     const entries = third!.entries.map((entry) => ({ ...entry, ballot: third!.ballot }));
-    leader.receive(2, { t: 'log-page', ...FIRST_LOG_ID, entries, chosen: commitIndex + 3 });
+    leader.receive(2, { t: 'log-page', ...FIRST_LOG_ID, entries, commitIndex: commitIndex + 3 });
     cluster.queue.splice(0);
     leader.tick(200);
     expect([leader.commands, leader.sentMessages('accept')]).toEqual([['first', 'second', 'third'], []]);
@@ -126,7 +126,7 @@ describe('a replica', () => {
       sell(leader, `r${n}`);
       cluster.run(25);
     }
-    expect(leader.records.filter(({ t }) => t === 'peer')).toHaveLength(1);
+    expect(leader.records.filter(({ t }) => t === 'observed-vote')).toHaveLength(1);
   });
 
   it('slows down after a minute without use, even if the disk is still busy', () => {
@@ -146,10 +146,15 @@ describe('a replica', () => {
     expect(learner.view.ballot).toEqual(ZERO_BALLOT);
     const oldBallot = leader.view.ballot;
     const slot = learner.view.commitIndex + 1;
-    const newBallot = { ...oldBallot, round: oldBallot.round + 5, kiosk: 2, incarnation: 'incarnation2' };
-    learner.receive(2, { t: 'log-page', ...FIRST_LOG_ID, entries: [{ slot, ballot: newBallot, value: command('newer') }], chosen: slot });
+    const newBallot = { ...oldBallot, round: oldBallot.round + 5, node: 2, incarnation: 'incarnation2' };
+    learner.receive(2, {
+      t: 'log-page',
+      ...FIRST_LOG_ID,
+      entries: [{ slot, ballot: newBallot, value: command('newer') }],
+      commitIndex: slot,
+    });
     // The old leader was cut off when it was replaced, and still proposes its own value.
-    learner.receive(leader.kiosk, { t: 'accept', ballot: oldBallot, chosen: slot - 1, entries: [{ slot, value: command('older') }] });
+    learner.receive(leader.id, { t: 'accept', ballot: oldBallot, commitIndex: slot - 1, entries: [{ slot, value: command('older') }] });
     expect([learner.commands, learner.sentMessages('accepted')]).toEqual([['newer'], []]);
   });
 
@@ -166,11 +171,11 @@ describe('a replica', () => {
       }
       return [...notified].sort();
     };
-    expect(commit('a', [follower.kiosk])).toEqual([follower.kiosk]);
+    expect(commit('a', [follower.id])).toEqual([follower.id]);
     expect([follower.commands, other.commands]).toEqual([['a'], []]);
-    expect(commit('b', [leader.kiosk])).toEqual([]);
+    expect(commit('b', [leader.id])).toEqual([]);
     expect([leader.commands, follower.commands, other.commands]).toEqual([['a', 'b'], ['a'], ['a']]);
-    expect(commit('c')).toEqual([follower.kiosk, other.kiosk]);
+    expect(commit('c')).toEqual([follower.id, other.id]);
     expect(follower.commands).toEqual(['a', 'b', 'c']);
     expect(commit('d', [])).toEqual([]);
     cluster.run(100);
@@ -185,7 +190,7 @@ describe('a replica', () => {
     follower.step({ type: 'write', record, isDeferred: true });
     expect(takeRecords()).toEqual([]);
     sell(leader, 'sold');
-    follower.receive(leader.kiosk, leader.sentMessages('accept')[0]!);
+    follower.receive(leader.id, leader.sentMessages('accept')[0]!);
     expect(takeRecords()).toEqual(['application', 'accept']);
     follower.step({ type: 'write', record, isDeferred: true });
     follower.tick();
@@ -213,11 +218,11 @@ describe('a replica', () => {
 });
 
 describe('a replica whose state differs', () => {
-  /** Makes `corruptKiosk` report wrong state hashes, and sells past slot 64, where the hashes are compared. */
-  function diverge(corruptKiosk: number, stoppedKiosk?: number): TestCluster {
+  /** Makes `corruptNode` report wrong state hashes, and sells past slot 64, where the hashes are compared. */
+  function diverge(corruptId: number, stoppedId?: number): TestCluster {
     const { cluster } = elect();
-    cluster.hash = (kiosk, slot) => (kiosk === corruptKiosk ? 'corrupt' : `state ${slot}`);
-    if (stoppedKiosk !== undefined) cluster.stop(stoppedKiosk);
+    cluster.hash = (id, slot) => (id === corruptId ? 'corrupt' : `state ${slot}`);
+    if (stoppedId !== undefined) cluster.stop(stoppedId);
     for (let sale = 0; sale < 70; sale += 1) {
       sell(cluster.leader() ?? cluster.node(1), `r${sale}`);
       cluster.run(25);
@@ -225,7 +230,7 @@ describe('a replica whose state differs', () => {
     cluster.run(1_000);
     return cluster;
   }
-  const listDivergences = (cluster: TestCluster) => [1, 2, 3].map((kiosk) => cluster.node(kiosk).divergence);
+  const listDivergences = (cluster: TestCluster) => [1, 2, 3].map((id) => cluster.node(id).divergence);
 
   it('stops if a majority has another state, and the others continue', () => {
     const cluster = diverge(2);

@@ -1,19 +1,19 @@
-import { type Ballot, compareBallots, isSameBallot, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type NodeId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { Acceptor } from './acceptor';
 import { Bootstrapper } from './bootstrap';
 import { Candidate } from './candidate';
-import { CatchUp } from './catchUp';
 import { type ReplicaConfig, withDefaults } from './config';
 import type { Configurations, MembershipEntry } from './configurations';
 import { Core } from './core';
 import { DivergenceCheck } from './divergence';
-import { Election } from './election';
 import { Follower } from './follower';
 import type { Health } from './health';
+import { Heartbeats } from './heartbeats';
 import type { Input, LogStart, Ready, Route, StateSummary } from './io';
 import type { JournalRecord, ObservedVote, PersistedState } from './journal';
 import { Leader } from './leader';
+import { Learner } from './learner';
 import type { Message, PeerStatus } from './messages';
 import { Reads } from './reads';
 import { forceRecovery } from './recovery';
@@ -32,7 +32,7 @@ export interface Leadership<A extends App = AnyApp> extends Pick<Leader, 'ballot
 }
 
 /**
- * One node of a Multi-Paxos cluster. It is always an `Acceptor` and a learner (`CatchUp`), and it is in one of three roles:
+ * One node of a Multi-Paxos cluster. It is always an `Acceptor` and a `Learner`, and it is in one of three roles:
  *
  *     Follower --- has no healthy leader ---> Candidate --- a majority promises ---> Leader
  *        ^------------- sees a higher ballot, or has to resign ------------'------------'
@@ -45,19 +45,19 @@ export interface Leadership<A extends App = AnyApp> extends Pick<Leader, 'ballot
  */
 export class Replica<A extends App = AnyApp> {
   private readonly core: Core;
-  private readonly election: Election;
+  private readonly heartbeats: Heartbeats;
   private readonly acceptor: Acceptor;
-  private readonly catchUp: CatchUp;
+  private readonly learner: Learner;
   private readonly bootstrapper: Bootstrapper;
   private readonly reads: Reads;
   private readonly divergence: DivergenceCheck;
   private readonly snapshots: SnapshotExchange;
   private role: Follower | Candidate | Leader;
   /** The peers that have connected since this run started. */
-  private readonly seenPeers = new Set<KioskId>();
+  private readonly seenPeers = new Set<NodeId>();
   /** The last slot that `takeReady` has returned. */
   private lastTakenSlot: Slot = 0;
-  private wasContent = false;
+  private hadFitLeader = false;
   private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
 
   /**
@@ -76,22 +76,22 @@ export class Replica<A extends App = AnyApp> {
     const start = snapshot === null ? null : { slot: snapshot.slot, memberships };
     const durable = replayJournal(records as readonly JournalRecord[], start, promised);
     const core = new Core(withDefaults(config as unknown as ReplicaConfig), durable, summary);
-    const election = new Election(core, () => ({
+    const heartbeats = new Heartbeats(core, () => ({
       claims: this.role.kind !== 'follower',
       serves: this.role.kind === 'leader' && !core.leaving,
       overdueMs: this.role.kind === 'leader' ? this.role.overdueMs : 0,
     }));
     this.core = core;
-    this.election = election;
+    this.heartbeats = heartbeats;
     this.lastTakenSlot = core.log.base;
-    this.role = new Follower(core, election);
+    this.role = new Follower(core, heartbeats);
     this.acceptor = new Acceptor(core);
-    this.snapshots = new SnapshotExchange(core, election);
+    this.snapshots = new SnapshotExchange(core, heartbeats);
     if (snapshot !== null) this.snapshots.offer(snapshot);
-    this.catchUp = new CatchUp(core, election, this.snapshots);
-    this.bootstrapper = new Bootstrapper(core, election);
-    this.reads = new Reads(core, election);
-    this.divergence = new DivergenceCheck(core, election);
+    this.learner = new Learner(core, heartbeats, this.snapshots);
+    this.bootstrapper = new Bootstrapper(core, heartbeats);
+    this.reads = new Reads(core, heartbeats);
+    this.divergence = new DivergenceCheck(core, heartbeats);
   }
 
   /**
@@ -123,8 +123,8 @@ export class Replica<A extends App = AnyApp> {
   }
 
   private handle(input: Input): void {
-    const { core, election, role } = this;
-    if (isActivity(input)) election.onActivity();
+    const { core, heartbeats, role } = this;
+    if (isActivity(input)) heartbeats.onActivity();
     switch (input.type) {
       case 'tick':
         this.tick();
@@ -138,10 +138,10 @@ export class Replica<A extends App = AnyApp> {
         this.onConnected(input);
         return;
       case 'disconnected':
-        this.onDisconnected(input.kiosk);
+        this.onDisconnected(input.node);
         return;
       case 'read':
-        this.reads.onRead(core.config.self.kiosk, { id: input.id, hops: 0 });
+        this.reads.onRead(core.config.self.node, { id: input.id, hops: 0 });
         return;
       case 'hand-over':
         if (role.kind === 'leader') role.handOverTo(input.to);
@@ -176,8 +176,8 @@ export class Replica<A extends App = AnyApp> {
         return;
       }
       case 'slept':
-        election.resetReachability();
-        election.clusterTime.onSlept();
+        heartbeats.resetReachability();
+        heartbeats.clusterTime.onSlept();
         if (role.kind === 'follower') role.onSlept();
         return;
       case 'suspend':
@@ -190,27 +190,27 @@ export class Replica<A extends App = AnyApp> {
   }
 
   private onMessage(from: Identity, message: Message): void {
-    const { core, election, acceptor, catchUp, role } = this;
+    const { core, heartbeats, acceptor, learner, role } = this;
     // Ignore late messages from a closed link or from an earlier incarnation.
-    if (election.findLinkedNeighbour(from) === undefined) return;
+    if (heartbeats.findLinkedNeighbour(from) === undefined) return;
     if (core.isSuspended && message.t !== 'ping' && message.t !== 'pong') return;
     const previousCommitIndex = core.log.commitIndex;
     switch (message.t) {
       case 'prepare':
         core.observedVotes.observe(from, message.ballot, 0);
         // A node does not vote until it knows which cluster it belongs to.
-        if (core.isBootstrapped && acceptor.onPrepare(from, message)) election.onClaim(from, message.t);
+        if (core.isBootstrapped && acceptor.onPrepare(from, message)) heartbeats.onClaim(from, message.t);
         break;
       case 'promise':
         core.observedVotes.observe(from, message.ballot, 0);
         if (role.kind !== 'follower') role.promises.onPromise(from, message);
-        if (message.chosen > core.log.commitIndex) catchUp.requestPage(from.kiosk);
+        if (message.commitIndex > core.log.commitIndex) learner.requestPage(from.node);
         break;
       case 'accept':
-        if (!core.isBootstrapped) catchUp.requestPage(from.kiosk);
+        if (!core.isBootstrapped) learner.requestPage(from.node);
         else if (acceptor.onAccept(from, message)) {
-          election.onClaim(from, message.t);
-          catchUp.onCommit(from, message.ballot, message.chosen);
+          heartbeats.onClaim(from, message.t);
+          learner.onCommit(from, message.ballot, message.commitIndex);
         }
         break;
       case 'accepted':
@@ -221,34 +221,34 @@ export class Replica<A extends App = AnyApp> {
         core.observeBallot(message.promised);
         break;
       case 'commit':
-        catchUp.onCommit(from, message.ballot, message.chosen);
+        learner.onCommit(from, message.ballot, message.commitIndex);
         break;
-      case 'hold':
+      case 'barrier':
         if (core.isBootstrapped) acceptor.onBarrier(from, message);
         break;
-      case 'held':
+      case 'barrier-ack':
         if (role.kind === 'leader') role.onBarrierAck(from, message);
         break;
       case 'hand-over':
-        catchUp.onCommit(from, message.ballot, message.chosen);
-        if (role.kind === 'follower' && role.mayCampaign && isSameBallot(message.ballot, core.promised) && election.reachesMajority())
-          this.role = new Candidate(core, election, role.failedCampaigns);
+        learner.onCommit(from, message.ballot, message.commitIndex);
+        if (role.kind === 'follower' && role.mayCampaign && isSameBallot(message.ballot, core.promised) && heartbeats.reachesMajority())
+          this.role = new Candidate(core, heartbeats, role.failedCampaigns);
         break;
       case 'ping':
-        election.onPing(from, message.round, message.status);
+        heartbeats.onPing(from, message.heartbeatRound, message.status);
         if (message.status !== undefined) this.onStatus(from, message.status);
         break;
       case 'pong':
-        if (!election.onPong(from, message.round, message.status)) return;
+        if (!heartbeats.onPong(from, message.heartbeatRound, message.status)) return;
         this.onStatus(from, message.status);
         break;
       case 'log-request':
         // Send log pages to a non-member only while this node has a leader. A node without a leader may hold an obsolete log from before a
         // forced recovery, and must not spread it. Members are always served, because they may need to catch up in order to elect a leader.
-        if (this.canPropose || core.decidesUncommittedSlot(from)) catchUp.onRequest(from, message);
+        if (this.canPropose || core.decidesUncommittedSlot(from)) learner.onRequest(from, message);
         break;
       case 'log-page':
-        catchUp.onPage(from, message);
+        learner.onPage(from, message);
         break;
       case 'snapshot-request':
         this.snapshots.onRequest(from, message);
@@ -257,13 +257,13 @@ export class Replica<A extends App = AnyApp> {
         this.snapshots.onPage(from, message);
         break;
       case 'read':
-        this.reads.onRead(from.kiosk, message);
+        this.reads.onRead(from.node, message);
         break;
       case 'read-index':
         this.reads.onReadIndex(message);
         break;
       case 'sign':
-        this.bootstrapper.onSign(from, message.founding);
+        this.bootstrapper.onSign(from, message.bootstrap);
         break;
     }
     if (role.kind !== 'follower' && this.endsBallot(role, from, message, previousCommitIndex)) this.becomeFollower();
@@ -271,7 +271,7 @@ export class Replica<A extends App = AnyApp> {
 
   private onStatus(from: Identity, status: PeerStatus): void {
     this.divergence.onStatus(from, status);
-    if (status.claims && status.promised.kiosk === from.kiosk) this.catchUp.onCommit(from, status.promised, status.chosen);
+    if (status.claims && status.promised.node === from.node) this.learner.onCommit(from, status.promised, status.commitIndex);
   }
 
   /** Reports whether the message that was just handled forces a candidate or leader to give up its ballot. */
@@ -301,65 +301,65 @@ export class Replica<A extends App = AnyApp> {
 
   /** Makes all progress that is possible after a step. */
   private advance(): void {
-    const { core, election } = this;
+    const { core, heartbeats } = this;
     this.bootstrapper.advance();
     const verdict = this.divergence.evaluate();
     if (verdict?.kind === 'wrong') core.out.reportDivergence(verdict.own);
     core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     this.resignIfDue();
-    if (this.role.kind === 'follower' && this.role.shouldCampaign()) this.role = new Candidate(core, election, this.role.failedCampaigns);
+    if (this.role.kind === 'follower' && this.role.shouldCampaign()) this.role = new Candidate(core, heartbeats, this.role.failedCampaigns);
     if (this.role.kind === 'candidate') {
       this.role.promises.advance();
       if (this.role.hasWon) {
-        this.role = new Leader(core, election, this.role.promises);
-        election.broadcastStatus();
+        this.role = new Leader(core, heartbeats, this.role.promises);
+        heartbeats.broadcastStatus();
       }
     }
     if (this.role.kind === 'leader') {
       this.role.advance();
       this.reads.advance(this.role);
     }
-    this.catchUp.relayCommits();
-    const { isContent } = election;
+    this.learner.relayCommits();
+    const { hasFitLeader } = heartbeats;
     // Tell the peers at once that this node has lost its leader. They won't campaign as long as this node reports a healthy leader.
-    if (this.wasContent && !isContent) election.broadcastStatus();
-    this.wasContent = isContent;
+    if (this.hadFitLeader && !hasFitLeader) heartbeats.broadcastStatus();
+    this.hadFitLeader = hasFitLeader;
   }
 
   /** Gives up a ballot that is of no use to the cluster. Safety does not depend on this. */
   private resignIfDue(): void {
-    const { core, election, role } = this;
+    const { core, heartbeats, role } = this;
     if (role.kind === 'follower') return;
     const hasTimedOut = role.kind === 'candidate' && role.hasTimedOut;
     // A node that has lost its majority steps down, as with CheckQuorum in etcd/raft.
-    const isStuck = hasTimedOut || core.isSuspended || !election.reachesMajority();
+    const isStuck = hasTimedOut || core.isSuspended || !heartbeats.reachesMajority();
     const isDone = role.kind === 'candidate' ? core.leaving : role.isRemovalComplete || (core.leaving && role.isIdle);
     // An unfit leader does not wait for its slots, because it may be the reason why they are not chosen. Its successor finishes them.
-    if (!isStuck && !isDone && !election.isLeaderUnfit) return;
-    const successor = isStuck ? undefined : election.findSuccessor();
-    if (successor !== undefined) core.sendHandOver(successor.peer.kiosk);
+    if (!isStuck && !isDone && !heartbeats.isLeaderUnfit) return;
+    const successor = isStuck ? undefined : heartbeats.findSuccessor();
+    if (successor !== undefined) core.sendHandOver(successor.peer.node);
     const follower = this.becomeFollower();
     if (hasTimedOut) follower.onCampaignTimedOut();
   }
 
   private becomeFollower(): Follower {
-    const { core, election, role } = this;
+    const { core, heartbeats, role } = this;
     if (role.kind === 'follower') return role;
-    const follower = new Follower(core, election, role.kind === 'candidate' ? role.failedCampaigns : 0);
+    const follower = new Follower(core, heartbeats, role.kind === 'candidate' ? role.failedCampaigns : 0);
     this.role = follower;
     this.reads.onLeadershipLost();
-    election.broadcastStatus();
+    heartbeats.broadcastStatus();
     return follower;
   }
 
   private tick(): void {
     const { core, role } = this;
     core.out.writeDeferred();
-    if (core.health.isProbeDue(this.election.isIdle)) core.write({ t: 'chosen', slot: core.savedCommitIndex });
-    this.election.tick();
+    if (core.health.isProbeDue(this.heartbeats.isIdle)) core.write({ t: 'commit', commitIndex: core.savedCommitIndex });
+    this.heartbeats.tick();
     if (role.kind !== 'follower') role.promises.tick();
     if (role.kind === 'leader') role.tick();
-    this.catchUp.tick();
+    this.learner.tick();
     this.snapshots.tick();
     if (core.now - this.votesSavedAt < SAVE_VOTES_INTERVAL_MS) return;
     this.votesSavedAt = core.now;
@@ -372,27 +372,27 @@ export class Replica<A extends App = AnyApp> {
     // Check that this node has not forgotten a vote that the peer remembers. A peer that connects for the first time since startup can only
     // have seen votes from before the restart. In that case, compare with what was on disk at startup, because newer votes could hide a
     // loss.
-    const stored = this.seenPeers.has(peer.kiosk)
+    const stored = this.seenPeers.has(peer.node)
       ? { ballot: core.promised, slot: Math.max(core.startupState.slot, core.lastVotedSlot) }
       : core.startupState;
-    this.seenPeers.add(peer.kiosk);
+    this.seenPeers.add(peer.node);
     if (observedVote !== null && (compareBallots(observedVote.ballot, stored.ballot) > 0 || observedVote.slot > stored.slot)) {
-      core.out.reportAmnesia({ peer: peer.kiosk, observed: observedVote, stored });
+      core.out.reportAmnesia({ peer: peer.node, observed: observedVote, stored });
       return;
     }
-    this.election.onConnected(peer);
-    this.bootstrapper.onConnected(peer.kiosk);
-    if (role.kind === 'leader') role.onConnected(peer.kiosk);
+    this.heartbeats.onConnected(peer);
+    this.bootstrapper.onConnected(peer.node);
+    if (role.kind === 'leader') role.onConnected(peer.node);
     if (role.kind !== 'follower') role.promises.onConnected(peer);
   }
 
-  private onDisconnected(kiosk: KioskId): void {
-    const neighbour = this.election.neighbour(kiosk);
+  private onDisconnected(node: NodeId): void {
+    const neighbour = this.heartbeats.neighbour(node);
     if (neighbour !== undefined) this.divergence.onDisconnected(neighbour.peer);
-    this.election.onDisconnected(kiosk);
-    if (this.role.kind !== 'follower') this.role.promises.onDisconnected(kiosk);
-    this.catchUp.onDisconnected(kiosk);
-    this.snapshots.onDisconnected(kiosk);
+    this.heartbeats.onDisconnected(node);
+    if (this.role.kind !== 'follower') this.role.promises.onDisconnected(node);
+    this.learner.onDisconnected(node);
+    this.snapshots.onDisconnected(node);
   }
 
   private onApplied({ slot, hash, summary }: Extract<Input, { type: 'applied' }>): void {
@@ -412,7 +412,7 @@ export class Replica<A extends App = AnyApp> {
     this.snapshots.offer(snapshot);
     core.log.compact(Math.max(core.log.base, snapshot.slot - core.config.keptSlots));
     if (core.targetLogId.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.targetLogId });
-    for (const vote of core.observedVotes.all()) core.write({ t: 'peer', ...vote });
+    for (const vote of core.observedVotes.all()) core.write({ t: 'observed-vote', ...vote });
   }
 
   private onSnapshotInstalled(start: LogStart, summary: StateSummary): void {
@@ -428,13 +428,13 @@ export class Replica<A extends App = AnyApp> {
   // The rest is what the application may read.
 
   view(now: Millis): ReplicaView<A> {
-    const { core, election, bootstrapper, catchUp } = this;
-    return buildView({ core, election, bootstrapper, catchUp, role: this.role.kind }, this.canPropose, now) as ReplicaView<A>;
+    const { core, heartbeats, bootstrapper, learner } = this;
+    return buildView({ core, heartbeats, bootstrapper, learner, role: this.role.kind }, this.canPropose, now) as ReplicaView<A>;
   }
 
   /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */
   get tickMs(): Millis {
-    return this.election.tickMs;
+    return this.heartbeats.tickMs;
   }
 
   /** Null unless this node is the leader. */
@@ -444,12 +444,12 @@ export class Replica<A extends App = AnyApp> {
 
   /** Where commands for the leader should go, or null if they would get nowhere. */
   get route(): Route | null {
-    return this.election.findRoute();
+    return this.heartbeats.findRoute();
   }
 
   /** How many slots this node is behind the leader, or 0 if that is normal. */
   get lag(): number {
-    return this.catchUp.lag;
+    return this.learner.lag;
   }
 
   /** Whether this node has caught up and has a route to a leader. The log may be stalled all the same. */
@@ -459,11 +459,11 @@ export class Replica<A extends App = AnyApp> {
 
   /** Whether an election is expected to succeed soon: this node reaches no leader, but it does reach a majority. */
   get isElecting(): boolean {
-    return this.isReady && this.route === null && this.election.reachesMajority();
+    return this.isReady && this.route === null && this.heartbeats.reachesMajority();
   }
 
   private get isReady(): boolean {
-    return this.core.isBootstrapped && !this.core.isSuspended && this.catchUp.lag === 0;
+    return this.core.isBootstrapped && !this.core.isSuspended && this.learner.lag === 0;
   }
 
   get isSuspended(): boolean {
@@ -472,7 +472,7 @@ export class Replica<A extends App = AnyApp> {
 
   /** The time that the members agree on, in milliseconds since 1970; see `clusterTime.ts`. */
   get clusterTime(): number {
-    return this.election.clusterTime.now;
+    return this.heartbeats.clusterTime.now;
   }
 
   get promised(): Ballot {
@@ -493,11 +493,11 @@ export class Replica<A extends App = AnyApp> {
   }
 
   /** What the heartbeats say about the peers. */
-  get heartbeats(): Pick<
-    Election,
+  get peers(): Pick<
+    Heartbeats,
     'neighbour' | 'findLinkedNeighbour' | 'reaches' | 'reachesMajority' | 'isSilent' | 'estimateRoundTrip' | 'leaderVoteMs' | 'isOverdue'
   > {
-    return this.election;
+    return this.heartbeats;
   }
 
   get health(): Readonly<Pick<Health, 'runningMs' | 'diskMs'>> {
@@ -513,8 +513,8 @@ export class Replica<A extends App = AnyApp> {
    * Returns the votes that this node has seen from each incarnation of a peer. The transport sends them to that peer when it connects, and
    * the peer's replica receives them as `Peer.observedVote`.
    */
-  observedVotes(kiosk: KioskId): readonly ObservedVote[] {
-    return this.core.observedVotes.forKiosk(kiosk);
+  observedVotes(node: NodeId): readonly ObservedVote[] {
+    return this.core.observedVotes.forNode(node);
   }
 }
 

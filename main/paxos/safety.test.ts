@@ -6,7 +6,7 @@ import type { JournalRecord } from './journal';
 import { ALPHA } from './timing';
 import { NO_OP, type Value } from './values';
 
-/** Returns the entries of the Accepts that a kiosk has sent to kiosk 2. */
+/** Returns the entries of the Accepts that a node has sent to node 2. */
 function listProposals(node: TestReplica): readonly { readonly slot: number; readonly value: Value }[] {
   return node.network.queue.flatMap(({ to, message }) => (to === 2 && message.t === 'accept' ? message.entries : []));
 }
@@ -14,11 +14,11 @@ function listProposals(node: TestReplica): readonly { readonly slot: number; rea
 /** Returns a log page with slots 2 to 4, each a sale whose id is `prefix` and the slot. */
 function salesPage(chosenIn: ReturnType<typeof ballot>, prefix: string) {
   const entries = [2, 3, 4].map((slot) => ({ slot, ballot: chosenIn, value: command(`${prefix}${slot}`) }));
-  return { t: 'log-page', ...FIRST_LOG_ID, chosen: 4, entries } as const;
+  return { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 4, entries } as const;
 }
 
 describe('what a disk holds', () => {
-  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(3, 2), value: command('own'), chosen: 1 };
+  const acceptRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(3, 2), value: command('own'), commitIndex: 1 };
 
   it.each<[string, number, number, boolean]>([
     ['a higher ballot', 4, 2, true],
@@ -26,24 +26,34 @@ describe('what a disk holds', () => {
     ['nothing more', 3, 2, false],
   ])('counts as lost data only if a peer has heard more: %s', (_, round, slot, hasAmnesia) => {
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptRecord]);
-    const { kiosk, incarnation } = member(1);
-    node.step({ type: 'connected', peer: { ...peer(9), observedVote: { kiosk, incarnation, ballot: ballot(round, 2), slot } } });
+    const { node: id, incarnation } = member(1);
+    node.step({ type: 'connected', peer: { ...peer(9), observedVote: { node: id, incarnation, ballot: ballot(round, 2), slot } } });
     expect(node.hasAmnesia).toBe(hasAmnesia);
   });
 
   it('does not change while a snapshot is being installed, whatever arrives', () => {
-    const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('held'), chosen: 1 };
+    const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('barrier-ack'), commitIndex: 1 };
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptedRecord]);
-    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
+    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 30 });
     node.receive(3, WHOLE_SNAPSHOT_PAGE);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: command('held') }] });
-    node.receive(2, { t: 'commit', ballot: ballot(1, 2), chosen: 2 });
+    node.receive(2, {
+      t: 'log-page',
+      ...FIRST_LOG_ID,
+      commitIndex: 2,
+      entries: [{ slot: 2, ballot: ballot(1, 2), value: command('barrier-ack') }],
+    });
+    node.receive(2, { t: 'commit', ballot: ballot(1, 2), commitIndex: 2 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
   });
 
   it('has no entry above a gap', () => {
     const node = new TestReplica(1);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 3, entries: [{ slot: 3, ballot: ballot(1, 2), value: command('third') }] });
+    node.receive(2, {
+      t: 'log-page',
+      ...FIRST_LOG_ID,
+      commitIndex: 3,
+      entries: [{ slot: 3, ballot: ballot(1, 2), value: command('third') }],
+    });
     expect(node.records).toEqual([]);
   });
 
@@ -52,35 +62,41 @@ describe('what a disk holds', () => {
     const myBallot = node.becomeLeader();
     node.records.splice(0);
     node.step({ type: 'snapshot', snapshot: { slot: 1, hash: 'x', parts: [] } });
-    const { kiosk, incarnation } = member(2);
-    expect(node.records).toMatchObject([{ t: 'peer', kiosk, incarnation, ballot: myBallot, slot: 0 }]);
+    const { node: id, incarnation } = member(2);
+    expect(node.records).toMatchObject([{ t: 'observed-vote', node: id, incarnation, ballot: myBallot, slot: 0 }]);
   });
 });
 
 describe('choosing values, message by message', () => {
   it('the value of the highest ballot is proposed again, even if only one member accepted it', () => {
-    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), chosen: 1 }]);
+    const node = new TestReplica(1, [
+      BOOTSTRAP_RECORD,
+      { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), commitIndex: 1 },
+    ]);
     const myBallot = node.campaign(ballot(5, 3));
     const entries = [
       { slot: 2, ballot: ballot(5, 3), value: command('newer') },
       { slot: 3, ballot: ballot(1, 2), value: command('alone') },
     ];
-    node.receive(3, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
+    node.receive(3, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries });
     expect(listProposals(node)).toEqual(entries.map(({ slot, value }) => ({ slot, value })));
   });
 
   it('nothing is proposed before a majority has promised', () => {
-    const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), chosen: 1 }]);
+    const node = new TestReplica(1, [
+      BOOTSTRAP_RECORD,
+      { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), commitIndex: 1 },
+    ]);
     node.campaign();
     expect(node.sentMessages('accept')).toEqual([]);
   });
 
-  it('a promise that leaves out chosen slots counts only once this kiosk has them', () => {
+  it('a promise that leaves out chosen slots counts only once this node has them', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
-    node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 4, entries: [] });
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 4, entries: [] });
     expect(node.sentMessages('accept')).toEqual([]);
-    expect(node.sentMessages('log-request').at(-1)).toMatchObject({ t: 'log-request', from: 2 });
+    expect(node.sentMessages('log-request').at(-1)).toMatchObject({ t: 'log-request', fromSlot: 2 });
     node.receive(2, salesPage(ballot(1, 2), 's'));
     node.propose(command('mine'));
     expect(node.sentMessages('accept').at(-1)?.entries[0]?.slot).toBe(5);
@@ -88,10 +104,10 @@ describe('choosing values, message by message', () => {
 
   it('a value of an old ballot is not applied when the commit index passes it', () => {
     const node = new TestReplica(3, [BOOTSTRAP_RECORD]);
-    node.receive(1, { t: 'accept', ballot: ballot(1, 1), chosen: 1, entries: [{ slot: 2, value: command('ann') }] });
-    node.receive(2, { t: 'commit', ballot: ballot(2, 2), chosen: 4 });
+    node.receive(1, { t: 'accept', ballot: ballot(1, 1), commitIndex: 1, entries: [{ slot: 2, value: command('ann') }] });
+    node.receive(2, { t: 'commit', ballot: ballot(2, 2), commitIndex: 4 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
-    expect(node.sentMessages('log-request')).toMatchObject([{ t: 'log-request', from: 2 }]);
+    expect(node.sentMessages('log-request')).toMatchObject([{ t: 'log-request', fromSlot: 2 }]);
     node.receive(2, salesPage(ballot(2, 2), 'bob'));
     expect(node.applied.map(({ value }) => value).slice(1)).toEqual([command('bob2'), command('bob3'), command('bob4')]);
   });
@@ -99,20 +115,20 @@ describe('choosing values, message by message', () => {
   it('a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
-    // Suppose that kiosk 2 accepts this sale, while a newer leader, kiosk 3, chooses another value for the same slot. Kiosk 9, a learner
+    // Suppose that node 2 accepts this sale, while a newer leader, node 3, chooses another value for the same slot. Node 9, a learner
     // that has promised nothing, then sends that value in a log page.
     node.propose(command('overruled'));
     node.step({ type: 'connected', peer: peer(9) });
     node.network.queue.splice(0);
     const page = [{ slot: 2, ballot: ballot(50, 3), value: command('chosen') }];
-    node.receive(9, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: page });
+    node.receive(9, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 2, entries: page });
     node.tick(25);
     expect(node.applied.at(-1)?.value).toEqual(command('chosen'));
     expect(node.view.role).not.toBe('leader');
-    const commitIndexes = [...node.sentMessages('commit'), ...node.sentMessages('accept')].map(({ chosen }) => chosen);
+    const commitIndexes = [...node.sentMessages('commit'), ...node.sentMessages('accept')].map(({ commitIndex: chosen }) => chosen);
     const statuses = node.sentMessages('ping').flatMap(({ status }) => status ?? []);
     const leaderStatuses = statuses.filter(({ claims, promised }) => claims && promised.round === myBallot.round);
-    expect([...commitIndexes, ...leaderStatuses.map(({ chosen }) => chosen)]).not.toContain(2);
+    expect([...commitIndexes, ...leaderStatuses.map(({ commitIndex: chosen }) => chosen)]).not.toContain(2);
   });
 
   it('a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
@@ -120,7 +136,7 @@ describe('choosing values, message by message', () => {
     node.becomeLeader();
     node.propose(command('overruled'));
     expect(node.view.role).toBe('leader');
-    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
+    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 30 });
     node.receive(3, WHOLE_SNAPSHOT_PAGE);
     expect(node.view.role).not.toBe('leader');
   });
@@ -134,39 +150,42 @@ describe('choosing values, message by message', () => {
   });
 
   it('the accepted ballot never goes back', () => {
-    const node = new TestReplica(3, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: command('bob'), chosen: 1 }]);
-    node.receive(1, { t: 'accept', ballot: ballot(3, 1), chosen: 1, entries: [{ slot: 2, value: command('ann') }] });
+    const node = new TestReplica(3, [
+      BOOTSTRAP_RECORD,
+      { t: 'accept', slot: 2, ballot: ballot(4, 2), value: command('bob'), commitIndex: 1 },
+    ]);
+    node.receive(1, { t: 'accept', ballot: ballot(3, 1), commitIndex: 1, entries: [{ slot: 2, value: command('ann') }] });
     expect(node.records).toEqual([]);
     expect(node.sentMessages('reject')).toEqual([{ t: 'reject', ballot: ballot(3, 1), promised: ballot(4, 2) }]);
     // Accepting a value implies a promise of its ballot, and that promise must survive a restart.
-    node.receive(1, { t: 'prepare', ballot: ballot(3, 1), from: 2 });
+    node.receive(1, { t: 'prepare', ballot: ballot(3, 1), fromSlot: 2 });
     expect(node.sentMessages('promise')).toEqual([]);
   });
 
   it('a late Prepare of an earlier leader is refused, and a repeated one gets the same answer', () => {
     const node = new TestReplica(3, [BOOTSTRAP_RECORD]);
-    for (let attempt = 0; attempt < 2; attempt += 1) node.receive(2, { t: 'prepare', ballot: ballot(7, 2), from: 2 });
+    for (let attempt = 0; attempt < 2; attempt += 1) node.receive(2, { t: 'prepare', ballot: ballot(7, 2), fromSlot: 2 });
     expect(node.sentMessages('promise')).toHaveLength(2);
     expect(node.records.filter(({ t }) => t === 'promise')).toHaveLength(1);
-    node.receive(1, { t: 'prepare', ballot: ballot(6, 1), from: 2 });
-    node.receive(1, { t: 'accept', ballot: ballot(6, 1), chosen: 1, entries: [{ slot: 2, value: command('late') }] });
+    node.receive(1, { t: 'prepare', ballot: ballot(6, 1), fromSlot: 2 });
+    node.receive(1, { t: 'accept', ballot: ballot(6, 1), commitIndex: 1, entries: [{ slot: 2, value: command('late') }] });
     expect(node.sentMessages('reject')).toHaveLength(2);
     expect(node.sentMessages('accepted')).toEqual([]);
   });
 
   it('if a third leader finds changes by two earlier ones, the first counts', () => {
-    // Kiosk 1 proposed a membership change in slot 2. Kiosk 2 led next without knowing of it, and made its own proposals for slots 2 and 3.
-    // Only the proposal for slot 3, which is another membership change, reached kiosk 3.
+    // Node 1 proposed a membership change in slot 2. Node 2 led next without knowing of it, and made its own proposals for slots 2 and 3.
+    // Only the proposal for slot 3, which is another membership change, reached node 3.
     const node = new TestReplica(1, [
       BOOTSTRAP_RECORD,
-      { t: 'accept', slot: 2, ballot: ballot(1, 1), value: configuration(1, 2, 3, 4), chosen: 1 },
+      { t: 'accept', slot: 2, ballot: ballot(1, 1), value: configuration(1, 2, 3, 4), commitIndex: 1 },
     ]);
     const myBallot = node.campaign(ballot(2, 2));
     const entries = [{ slot: 3, ballot: ballot(2, 2), value: configuration(1, 2, 3, 5) }];
-    node.receive(3, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
+    node.receive(3, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries });
     node.receive(3, { t: 'accepted', ballot: myBallot, slots: [2, 3] });
     expect(node.applied.map(({ value }) => value).slice(1)).toEqual([configuration(1, 2, 3, 4), configuration(1, 2, 3, 5)]);
-    expect(node.view).toMatchObject({ members: [{}, {}, {}, { kiosk: 4 }], membersEffectiveFrom: 2 + ALPHA });
+    expect(node.view).toMatchObject({ members: [{}, {}, {}, { node: 4 }], membersEffectiveFrom: 2 + ALPHA });
   });
 
   it('once new members may have sold, a read needs a majority of them, with promises', () => {
@@ -174,13 +193,13 @@ describe('choosing values, message by message', () => {
       slot: index + 2,
       value: index === 0 ? configuration(1, 5, 4) : NO_OP,
     }));
-    // As leader, kiosk 3 completed the change and then sold in slot 18 with kiosks 4 and 5. Kiosk 1 does not know that anything was chosen.
+    // As leader, node 3 completed the change and then sold in slot 18 with nodes 4 and 5. Node 1 does not know that anything was chosen.
     const otherBallot = ballot(1, 3);
-    const records = acceptedEntries.map((entry): JournalRecord => ({ t: 'accept', ...entry, ballot: otherBallot, chosen: 1 }));
+    const records = acceptedEntries.map((entry): JournalRecord => ({ t: 'accept', ...entry, ballot: otherBallot, commitIndex: 1 }));
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, ...records]);
-    node.step({ type: 'disconnected', kiosk: 3 });
+    node.step({ type: 'disconnected', node: 3 });
     const myBallot = node.becomeLeader();
-    for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
+    for (const id of [4, 5]) node.step({ type: 'connected', peer: peer(id) });
     node.step({ type: 'read', id: 'stale' });
     node.answerPings(otherBallot);
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: acceptedEntries.map(({ slot }) => slot) });
@@ -188,8 +207,8 @@ describe('choosing values, message by message', () => {
     node.answerPings(otherBallot);
     expect(node.reads).toEqual([]);
     const entries = [{ slot: ALPHA + 2, ballot: otherBallot, value: command('elsewhere') }];
-    node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries });
-    node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA + 1 });
+    node.receive(4, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries });
+    node.receive(4, { t: 'barrier-ack', ballot: myBallot, slot: ALPHA + 1 });
     node.answerPings(myBallot);
     expect(node.reads).toEqual([]);
     node.receive(4, { t: 'accepted', ballot: myBallot, slots: [ALPHA + 2] });
@@ -200,9 +219,14 @@ describe('choosing values, message by message', () => {
 
   it('a read whose index is before the last slot of the old members is confirmed by them', () => {
     const node = new TestReplica(1);
-    for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
+    for (const id of [4, 5]) node.step({ type: 'connected', peer: peer(id) });
     const myBallot = node.becomeLeader();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }] });
+    node.receive(2, {
+      t: 'log-page',
+      ...FIRST_LOG_ID,
+      commitIndex: 2,
+      entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }],
+    });
     const slots = Array.from({ length: ALPHA - 1 }, (_, index) => index + 3);
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: slots.slice(0, -1) });
     expect(node.applied.at(-1)?.slot).toBe(ALPHA);
@@ -219,8 +243,8 @@ describe('choosing values, message by message', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.step({ type: 'read', id: 'stale' });
-    const { round } = node.sentMessages('ping').at(-1)!;
-    node.receive(2, { t: 'pong', round: round + 1_000, status: { ...IDLE_STATUS, promised: myBallot } });
+    const { heartbeatRound: round } = node.sentMessages('ping').at(-1)!;
+    node.receive(2, { t: 'pong', heartbeatRound: round + 1_000, status: { ...IDLE_STATUS, promised: myBallot } });
     expect(node.reads).toEqual([]);
     node.answerPings(myBallot);
     expect(node.reads).toEqual(['stale']);
@@ -232,7 +256,7 @@ describe('choosing values, message by message', () => {
     expect(node.view.role).toBe('leader');
     const ping = node.sentMessages('ping').at(-1)!;
     node.network.now += 10_000;
-    node.receive(2, { t: 'pong', round: ping.round, status: { ...IDLE_STATUS, promised: myBallot, content: true } });
+    node.receive(2, { t: 'pong', heartbeatRound: ping.heartbeatRound, status: { ...IDLE_STATUS, promised: myBallot, hasFitLeader: true } });
     expect(node.view.role).not.toBe('leader');
   });
 });
@@ -243,10 +267,10 @@ describe('a candidate', () => {
     const myBallot = node.campaign();
     node.propose(command('mine'));
     for (const other of [ballot(myBallot.round - 1, 1), ballot(myBallot.round + 1, 1), ballot(myBallot.round, 2)])
-      node.receive(2, { t: 'promise', ballot: other, from: 2, chosen: 1, entries: [] });
+      node.receive(2, { t: 'promise', ballot: other, fromSlot: 2, commitIndex: 1, entries: [] });
     expect(listProposals(node)).toEqual([]);
     expect(node.view.role).toBe('candidate');
-    node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries: [] });
     expect(listProposals(node)).toEqual([{ slot: 2, value: command('mine') }]);
   });
 
@@ -254,12 +278,12 @@ describe('a candidate', () => {
     const node = new TestReplica(1);
     const myBallot = node.campaign();
     const entries = [2, 3].map((slot) => ({ slot, ballot: ballot(1, 3), value: command(`s${slot}`) }));
-    node.receive(2, { t: 'promise', ballot: myBallot, from: 3, chosen: 1, entries: entries.slice(1) });
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 3, commitIndex: 1, entries: entries.slice(1) });
     expect(listProposals(node)).toEqual([]);
-    node.receive(2, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: entries.slice(0, 1), more: 3 });
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries: entries.slice(0, 1), nextSlot: 3 });
     expect(listProposals(node)).toEqual([]);
-    expect(node.sentMessages('prepare').at(-1)).toMatchObject({ from: 3 });
-    node.receive(2, { t: 'promise', ballot: myBallot, from: 3, chosen: 1, entries: entries.slice(1) });
+    expect(node.sentMessages('prepare').at(-1)).toMatchObject({ fromSlot: 3 });
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 3, commitIndex: 1, entries: entries.slice(1) });
     expect(listProposals(node)).toEqual([2, 3].map((slot) => ({ slot, value: command(`s${slot}`) })));
   });
 
@@ -268,10 +292,10 @@ describe('a candidate', () => {
     expect(() => learner.campaign()).toThrow('no campaign');
     const successor = new TestReplica(9, [BOOTSTRAP_RECORD]);
     const leaderBallot = ballot(3, 2);
-    successor.receive(2, { t: 'prepare', ballot: leaderBallot, from: 2 });
+    successor.receive(2, { t: 'prepare', ballot: leaderBallot, fromSlot: 2 });
     successor.answerPings(leaderBallot);
     expect(successor.view).toMatchObject({ ballot: leaderBallot, reachesMajority: true });
-    successor.receive(2, { t: 'hand-over', ballot: leaderBallot, chosen: 1 });
+    successor.receive(2, { t: 'hand-over', ballot: leaderBallot, commitIndex: 1 });
     expect(successor.sentMessages('prepare')).toEqual([]);
   });
 });
@@ -281,11 +305,11 @@ describe('a leader', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.step({ type: 'connected', peer: peer(9) });
-    const { round } = node.sentMessages('ping').at(-1)!;
+    const { heartbeatRound: round } = node.sentMessages('ping').at(-1)!;
     const higherStatus = { ...IDLE_STATUS, promised: ballot(50, 9) };
     node.receive(9, { t: 'reject', ballot: myBallot, promised: ballot(50, 9) });
-    node.receive(9, { t: 'ping', round: 1, status: higherStatus });
-    node.receive(9, { t: 'pong', round, status: higherStatus });
+    node.receive(9, { t: 'ping', heartbeatRound: 1, status: higherStatus });
+    node.receive(9, { t: 'pong', heartbeatRound: round, status: higherStatus });
     expect(node.view.role).toBe('leader');
     node.receive(2, { t: 'reject', ballot: myBallot, promised: ballot(50, 9) });
     expect(node.view.role).not.toBe('leader');
@@ -293,43 +317,48 @@ describe('a leader', () => {
 
   it('starts a new configuration only by answers that hold all earlier slots and belong to this ballot', () => {
     const node = new TestReplica(1);
-    for (const kiosk of [4, 5]) node.step({ type: 'connected', peer: peer(kiosk) });
+    for (const id of [4, 5]) node.step({ type: 'connected', peer: peer(id) });
     const myBallot = node.becomeLeader();
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 2, entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }] });
+    node.receive(2, {
+      t: 'log-page',
+      ...FIRST_LOG_ID,
+      commitIndex: 2,
+      entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }],
+    });
     node.receive(2, { t: 'accepted', ballot: myBallot, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
-    node.receive(4, { t: 'promise', ballot: myBallot, from: 2, chosen: 1, entries: [] });
-    expect(node.sentMessages('hold').at(-1)).toEqual({ t: 'hold', ballot: myBallot, slot: ALPHA + 1 });
+    node.receive(4, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries: [] });
+    expect(node.sentMessages('barrier').at(-1)).toEqual({ t: 'barrier', ballot: myBallot, slot: ALPHA + 1 });
     const hasProposedFirstSlot = () => node.sentMessages('accept').some(({ entries }) => entries.some(({ slot }) => slot === ALPHA + 2));
-    node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA });
-    node.receive(5, { t: 'held', ballot: ballot(myBallot.round - 1, 1), slot: ALPHA + 1 });
+    node.receive(4, { t: 'barrier-ack', ballot: myBallot, slot: ALPHA });
+    node.receive(5, { t: 'barrier-ack', ballot: ballot(myBallot.round - 1, 1), slot: ALPHA + 1 });
     expect(hasProposedFirstSlot()).toBe(false);
-    node.receive(4, { t: 'held', ballot: myBallot, slot: ALPHA + 1 });
+    node.receive(4, { t: 'barrier-ack', ballot: myBallot, slot: ALPHA + 1 });
     expect(hasProposedFirstSlot()).toBe(true);
   });
 });
 
 describe('an acceptor', () => {
-  it('accepts a ballot only from the kiosk and incarnation that it names', () => {
+  it('accepts a ballot only from the node and incarnation that it names', () => {
     const node = new TestReplica(1);
     for (const foreignBallot of [ballot(5, 3), { ...ballot(5, 2), incarnation: 'another0' }]) {
-      node.receive(2, { t: 'prepare', ballot: foreignBallot, from: 2 });
-      node.receive(2, { t: 'accept', ballot: foreignBallot, chosen: 1, entries: [{ slot: 2, value: command('foreign') }] });
+      node.receive(2, { t: 'prepare', ballot: foreignBallot, fromSlot: 2 });
+      node.receive(2, { t: 'accept', ballot: foreignBallot, commitIndex: 1, entries: [{ slot: 2, value: command('foreign') }] });
     }
     expect(node.records).toEqual([]);
     expect([...node.sentMessages('promise'), ...node.sentMessages('accepted')]).toEqual([]);
-    node.receive(2, { t: 'accept', ballot: ballot(5, 2), chosen: 1, entries: [{ slot: 2, value: command('own') }] });
+    node.receive(2, { t: 'accept', ballot: ballot(5, 2), commitIndex: 1, entries: [{ slot: 2, value: command('own') }] });
     expect(node.records).toMatchObject([{ t: 'accept', slot: 2 }]);
   });
 });
 
-describe('a kiosk that learns', () => {
+describe('a node that learns', () => {
   it('refuses the log of another site', () => {
     const node = new TestReplica(9, []);
     const { slot, ballot: firstBallot, value } = BOOTSTRAP_RECORD;
     const foreignBootstrap = { ...value, uid: 'uid00001' } as Value;
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 1, entries: [{ slot, ballot: firstBallot, value: foreignBootstrap }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 1, entries: [{ slot, ballot: firstBallot, value: foreignBootstrap }] });
     expect(node.applied).toEqual([]);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, chosen: 1, entries: [{ slot, ballot: firstBallot, value }] });
+    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 1, entries: [{ slot, ballot: firstBallot, value }] });
     expect(node.applied).toEqual([{ slot, value }]);
   });
 
@@ -338,47 +367,52 @@ describe('a kiosk that learns', () => {
     const bootstrapEntry = { slot, ballot: firstBallot, value };
     const recoveredLog = { generation: 2, recovery: '2.3:incarnation3' } as const;
     const firstNode = new TestReplica(9, []);
-    firstNode.receive(2, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...FIRST_LOG_ID });
+    firstNode.receive(2, { t: 'log-page', commitIndex: 2, entries: [bootstrapEntry], ...FIRST_LOG_ID });
     firstNode.receive(3, {
       t: 'log-page',
-      chosen: 3,
+      commitIndex: 3,
       entries: [{ slot: 2, ballot: ballot(1, 3), value: command('new') }],
       ...recoveredLog,
     });
-    firstNode.receive(3, { t: 'log-page', chosen: 40, entries: [], base: 30, ...recoveredLog });
+    firstNode.receive(3, { t: 'log-page', commitIndex: 40, entries: [], base: 30, ...recoveredLog });
     expect([firstNode.applied.length, firstNode.sentMessages('snapshot-request').length]).toEqual([1, 0]);
     firstNode.receive(2, {
       t: 'log-page',
-      chosen: 2,
+      commitIndex: 2,
       entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }],
       ...FIRST_LOG_ID,
     });
     expect(firstNode.applied.at(-1)?.value).toEqual(command('old'));
     expect(firstNode.view).toMatchObject(FIRST_LOG_ID);
 
-    // Even an empty page that only points to a snapshot ties the kiosk to the sender's log, for as long as it is fetching that snapshot.
+    // Even an empty page that only points to a snapshot ties the node to the sender's log, for as long as it is fetching that snapshot.
     const secondNode = new TestReplica(9, []);
-    secondNode.receive(2, { t: 'log-page', chosen: 40, entries: [], base: 30, ...FIRST_LOG_ID });
-    secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...recoveredLog });
+    secondNode.receive(2, { t: 'log-page', commitIndex: 40, entries: [], base: 30, ...FIRST_LOG_ID });
+    secondNode.receive(3, { t: 'log-page', commitIndex: 2, entries: [bootstrapEntry], ...recoveredLog });
     expect(secondNode.applied).toEqual([]);
-    secondNode.step({ type: 'disconnected', kiosk: 2 });
+    secondNode.step({ type: 'disconnected', node: 2 });
     expect(secondNode.view).toMatchObject({ generation: 0, recovery: '' });
-    secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [bootstrapEntry], ...recoveredLog });
+    secondNode.receive(3, { t: 'log-page', commitIndex: 2, entries: [bootstrapEntry], ...recoveredLog });
     expect(secondNode.view).toMatchObject({ ...recoveredLog, members: [{}, {}, {}] });
     secondNode.step({ type: 'connected', peer: peer(2) });
-    secondNode.receive(2, { t: 'log-request', from: 1, bytes: 1_000 });
+    secondNode.receive(2, { t: 'log-request', fromSlot: 1, bytes: 1_000 });
     expect(secondNode.sentMessages('log-page').at(-1)).toMatchObject({ entries: [bootstrapEntry], ...recoveredLog });
     secondNode.receive(2, {
       t: 'log-page',
-      chosen: 2,
+      commitIndex: 2,
       entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }],
       ...FIRST_LOG_ID,
     });
     const recovery: Value = { kind: 'recovery', generation: 2, members: [member(3)], at: 7 };
-    secondNode.receive(3, { t: 'log-page', chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }], ...recoveredLog });
+    secondNode.receive(3, {
+      t: 'log-page',
+      commitIndex: 2,
+      entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }],
+      ...recoveredLog,
+    });
     expect(secondNode.applied.map((entry) => entry.value)).toEqual([value, recovery]);
     secondNode.step({ type: 'recover', at: 8 });
-    expect(secondNode.view).toMatchObject({ generation: 3, members: [{ kiosk: 9 }] });
+    expect(secondNode.view).toMatchObject({ generation: 3, members: [{ node: 9 }] });
   });
 });
 
@@ -391,9 +425,9 @@ describe('a recovery', () => {
       const values = new Map(slots.map((slot) => [slot, slot === changeSlot ? configuration(1, 2, 3, 4) : command(`sale ${slot}`)]));
       const leaderBallot = node.campaign();
       const entries = [...values].map(([slot, value]) => ({ slot, ballot: ballot(0, 2), value }));
-      node.receive(2, { t: 'promise', ballot: leaderBallot, from: 2, chosen: 1, entries });
+      node.receive(2, { t: 'promise', ballot: leaderBallot, fromSlot: 2, commitIndex: 1, entries });
       node.receive(2, { t: 'accepted', ballot: leaderBallot, slots: chosenSlots });
-      for (const kiosk of [2, 3]) node.step({ type: 'disconnected', kiosk });
+      for (const id of [2, 3]) node.step({ type: 'disconnected', node: id });
       node.tick(5_000);
       node.step({ type: 'recover', at: 7, replacements: new Map(slots.map((slot) => [slot, NO_OP])) });
       const restarted = new TestReplica(1, [BOOTSTRAP_RECORD, ...node.records]);
@@ -401,20 +435,20 @@ describe('a recovery', () => {
       expect(recoveredSlots, `chosen: ${chosenSlots}`).toEqual(
         slots.map((slot) => (chosenSlots.includes(slot) ? values.get(slot) : NO_OP)),
       );
-      expect(node.view).toMatchObject({ generation: 2, members: [{ kiosk: 1 }] });
+      expect(node.view).toMatchObject({ generation: 2, members: [{ node: 1 }] });
       expect(restarted.applied).toEqual(node.applied);
     }
   });
 
   it('drops undecided membership changes and keeps everything else it holds', () => {
-    const acceptedValues = [command('held'), configuration(1, 2, 3, 4)];
+    const acceptedValues = [command('barrier-ack'), configuration(1, 2, 3, 4)];
     const records = acceptedValues.map(
-      (value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, chosen: 1 }),
+      (value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, commitIndex: 1 }),
     );
     const node = new TestReplica(3, [BOOTSTRAP_RECORD, ...records]);
     node.step({ type: 'recover', at: 7 });
     expect(node.applied.slice(1, 4).map(({ value }) => value)).toEqual([
-      command('held'),
+      command('barrier-ack'),
       NO_OP,
       { kind: 'recovery', generation: 2, members: [member(3)], at: 7 },
     ]);

@@ -14,10 +14,10 @@ function snapshot(slot: number, hash: string, ...parts: string[]): Snapshot {
 const FIRST = snapshot(30, 'one', 'abcd', 'efgh');
 
 /** Returns a replica that has committed 40 slots, and offers a snapshot. */
-function startSource(kiosk: number, offered: Snapshot): TestReplica {
-  const { journal } = new TestReplica(kiosk);
+function startSource(id: number, offered: Snapshot): TestReplica {
+  const { journal } = new TestReplica(id);
   const entries = Array.from({ length: 39 }, (_, index) => ({ ...journal[0]!, slot: index + 2, value: { kind: 'no-op' } as const }));
-  const source = new TestReplica(kiosk, [...journal, ...entries]);
+  const source = new TestReplica(id, [...journal, ...entries]);
   source.step({ type: 'snapshot', snapshot: offered });
   return source;
 }
@@ -25,13 +25,13 @@ function startSource(kiosk: number, offered: Snapshot): TestReplica {
 /** Lets a node fetch up to `count` chunks from a source. Returns how many it has fetched. */
 function fetchChunks(node: TestReplica, source: TestReplica, count: number, change = (page: MessageOf<'snapshot-page'>) => page): number {
   node.network.queue.length = 0;
-  node.receive(source.kiosk, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 20 });
+  node.receive(source.id, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 20 });
   for (let fetched = 0; fetched < count; fetched += 1) {
     const request = node.sentMessages('snapshot-request')[fetched];
     if (request === undefined) return fetched;
-    source.receive(node.kiosk, { ...request, bytes: CHUNK_BYTES });
+    source.receive(node.id, { ...request, bytes: CHUNK_BYTES });
     // Deliver every page twice, as the network may.
-    for (const page of Array(2).fill(change(source.sentMessages('snapshot-page').at(-1)!))) node.receive(source.kiosk, page);
+    for (const page of Array(2).fill(change(source.sentMessages('snapshot-page').at(-1)!))) node.receive(source.id, page);
   }
   return count;
 }
@@ -44,14 +44,14 @@ it.each([
   ['a later slot', snapshot(35, 'two', 'ijkl', 'mnop')],
   ['an earlier slot', snapshot(25, 'two', 'ijkl')],
 ])('a download that moves at any point to a peer with %s ends with the bytes of that peer', (name, second) => {
-  // Kiosk 2 is the first peer after a restart, and kiosk 3 is another one.
-  for (const kiosk of [2, 3])
+  // Node 2 is the first peer after a restart, and node 3 is another one.
+  for (const id of [2, 3])
     for (let chunks = 0; chunks < 4; chunks += 1) {
       const node = new TestReplica(1);
       fetchChunks(node, startSource(2, FIRST), chunks);
-      node.step({ type: 'disconnected', kiosk: 2 });
-      if (kiosk === 2) node.step({ type: 'connected', peer: peer(2) });
-      const fetched = fetchChunks(node, startSource(kiosk, second), 10);
+      node.step({ type: 'disconnected', node: 2 });
+      if (id === 2) node.step({ type: 'connected', peer: peer(2) });
+      const fetched = fetchChunks(node, startSource(id, second), 10);
       expect(node.installs).toEqual([second]);
       if (name === 'the same snapshot') expect(fetched).toBe(4 - chunks);
     }

@@ -1,8 +1,8 @@
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { NodeId, Slot } from '../../shared/ballot';
 import { hashBytes, hashText } from '../hash';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
-import type { Election, Neighbour } from './election';
+import type { Heartbeats, Neighbour } from './heartbeats';
 import type { MessageOf } from './messages';
 import { type Millis, SNAPSHOT_RETENTION_MS, SNAPSHOT_RETRY_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
@@ -16,7 +16,7 @@ export interface Progress {
 /** The state of a snapshot that is being fetched. */
 interface Download {
   /** The peer that is sending the snapshot. It is null after that peer is lost, until another peer resumes the transfer. */
-  from: KioskId | null;
+  from: NodeId | null;
   /** The snapshot's digest and slot, or '' and 0 until the first chunk arrives. */
   readonly digest: string;
   readonly slot: Slot;
@@ -45,12 +45,12 @@ export class SnapshotExchange {
   private readonly pinned = new Map<string, { readonly snapshot: Snapshot; requestedAt: Millis }>();
   private download: Download | null = null;
   /** When each peer last sent an unusable snapshot, or none at all. */
-  private readonly rejectedAt = new Map<KioskId, Millis>();
+  private readonly rejectedAt = new Map<NodeId, Millis>();
   private readonly chunkSizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
   ) {}
 
   /** Whether a snapshot is being fetched or installed. No log pages are requested meanwhile. */
@@ -71,7 +71,7 @@ export class SnapshotExchange {
   }
 
   /** Starts or resumes a transfer from this peer, unless one is running. Returns false if the peer has just sent an unusable snapshot. */
-  start(from: KioskId): boolean {
+  start(from: NodeId): boolean {
     if (this.isBusy) return true;
     if (this.core.now - (this.rejectedAt.get(from) ?? Number.NEGATIVE_INFINITY) < SNAPSHOT_RETRY_MS) return false;
     if (this.download === null || this.download.slot <= this.core.log.commitIndex)
@@ -90,11 +90,11 @@ export class SnapshotExchange {
     // If this node lacks the requested snapshot, send the beginning of the newest one.
     const isAvailable = digest === message.digest && message.part < snapshot.parts.length;
     const [part, at] = isAvailable ? [message.part, message.at] : [0, 0];
-    this.core.out.send(from.kiosk, toSnapshotPage(snapshot, part, at, message.bytes));
+    this.core.out.send(from.node, toSnapshotPage(snapshot, part, at, message.bytes));
   }
 
   onPage(from: Identity, message: MessageOf<'snapshot-page'>): void {
-    if (this.download === null || this.download.from !== from.kiosk) return;
+    if (this.download === null || this.download.from !== from.node) return;
     if (message.slot <= this.core.log.commitIndex) {
       this.download = null;
       return;
@@ -107,7 +107,7 @@ export class SnapshotExchange {
     if (digest !== download.digest) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
-    this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.election.estimateRoundTrip(from.kiosk));
+    this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.heartbeats.estimateRoundTrip(from.node));
     download.advancedAt = this.core.now;
     download.chunks.push(bytes);
     if (totalLength(download.chunks) >= size) download.parts.push({ kind, bytes: concat(download.chunks.splice(0)) });
@@ -117,16 +117,16 @@ export class SnapshotExchange {
     }
     this.download = null;
     const snapshot = { slot: download.slot, hash: download.hash, parts: download.parts };
-    if (computeDigest(snapshot) !== digest || !this.core.config.canRestore(snapshot, from.kiosk)) {
-      this.rejectedAt.set(from.kiosk, this.core.now);
+    if (computeDigest(snapshot) !== digest || !this.core.config.canRestore(snapshot, from.node)) {
+      this.rejectedAt.set(from.node, this.core.now);
       return;
     }
     this.core.installing = true;
     this.core.out.install(snapshot);
   }
 
-  onDisconnected(kiosk: KioskId): void {
-    if (this.download?.from === kiosk) this.download.from = null;
+  onDisconnected(node: NodeId): void {
+    if (this.download?.from === node) this.download.from = null;
   }
 
   tick(): void {
@@ -136,16 +136,16 @@ export class SnapshotExchange {
     if (
       download === null ||
       download.from === null ||
-      !this.chunkSizer.isLate(now - download.requestedAt, this.election.estimateRoundTrip(download.from))
+      !this.chunkSizer.isLate(now - download.requestedAt, this.heartbeats.estimateRoundTrip(download.from))
     )
       return;
     this.chunkSizer.onTimeout();
-    const source = this.election.neighbour(download.from);
+    const source = this.heartbeats.neighbour(download.from);
     // A peer may respond to every heartbeat and still send no chunk. If another peer has the missing entries, that one gets a turn.
-    const hasMore = ({ peer, status }: Neighbour) => peer.kiosk !== download.from && (status?.chosen ?? 0) > this.core.log.commitIndex;
-    const isStuck = now - download.advancedAt > SNAPSHOT_RETRY_MS && this.election.allNeighbours().some(hasMore);
+    const hasMore = ({ peer, status }: Neighbour) => peer.node !== download.from && (status?.commitIndex ?? 0) > this.core.log.commitIndex;
+    const isStuck = now - download.advancedAt > SNAPSHOT_RETRY_MS && this.heartbeats.allNeighbours().some(hasMore);
     if (isStuck) this.rejectedAt.set(download.from, now);
-    if (isStuck || source === undefined || !this.election.isReachable(source)) download.from = null;
+    if (isStuck || source === undefined || !this.heartbeats.isReachable(source)) download.from = null;
     else this.requestChunk(download);
   }
 

@@ -1,6 +1,6 @@
 /** The values in the log. */
 import type { z } from 'zod';
-import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
+import type { Ballot, Incarnation, NodeId, Slot } from '../../shared/ballot';
 import { canonicalJson } from '../hash';
 
 /**
@@ -28,7 +28,7 @@ export interface AnyApp extends App {
 
 /** A voter is one incarnation of a node. A node that loses its disk comes back as a new incarnation, which has cast no votes. */
 export interface Identity {
-  readonly kiosk: KioskId;
+  readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
 
@@ -48,7 +48,7 @@ export type ReadId = string;
 
 /** The entry in slot 1, which names the initial members. All of them have signed it; see `bootstrap.ts`. */
 export interface Bootstrap {
-  readonly kind: 'founding';
+  readonly kind: 'bootstrap';
   /** The id of the cluster. */
   readonly uid: string;
   readonly members: readonly Member[];

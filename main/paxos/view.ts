@@ -1,17 +1,17 @@
-import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
+import type { Ballot, Incarnation, NodeId, Slot } from '../../shared/ballot';
 import type { Bootstrapper, BootstrapStatus } from './bootstrap';
-import type { CatchUp } from './catchUp';
 import type { ClockDispute } from './clusterTime';
 import type { Core } from './core';
-import type { Election } from './election';
 import type { Fitness } from './fitness';
+import type { Heartbeats } from './heartbeats';
+import type { Learner } from './learner';
 import type { Progress } from './snapshots';
 import { type Millis, SLOW_MS } from './timing';
 import type { AnyApp, App, Member } from './values';
 
 /** What is wrong with a member, as this node sees it. */
 interface Fault {
-  readonly kiosk: KioskId;
+  readonly node: NodeId;
   /** A `silent` member responds to nobody that this node reaches. `link` means that this node's link to it is slow or loses packets. */
   readonly kind: 'silent' | 'suspended' | 'disk' | 'processor' | 'link' | 'behind';
 }
@@ -22,13 +22,13 @@ export interface ReplicaView<A extends App = AnyApp> {
   /** The highest ballot that this node has promised. */
   readonly ballot: Ballot;
   /** The leader that this node follows (possibly itself), or null if there is none. */
-  readonly leader: KioskId | null;
+  readonly leader: NodeId | null;
   readonly canPropose: boolean;
   /** What is wrong with each member that is dead or half broken, including this node. */
   readonly faults: readonly Fault[];
   /** Whether this node can reach a majority of the members, counting itself. */
   readonly reachesMajority: boolean;
-  readonly connectedPeers: readonly KioskId[];
+  readonly connectedPeers: readonly NodeId[];
   readonly commitIndex: Slot;
   readonly applied: Slot;
   /** The members of the newest committed configuration. */
@@ -52,14 +52,14 @@ export interface ReplicaView<A extends App = AnyApp> {
   /** Whether no clock shows a possible time, so that the cluster time is not known. */
   readonly lacksTime: boolean;
   /** The members whose state hash differs from this node's. Empty unless the hashes disagree and none has a majority. */
-  readonly disputedBy: readonly KioskId[];
+  readonly disputedBy: readonly NodeId[];
   /** The progress of catching up, counted in snapshot parts or in slots. It is null unless this node is far behind. */
   readonly catchUpProgress: Progress | null;
   /** What the bootstrap is waiting for, or null once slot 1 is known. */
   readonly bootstrap: BootstrapStatus<A> | null;
   /** The connected peers, as of their last heartbeats. */
   readonly peers: readonly {
-    readonly kiosk: KioskId;
+    readonly node: NodeId;
     readonly incarnation: Incarnation;
     /** The time since the peer was last heard from. */
     readonly heardMs: Millis;
@@ -69,50 +69,50 @@ export interface ReplicaView<A extends App = AnyApp> {
     readonly applied: Slot;
     readonly firstSlot: Slot;
     /** The nodes that the peer reports as reachable. */
-    readonly reaches: readonly KioskId[] | null;
+    readonly reaches: readonly NodeId[] | null;
   }[];
 }
 
 export interface ReplicaComponents {
   readonly core: Core;
-  readonly election: Election;
+  readonly heartbeats: Heartbeats;
   readonly bootstrapper: Bootstrapper;
-  readonly catchUp: CatchUp;
+  readonly learner: Learner;
   readonly role: 'follower' | 'candidate' | 'leader';
 }
 
 export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Millis): ReplicaView {
-  const { core, election, bootstrapper, catchUp, role } = deps;
+  const { core, heartbeats, bootstrapper, learner, role } = deps;
   const { newest } = core.log.configurations;
   return {
     role: determineRole(deps),
     ballot: core.promised,
-    leader: role !== 'follower' ? core.config.self.kiosk : findLeader(deps),
+    leader: role !== 'follower' ? core.config.self.node : findLeader(deps),
     canPropose,
     faults: listFaults(deps),
-    reachesMajority: election.reachesMajority(),
-    connectedPeers: election.allNeighbours().map(({ peer }) => peer.kiosk),
+    reachesMajority: heartbeats.reachesMajority(),
+    connectedPeers: heartbeats.allNeighbours().map(({ peer }) => peer.node),
     commitIndex: core.log.commitIndex,
     applied: core.applied,
     members: newest?.members ?? [],
-    membersEffectiveFrom: newest?.from ?? 0,
-    areMembersEffective: newest !== null && core.log.commitIndex >= newest.from,
+    membersEffectiveFrom: newest?.fromSlot ?? 0,
+    areMembersEffective: newest !== null && core.log.commitIndex >= newest.fromSlot,
     ...core.logId,
     removedFrom: core.removedFrom,
     lostData: core.hasLostData,
     disputedBy: core.disputedBy,
-    clockOffMs: election.clusterTime.skewMs,
-    clockDispute: election.clusterTime.dispute,
-    lacksTime: !election.clusterTime.isKnown,
+    clockOffMs: heartbeats.clusterTime.skewMs,
+    clockDispute: heartbeats.clusterTime.dispute,
+    lacksTime: !heartbeats.clusterTime.isKnown,
     diskDelayMs: core.health.diskDelayMs,
-    catchUpProgress: catchUp.progress,
+    catchUpProgress: learner.progress,
     bootstrap: bootstrapper.status,
-    peers: election.allNeighbours().map((neighbour) => ({
-      kiosk: neighbour.peer.kiosk,
+    peers: heartbeats.allNeighbours().map((neighbour) => ({
+      node: neighbour.peer.node,
       incarnation: neighbour.peer.incarnation,
       heardMs: Math.max(0, now - neighbour.heardAt),
-      isReachable: election.isReachable(neighbour),
-      commitIndex: neighbour.status?.chosen ?? 0,
+      isReachable: heartbeats.isReachable(neighbour),
+      commitIndex: neighbour.status?.commitIndex ?? 0,
       applied: neighbour.status?.applied ?? 0,
       firstSlot: neighbour.status?.firstSlot ?? 0,
       reaches: neighbour.status?.reaches ?? null,
@@ -120,22 +120,22 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
   };
 }
 
-function listFaults({ core, election, catchUp }: ReplicaComponents): readonly Fault[] {
-  const reachable = election.allNeighbours().filter((neighbour) => election.isReachable(neighbour));
-  const findKind = (kiosk: KioskId): Fault['kind'] | null => {
+function listFaults({ core, heartbeats, learner }: ReplicaComponents): readonly Fault[] {
+  const reachable = heartbeats.allNeighbours().filter((neighbour) => heartbeats.isReachable(neighbour));
+  const findKind = (node: NodeId): Fault['kind'] | null => {
     // This node may be behind through no fault of its own. If so, the link that holds it up is named instead.
-    if (kiosk === core.config.self.kiosk) return findReportedFault({ ...election.fitness(), behind: false }, false);
-    const neighbour = election.neighbour(kiosk);
-    const isLinkSlow = neighbour?.roundTrip.isSlow(core.now) === true || catchUp.isStuckOn(kiosk);
+    if (node === core.config.self.node) return findReportedFault({ ...heartbeats.fitness(), behind: false }, false);
+    const neighbour = heartbeats.neighbour(node);
+    const isLinkSlow = neighbour?.roundTrip.isSlow(core.now) === true || learner.isStuckOn(node);
     if (neighbour?.status != null && reachable.includes(neighbour)) return findReportedFault(neighbour.status, isLinkSlow);
     if (isLinkSlow) return 'link';
     // What a slow peer reports may be out of date.
-    if (!reachable.some(({ status, roundTrip }) => !roundTrip.isSlow(core.now) && status?.reaches?.includes(kiosk))) return 'silent';
-    return election.isSilent(kiosk) ? 'link' : null;
+    if (!reachable.some(({ status, roundTrip }) => !roundTrip.isSlow(core.now) && status?.reaches?.includes(node))) return 'silent';
+    return heartbeats.isSilent(node) ? 'link' : null;
   };
-  return core.voters.flatMap(({ kiosk }) => {
-    const kind = findKind(kiosk);
-    return kind === null ? [] : [{ kiosk, kind }];
+  return core.voters.flatMap(({ node }) => {
+    const kind = findKind(node);
+    return kind === null ? [] : [{ node, kind }];
   });
 }
 
@@ -145,14 +145,14 @@ function findReportedFault({ delay, behind }: Fitness, isLinkSlow: boolean): Fau
   return isLinkSlow ? 'link' : behind ? 'behind' : null;
 }
 
-function findLeader({ core, election }: ReplicaComponents): KioskId | null {
-  if (election.hasHealthyLeader()) return core.promised.kiosk;
-  return election.servingNeighbour()?.peer.kiosk ?? null;
+function findLeader({ core, heartbeats }: ReplicaComponents): NodeId | null {
+  if (heartbeats.hasHealthyLeader()) return core.promised.node;
+  return heartbeats.servingNeighbour()?.peer.node ?? null;
 }
 
-function determineRole({ core, election, bootstrapper, role }: ReplicaComponents): ReplicaView['role'] {
+function determineRole({ core, heartbeats, bootstrapper, role }: ReplicaComponents): ReplicaView['role'] {
   if (!core.isBootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
   if (role !== 'follower') return role;
   if (!core.isVoter) return core.isRemoved ? 'removed' : 'learner';
-  return election.hasHealthyLeader() ? 'follower' : 'candidate';
+  return heartbeats.hasHealthyLeader() ? 'follower' : 'candidate';
 }

@@ -6,6 +6,7 @@ import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
+import { toClientKind } from '../history/logEntryView';
 import { CashMovements } from './cashMovements';
 import { buildExport } from './exports';
 import { SalesTotals, type TotalsDeps } from './salesTotals';
@@ -65,7 +66,17 @@ export class Reports {
         const { kiosk = null, at = null } = command ?? {};
         const cause = await this.findCause(slot, change, command?.clerk);
         const clerk = cause.clerk === SYSTEM_CLERK ? null : (cause.clerk ?? null);
-        return { slot, kind, change, members: members.map((member) => member.kiosk), generation, isTheft: cause.isTheft, clerk, kiosk, at };
+        return {
+          slot,
+          kind: toClientKind(kind),
+          change,
+          members: members.map((member) => member.node),
+          generation,
+          isTheft: cause.isTheft,
+          clerk,
+          kiosk,
+          at,
+        };
       }),
     );
   }

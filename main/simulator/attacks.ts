@@ -53,10 +53,10 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     promised: ballot,
     claims: true,
     serves: true,
-    connected: true,
-    content: true,
+    reachesMajority: true,
+    hasFitLeader: true,
     quietMs: 0,
-    chosen: commitIndex,
+    commitIndex,
     applied: commitIndex,
     version: 1,
     firstSlot: 1,
@@ -66,32 +66,36 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     wrongClock: false,
     reaches: [...members],
   };
-  const statuses = [leads, { ...leads, chosen: commitIndex + 100_000, applied: commitIndex + 100_000 }, { ...leads, promised: lastBallot }];
+  const statuses = [
+    leads,
+    { ...leads, commitIndex: commitIndex + 100_000, applied: commitIndex + 100_000 },
+    { ...leads, promised: lastBallot },
+  ];
   const member = { ...self, name: 'Mallory', host: '127.0.0.1', port: 1, priority: 0 };
-  const founding = { kind: 'founding' as const, uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events: [], version: 1 };
+  const founding = { kind: 'bootstrap' as const, uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events: [], version: 1 };
   const hash = '0'.repeat(64);
   const bytes = 100_000;
-  const page = { chosen: slot, generation: 1, recovery: '' };
+  const page = { commitIndex: slot, generation: 1, recovery: '' };
   return {
-    ping: [...statuses, { ...leads, version: 1_000 }].map((status) => ({ t: 'ping', round: 1, status })),
-    pong: statuses.map((status) => ({ t: 'pong', round: 1, status })),
-    prepare: [ballot, lastBallot].map((attempt) => ({ t: 'prepare', ballot: attempt, from: 1 })),
-    promise: [{ t: 'promise', ballot, from: 1, chosen: commitIndex + 100_000, entries }],
-    accept: [{ t: 'accept', ballot, chosen: slot, entries: [slot, slot + 100].map((next) => ({ slot: next, value })) }],
+    ping: [...statuses, { ...leads, version: 1_000 }].map((status) => ({ t: 'ping', heartbeatRound: 1, status })),
+    pong: statuses.map((status) => ({ t: 'pong', heartbeatRound: 1, status })),
+    prepare: [ballot, lastBallot].map((attempt) => ({ t: 'prepare', ballot: attempt, fromSlot: 1 })),
+    promise: [{ t: 'promise', ballot, fromSlot: 1, commitIndex: commitIndex + 100_000, entries }],
+    accept: [{ t: 'accept', ballot, commitIndex: slot, entries: [slot, slot + 100].map((next) => ({ slot: next, value })) }],
     accepted: [{ t: 'accepted', ballot, slots: [slot] }],
     reject: [ballot, lastBallot].map((promised) => ({ t: 'reject', ballot, promised })),
-    commit: [{ t: 'commit', ballot, chosen: slot }],
-    hold: [{ t: 'hold', ballot, slot: 1 }],
-    held: [{ t: 'held', ballot, slot }],
-    'hand-over': [{ t: 'hand-over', ballot, chosen: slot }],
-    sign: [{ t: 'sign', founding }],
-    forward: [self.kiosk, ...members].flatMap((kiosk) => {
+    commit: [{ t: 'commit', ballot, commitIndex: slot }],
+    barrier: [{ t: 'barrier', ballot, slot: 1 }],
+    'barrier-ack': [{ t: 'barrier-ack', ballot, slot }],
+    'hand-over': [{ t: 'hand-over', ballot, commitIndex: slot }],
+    sign: [{ t: 'sign', bootstrap: founding }],
+    forward: [self.node, ...members].flatMap((kiosk) => {
       const message = { t: 'forward' as const, commands: [addManager(kiosk)], applied: commitIndex };
       return [message, { ...message, origin: kiosk }];
     }),
     read: [{ t: 'read', id: FORGED, hops: 0 }],
     'read-index': [{ t: 'read-index', id: FORGED, index: 1 }],
-    'log-request': [1, commitIndex].map((from) => ({ t: 'log-request', from, bytes })),
+    'log-request': [1, commitIndex].map((fromSlot) => ({ t: 'log-request', fromSlot, bytes })),
     'log-page': [
       { t: 'log-page', entries: [{ slot, ballot, value: { kind: 'recovery', generation: 2, members: [member], at: 0 } }], ...page },
       { t: 'log-page', entries: [{ slot, ballot, value: { kind: 'version', version: 1_000 } }], ...page },
@@ -99,7 +103,7 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
       { t: 'log-page', entries: [], ...page, base: slot + 1 },
       { t: 'log-page', entries, ...page },
     ],
-    'archive-request': [{ t: 'archive-request', from: 1 }],
+    'archive-request': [{ t: 'archive-request', fromSlot: 1 }],
     'snapshot-request': [{ t: 'snapshot-request', digest: '', part: 0, at: 0, bytes }],
     'snapshot-page': [
       { t: 'snapshot-page', digest: hash, slot: slot + 1, hash, part: 0, parts: 2, kind: 'head', size: 4, at: 0, bytes: new Uint8Array(4) },

@@ -79,7 +79,7 @@ export class Checker {
 
   /** Whether a kiosk is stolen, or is no member although it has been one. */
   isBarred(id: number): boolean {
-    const includes = (members: readonly Member[]) => members.some(({ kiosk }) => kiosk === id);
+    const includes = (members: readonly Member[]) => members.some(({ node: kiosk }) => kiosk === id);
     return this.model.stolen.has(id) || (!includes(this.members) && this.configurations.some(({ members }) => includes(members)));
   }
 
@@ -101,9 +101,9 @@ export class Checker {
     const voter = voterKey(kiosk);
     const durable = this.durableState(kiosk);
     for (const record of records) {
-      if (record.t === 'sign') this.signatures.add(`${voter} ${canonicalJson(record.founding)}`);
+      if (record.t === 'sign') this.signatures.add(`${voter} ${canonicalJson(record.bootstrap)}`);
       if (record.t === 'promise' || record.t === 'accept') durable.promised = maxBallot(durable.promised, record.ballot);
-      if (record.t === 'chosen') durable.commitIndex = Math.max(durable.commitIndex, record.slot);
+      if (record.t === 'commit') durable.commitIndex = Math.max(durable.commitIndex, record.commitIndex);
       if (record.t === 'accept' || record.t === 'learn') durable.acceptedBallots.set(record.slot, record.ballot);
       if (record.t === 'accept' && record.value.kind === 'configuration')
         this.proposedChanges.add(`${record.slot} ${canonicalJson(record.value)}`);
@@ -126,7 +126,7 @@ export class Checker {
       assertRule(chosenEntry.hash === hash, 'equal state', `kiosk ${kiosk.id} has another state hash at slot ${slot}`);
       return;
     }
-    if (value.kind === 'founding') this.checkSignatures(kiosk, value);
+    if (value.kind === 'bootstrap') this.checkSignatures(kiosk, value);
     if ('version' in value) this.version = value.version;
     this.chosen.push({ hash, members: 'members' in value ? value.members : [] });
     this.checkResults(entry, results);
@@ -158,12 +158,12 @@ export class Checker {
       }
       case 'sign':
         assertRule(
-          this.signatures.has(`${voterKey(kiosk)} ${canonicalJson(message.founding)}`),
+          this.signatures.has(`${voterKey(kiosk)} ${canonicalJson(message.bootstrap)}`),
           'durable first',
           `kiosk ${kiosk.id} sends a signature that is not on its disk`,
         );
         return;
-      case 'held':
+      case 'barrier-ack':
         this.takeSteps(kiosk);
         assertRule(
           Math.max(this.durableState(kiosk).commitIndex, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
@@ -347,8 +347,8 @@ export class Checker {
   private checkSignatures(kiosk: SimulatedKiosk, entry: Shop['bootstrap']): void {
     for (const member of entry.members) {
       // The kiosk's own signature need not be on disk yet, because the last member to sign may write it together with slot 1.
-      const hasSigned = this.signatures.has(`${nameOf(member)} ${canonicalJson(entry)}`) || member.kiosk === kiosk.id;
-      assertRule(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
+      const hasSigned = this.signatures.has(`${nameOf(member)} ${canonicalJson(entry)}`) || member.node === kiosk.id;
+      assertRule(hasSigned, 'founding', `slot 1 is chosen without the signature of kiosk ${member.node}`);
     }
   }
 
@@ -377,5 +377,5 @@ function voterKey(kiosk: SimulatedKiosk): string {
 }
 
 function ballotKey(ballot: Ballot): string {
-  return `${ballot.round}.${ballot.priority}.${ballot.kiosk}.${ballot.incarnation}`;
+  return `${ballot.round}.${ballot.priority}.${ballot.node}.${ballot.incarnation}`;
 }

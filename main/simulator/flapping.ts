@@ -26,7 +26,7 @@ export type FlapPattern = (typeof FLAP_PATTERNS)[number];
 export function checkFlapping(site: Site, random: Random, pattern: FlapPattern, ms: number): number {
   site.heal();
   const { members } = site.checker;
-  const ids = members.flatMap(({ kiosk, incarnation }) =>
+  const ids = members.flatMap(({ node: kiosk, incarnation }) =>
     site.kiosk(kiosk).engine?.config.self.incarnation === incarnation ? [kiosk] : [],
   );
   const reserveLeft = (id: KioskId) =>

@@ -215,10 +215,10 @@ class GrayRun {
     if (site.now < this.firstSaleAt + GRACE_MS) return;
     if (this.mustBeOffline) assertRule(isStalled, 'true status', `kiosk ${id} says that it is online`);
     for (const [kiosk, { shownAs }] of this.sick) {
-      const peer = peers.find((other) => other.kiosk === kiosk);
+      const peer = peers.find((other) => other.node === kiosk);
       const shown = [
         faults.find((fault) => fault.kiosk === kiosk)?.kind,
-        clockDispute?.clocks.some((clock) => clock.kiosk === kiosk) && 'clock',
+        clockDispute?.clocks.some((clock) => clock.node === kiosk) && 'clock',
         peer !== undefined && !members.some(({ incarnation }) => incarnation === peer.incarnation) && 'lost',
       ].filter(Boolean);
       const isNamed = shownAs.length === 0 || shownAs.some((kind) => shown.includes(kind));

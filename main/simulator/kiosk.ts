@@ -148,7 +148,7 @@ export class SimulatedKiosk {
   }
 
   get identity(): Identity {
-    return { kiosk: this.id, incarnation: this.member.incarnation };
+    return { node: this.id, incarnation: this.member.incarnation };
   }
 
   get isPaused(): boolean {
@@ -366,8 +366,8 @@ export class SimulatedKiosk {
 
   private learnStandings(): void {
     const { keyring, tickets } = this;
-    const pinned = [...tickets.members, ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
-    for (const { kiosk } of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
+    const pinned = [...tickets.members.map(({ node }) => node), ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk)];
+    for (const kiosk of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
     for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
     keyring.retired = this.engine!.peers.listRetired()?.retired ?? keyring.retired;
   }

@@ -24,8 +24,8 @@ const CHANCE = { enrolment: 0.04, withdrawal: 0.01, theft: 0.04, addition: 0.03,
 export function checkRoster(site: Site, random: Random, faults: Faults): void {
   restoreAll(site);
   checkIdle(site);
-  const ids = site.checker.members.map(({ kiosk }) => kiosk);
-  const isIntact = site.checker.members.every(({ kiosk, incarnation }) => site.kiosk(kiosk).member.incarnation === incarnation);
+  const ids = site.checker.members.map(({ node }) => node);
+  const isIntact = site.checker.members.every(({ node: kiosk, incarnation }) => site.kiosk(kiosk).member.incarnation === incarnation);
   if (!isIntact) return;
   const quietFaults = site.faults;
   site.faults = faults;
@@ -74,7 +74,7 @@ function findUndoneStep(site: Site, ids: readonly KioskId[]): string | null {
     .flatMap((id) => (model.stolen.has(id) ? [] : site.kiosk(id).keyring.reportedThefts))
     .find((kiosk) => !model.stolen.has(kiosk));
   if (unentered !== undefined) return `the theft of kiosk ${unentered} is not in the log`;
-  const stolenMember = members.find(({ kiosk }) => model.stolen.has(kiosk));
-  if (stolenMember !== undefined) return `the stolen kiosk ${stolenMember.kiosk} is still a member`;
+  const stolenMember = members.find(({ node: kiosk }) => model.stolen.has(kiosk));
+  if (stolenMember !== undefined) return `the stolen kiosk ${stolenMember.node} is still a member`;
   return model.joining.size > 0 && members.length < MEMBERS_MAX ? `kiosk ${[...model.joining].join(', ')} is still joining` : null;
 }

@@ -142,7 +142,7 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
     site.runLater(random.int(DOWN_MS.min, DOWN_MS.max), () => site.repairDisk(kiosk));
   }
   if (happens(faults.changeRate)) {
-    const members = site.checker.members.map((member) => member.kiosk);
+    const members = site.checker.members.map((member) => member.node);
     const nonMembers = ids.filter((id) => !members.includes(id));
     if (members.length > 0 && random.chance(0.3)) site.changeMembership(random.pick(ids), 'leader', random.pick(members));
     else if (members.length > 0 && random.chance(0.1)) site.move(random.pick(ids), random.pick(members), random.int(7_500, 7_600));
@@ -157,9 +157,9 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
 function wipe(site: Site, random: Random, ids: readonly number[], diskRestorers: Map<number, () => void>): void {
   const { members } = site.checker;
   const victim = findLostMember(site);
-  if (victim !== undefined) site.changeMembership(random.pick(ids), 'readmit', victim.kiosk);
+  if (victim !== undefined) site.changeMembership(random.pick(ids), 'readmit', victim.node);
   else if (mayLoseData(site, ids)) {
-    const victim = random.pick(members).kiosk;
+    const victim = random.pick(members).node;
     // The folder is deleted, damaged, or replaced by an older copy.
     const restoreCopy = diskRestorers.get(victim);
     site.crash(victim);
@@ -173,7 +173,7 @@ function wipe(site: Site, random: Random, ids: readonly number[], diskRestorers:
 
 function findLostMember(site: Site) {
   return site.checker.members.find((member) => {
-    const kiosk = site.kiosk(member.kiosk);
+    const kiosk = site.kiosk(member.node);
     return kiosk.hasLostData || kiosk.member.incarnation !== member.incarnation;
   });
 }
@@ -219,7 +219,7 @@ function injectLastingFault(site: Site, random: Random, ids: readonly number[]):
   }
   // Cut the link only if the two kiosks can still reach each other through a third member.
   const other = random.pick(survivors);
-  if (site.checker.members.some(({ kiosk }) => kiosk !== spareKiosk && kiosk !== other)) site.cut(spareKiosk, other);
+  if (site.checker.members.some(({ node: kiosk }) => kiosk !== spareKiosk && kiosk !== other)) site.cut(spareKiosk, other);
   return ids;
 }
 

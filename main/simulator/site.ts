@@ -9,7 +9,7 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { type CommandBody, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
-import { ALPHA, type Peer } from '../paxos';
+import { ALPHA, type Identity, type Peer } from '../paxos';
 import { member } from '../paxos/fixtures';
 import { fakeEnrolment } from '../tickets/fixtures';
 import { Checker } from './checker';
@@ -523,7 +523,7 @@ export class Site implements World {
 
   private reopen(a: KioskId, b: KioskId): void {
     for (const [self, peer] of bothDirections(a, b))
-      if (this.links.delete(linkKey(self, peer))) this.kiosk(self).input({ type: 'disconnected', kiosk: peer });
+      if (this.links.delete(linkKey(self, peer))) this.kiosk(self).input({ type: 'disconnected', node: peer });
     this.relink(a, b);
   }
 
@@ -574,7 +574,7 @@ export class Site implements World {
     return doneAt - this.now;
   }
 
-  private deliver(from: KioskId, to: KioskId, identity: { kiosk: KioskId; incarnation: string }, json: Message): void {
+  private deliver(from: KioskId, to: KioskId, identity: Identity, json: Message): void {
     if (this.cuts.has(linkKey(from, to)) || !this.kiosk(to).isAlive) return;
     this.counter += 1;
     if (this.redeliveries !== null && this.redeliveries.length < MAX_RECORDED_MESSAGES)
@@ -635,7 +635,7 @@ export class Site implements World {
           ? false
           : this.kiosk(other).engine === oldEngine && !this.cuts.has(linkKey(self, other)) && !this.cuts.has(linkKey(other, self));
       if (isRestored || !this.links.delete(linkKey(self, other))) return;
-      this.kiosk(self).input({ type: 'disconnected', kiosk: other });
+      this.kiosk(self).input({ type: 'disconnected', node: other });
       // Try to reconnect, as the real transport does automatically.
       this.relink(self, other);
     });

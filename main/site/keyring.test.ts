@@ -149,7 +149,7 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
 
 it('keeps only the enrolments that the true log confirms', () => {
   const keyring = makeKeyring({ enrolments: [three.enrolment, four.enrolment, five.enrolment, enrol(6, one).enrolment] });
-  keyring.forgetUnconfirmed([four.enrolment, enrol(5, one).enrolment], [{ kiosk: 3 }, { kiosk: 5 }]);
+  keyring.forgetUnconfirmed([four.enrolment, enrol(5, one).enrolment], [3, 5]);
   expect(keyring.serialize().enrolments).toEqual([three.enrolment, four.enrolment]);
 });
 

@@ -182,11 +182,10 @@ export class Keyring {
    * Forgets the enrolments that an up-to-date log does not confirm. Those of lost and stolen kiosks stay, because they only identify them.
    * @param members everybody who has ever been a member. The log need not have the keys of the first members
    */
-  forgetUnconfirmed(logged: readonly Enrolment[], members: readonly { readonly kiosk: KioskId }[]): void {
+  forgetUnconfirmed(logged: readonly Enrolment[], members: readonly KioskId[]): void {
     for (const [kiosk, { signature }] of this.logPins) {
       const versions = logged.filter((enrolment) => enrolment.kiosk === kiosk);
-      const isConfirmed =
-        versions.length > 0 ? versions.some((other) => other.signature === signature) : members.some((member) => member.kiosk === kiosk);
+      const isConfirmed = versions.length > 0 ? versions.some((other) => other.signature === signature) : members.includes(kiosk);
       if (!isConfirmed && !this.lost.has(kiosk) && !this.stolen.has(kiosk)) this.logPins.delete(kiosk);
     }
   }

@@ -15,7 +15,7 @@ const FACTS: ClockFacts = {
 };
 
 function dispute(times: readonly number[], wrong: readonly number[]): Partial<ClockFacts> {
-  return { clockOffMs: times[0]! - NOW, clockDispute: { clocks: times.map((time, index) => ({ kiosk: index + 1, time })), wrong } };
+  return { clockOffMs: times[0]! - NOW, clockDispute: { clocks: times.map((time, index) => ({ node: index + 1, time })), wrong } };
 }
 
 it.each<[Partial<ClockFacts>, string | null]>([

@@ -22,14 +22,14 @@ export function findClockWarning(facts: ClockFacts): LocalizedMessage | null {
   if (clockDispute === null)
     return !canPropose && isClearlyAfter(logTime, siteTime) ? localized('clock_before_log', format(siteTime), format(logTime)) : null;
   const { clocks, wrong } = clockDispute;
-  const listTimes = (listed: typeof clocks) => listed.map(({ kiosk, time }) => `${kiosk}: ${format(time)}`).join('; ');
+  const listTimes = (listed: typeof clocks) => listed.map(({ node: kiosk, time }) => `${kiosk}: ${format(time)}`).join('; ');
   const times = clocks.map(({ time }) => time);
   if (wrong.length === 0 && clocks.length > 1 && !isClearlyAfter(Math.max(...times), Math.min(...times)))
     return localized('clocks_changed', format(times[0]!), format(siteTime));
   if (wrong.length === 0) return localized('clocks_differ', listTimes(clocks), format(siteTime));
   if (!wrong.includes(self))
-    return localized('clock_of_other', listTimes(clocks.filter(({ kiosk }) => wrong.includes(kiosk))), format(siteTime));
-  const { time } = clocks.find(({ kiosk }) => kiosk === self)!;
+    return localized('clock_of_other', listTimes(clocks.filter(({ node: kiosk }) => wrong.includes(kiosk))), format(siteTime));
+  const { time } = clocks.find(({ node: kiosk }) => kiosk === self)!;
   if (!isPossibleTime(time)) return localized('clock_impossible', format(time));
   const minutes = Math.round(Math.abs(clockOffMs) / MINUTE_MS);
   return localized(clockOffMs > 0 ? 'clock_ahead' : 'clock_behind', minutes * 60, format(time), format(siteTime));

@@ -14,7 +14,7 @@ export function listReserves(driver: Driver): readonly ReserveView[] {
   const views = tickets.reserves.all.map((reserve): ReserveView => {
     const { id, kiosk, incarnation, since, state } = reserve;
     const isLost =
-      !tickets.isMember(incarnation) || runningKiosks.some((other) => other.kiosk === kiosk && other.incarnation !== incarnation);
+      !tickets.isMember(incarnation) || runningKiosks.some((other) => other.node === kiosk && other.incarnation !== incarnation);
     return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: listReserveNumbers(reserve) };
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);

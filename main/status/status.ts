@@ -189,10 +189,12 @@ export class Status {
     const now = driver.now();
     const reachedPeers = peers.filter((peer) => peer.isReachable);
     const unlinkedKiosks = members
-      .map(({ kiosk }) => kiosk)
+      .map(({ node }) => node)
       .filter(
         (id) =>
-          id !== self.id && !reachedPeers.some(({ kiosk }) => kiosk === id) && reachedPeers.some(({ reaches }) => reaches?.includes(id)),
+          id !== self.id &&
+          !reachedPeers.some(({ node: kiosk }) => kiosk === id) &&
+          reachedPeers.some(({ reaches }) => reaches?.includes(id)),
       );
     this.unlinkedSince = new Map(unlinkedKiosks.map((id) => [id, this.unlinkedSince.get(id) ?? now]));
     return unlinkedKiosks

@@ -17,7 +17,7 @@ const ISOLATED_KIOSK = {
     canPropose: false,
     role: 'follower',
     bootstrap: null,
-    members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }],
+    members: [{ node: 1 }, { node: 2 }, { node: 3 }],
     connectedPeers: [],
   },
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
@@ -51,7 +51,7 @@ describe('the connection on the screen', () => {
 
 describe('the list of kiosks', () => {
   const member = (kiosk: number) => ({
-    kiosk,
+    node: kiosk,
     incarnation: `i${kiosk}`,
     name: `Gate ${kiosk}`,
     host: '10.0.0.1',
@@ -59,7 +59,7 @@ describe('the list of kiosks', () => {
     priority: 0,
   });
   const peer = (kiosk: number, overrides: object) => ({
-    kiosk,
+    node: kiosk,
     incarnation: `i${kiosk}`,
     heardMs: 20,
     isReachable: true,

@@ -88,9 +88,9 @@ export function listFaults({ faults }: Pick<EngineView, 'faults'>, reports: View
 }
 
 function listReachableMembers(replica: EngineView, self: number): readonly number[] {
-  const isReached = ({ kiosk, incarnation }: Member) =>
-    replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.isReachable);
-  return replica.members.filter((member) => member.kiosk === self || isReached(member)).map(({ kiosk }) => kiosk);
+  const isReached = ({ node: kiosk, incarnation }: Member) =>
+    replica.peers.some((peer) => peer.node === kiosk && peer.incarnation === incarnation && peer.isReachable);
+  return replica.members.filter((member) => member.node === self || isReached(member)).map(({ node }) => node);
 }
 
 /** Returns the connection state to display. `reached` lists the reachable members, including this kiosk if it is a member. */
@@ -133,7 +133,7 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
   const faults = listFaults(replica, reports);
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
-    const peer = replica.peers.find((other) => other.kiosk === kiosk);
+    const peer = replica.peers.find((other) => other.node === kiosk);
     const reachedPeer = peer?.isReachable ? peer : undefined;
     const isSelf = kiosk === self.id;
     const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
@@ -152,7 +152,7 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
       lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
       msSinceHeard: isSelf ? 0 : roundElapsedMs(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
       reachablePeers: isSelf
-        ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.kiosk)
+        ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.node)
         : (reachedPeer?.reaches ?? null),
       report: reports.get(kiosk),
       fault: faults.find((fault) => fault.kiosk === kiosk)?.kind ?? null,
@@ -194,7 +194,7 @@ function classifyMembership(
   isSelf: boolean,
   incarnation: string | undefined,
 ): KioskSummary['membership'] {
-  const member = replica.members.find((other) => other.kiosk === kiosk);
+  const member = replica.members.find((other) => other.node === kiosk);
   if (isSelf) {
     if (replica.lostData) return 'lost';
     return replica.role === 'learner' ? 'learner' : replica.areMembersEffective || member === undefined ? 'member' : 'joining';

@@ -23,7 +23,7 @@ vi.mock('node:fs/promises', async (importOriginal) => {
 
 async function startAndStop(machine: string): Promise<string> {
   const store = await Store.open({ folder: tempPath(machine, 'data'), marksFolder: tempPath(machine, 'state'), kiosk: 1, uid: 'uid00000' });
-  await store.append([{ t: 'chosen', slot: 1 }]);
+  await store.append([{ t: 'commit', commitIndex: 1 }]);
   await store.close();
   return store.incarnation;
 }

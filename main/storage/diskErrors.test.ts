@@ -65,7 +65,13 @@ class Kiosk {
     if (store === undefined) return;
     this.incarnation ||= store.incarnation;
     const work = async () => {
-      const vote: JournalRecord = { t: 'accept', slot: 10 + slot, ballot: ballot(1), chosen: 0, value: batch(buy(`r${slot}`, '1 demo')) };
+      const vote: JournalRecord = {
+        t: 'accept',
+        slot: 10 + slot,
+        ballot: ballot(1),
+        commitIndex: 0,
+        value: batch(buy(`r${slot}`, '1 demo')),
+      };
       await store.append([vote]);
       this.votes.push(vote);
       // After `ended`, the ledger itself has no objection to a copy.

@@ -14,11 +14,11 @@ beforeEach(() => {
 });
 afterEach(() => close());
 
-const BALLOT = { round: 7, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
+const BALLOT = { round: 7, priority: 0, node: 1, incarnation: 'incarnation1' };
 const HASH = 'a'.repeat(64);
 
 function accept(slot: number): JournalRecord {
-  return { t: 'accept', slot, ballot: BALLOT, chosen: slot - 1, value: { kind: 'no-op' } };
+  return { t: 'accept', slot, ballot: BALLOT, commitIndex: slot - 1, value: { kind: 'no-op' } };
 }
 
 function part(text: string): SnapshotPart {
@@ -78,7 +78,7 @@ describe('an archive that is ahead of the journal after a crash', () => {
       ...accept(4),
       ballot: { ...BALLOT, round: 6 },
       value: { kind: 'version', version: 2 },
-      chosen: 3,
+      commitIndex: 3,
     } as JournalRecord;
     await reopenedStore.append([staleAccept]);
     // The other kiosks chose slots 5 and 6 before this kiosk's slow journal had them.
@@ -157,16 +157,16 @@ describe('the journal below a snapshot', () => {
     const store = await reopen();
     await store.append([{ t: 'promise', ballot: { ...BALLOT, round: 99 } }, accept(1), accept(2)]);
     await store.saveSnapshot(snapshot(2, part('two')));
-    await store.checkpoint([{ t: 'chosen', slot: 2 }]);
+    await store.checkpoint([{ t: 'commit', commitIndex: 2 }]);
     expect(await listSegments()).toEqual(['journal-000002.db']);
     await store.append([accept(3)]);
     // Slot 3 is newer than the snapshot, so the segment that holds it is kept.
-    await store.checkpoint([{ t: 'chosen', slot: 2 }]);
+    await store.checkpoint([{ t: 'commit', commitIndex: 2 }]);
     expect(await listSegments()).toEqual(['journal-000002.db', 'journal-000003.db']);
     const reopenedStore = await reopen();
     const restoredState = reopenedStore.takeState();
     expect(restoredState.promised.round).toBe(99);
-    expect(restoredState.records).toEqual([{ t: 'chosen', slot: 2 }, accept(3), { t: 'chosen', slot: 2 }]);
+    expect(restoredState.records).toEqual([{ t: 'commit', commitIndex: 2 }, accept(3), { t: 'commit', commitIndex: 2 }]);
     expect(restoredState.snapshot?.slot).toBe(2);
     await reopenedStore.append([accept(4)]);
   });

@@ -32,7 +32,7 @@ const headerSchema = z.strictObject({
   /** The bootstrap entry that this kiosk has signed, or null. */
   signed: bootstrapSchema.nullable(),
   /** The commit index before this segment. */
-  chosen: z.int().min(0),
+  commitIndex: z.int().min(0),
   /** The `_id` of the last record before this segment. */
   last: z.int().min(0),
   /** The slot of the snapshot that the journal builds on, or 0 if there is none. */
@@ -56,15 +56,15 @@ export class JournalSummary {
   /** The bootstrap entry that this kiosk has signed, or null. */
   signed: SegmentHeader['signed'] = null;
   /** The highest slot known to be chosen (the commit index). */
-  chosen = 0;
+  commitIndex = 0;
 
   add(record: JournalRecord): void {
-    if (record.t === 'sign') this.signed = record.founding;
+    if (record.t === 'sign') this.signed = record.bootstrap;
     if (record.t === 'promise' || record.t === 'accept') {
       if (compareBallots(record.ballot, this.promised) > 0) this.promised = record.ballot;
     }
-    if (record.t === 'accept') this.chosen = Math.max(this.chosen, record.chosen);
-    if (record.t === 'learn' || record.t === 'chosen') this.chosen = Math.max(this.chosen, record.slot);
+    if (record.t === 'accept' || record.t === 'commit') this.commitIndex = Math.max(this.commitIndex, record.commitIndex);
+    if (record.t === 'learn') this.commitIndex = Math.max(this.commitIndex, record.slot);
   }
 }
 
@@ -157,12 +157,12 @@ export class JournalReader {
       this.promisedBefore = header.promised;
       summary.promised = header.promised;
       summary.signed = header.signed;
-      summary.chosen = header.chosen;
+      summary.commitIndex = header.commitIndex;
     }
     const isContinuation =
       header.last === this.lastId &&
       isSameBallot(header.promised, summary.promised) &&
-      header.chosen === summary.chosen &&
+      header.commitIndex === summary.commitIndex &&
       (this.header === null || this.header.incarnation === header.incarnation);
     if (!isContinuation) throw this.damagedError(file, 'does not continue the segment before it');
     this.header = header;

@@ -127,7 +127,7 @@ describe('the ledger', () => {
     const store = await open();
     await rm(path.dirname(counterFile()), { recursive: true });
     await expect(store.appendToLedger(RECORDS.slice(1))).rejects.toThrow(/ledger-/);
-    await expect(store.append([{ t: 'chosen', slot: 1 }])).rejects.toThrow();
+    await expect(store.append([{ t: 'commit', commitIndex: 1 }])).rejects.toThrow();
     await store.close();
   });
 });

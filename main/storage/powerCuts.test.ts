@@ -186,7 +186,7 @@ class Kiosk {
     const recordBallot = { ...ballot(random.int(1, 1_000)), priority: this.recordCount };
     if (random.chance(0.3)) return { t: 'promise', ballot: recordBallot };
     const slot = this.appliedSlot + random.int(1, 5);
-    return { t: 'accept', slot, ballot: recordBallot, value: entry(slot).value, chosen: this.snapshot?.slot ?? 0 };
+    return { t: 'accept', slot, ballot: recordBallot, value: entry(slot).value, commitIndex: this.snapshot?.slot ?? 0 };
   }
 
   /** Returns a unique `follow` record. It represents the state that a checkpoint must carry over into the new segment. */

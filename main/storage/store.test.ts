@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 
 function accept(slot: number, clerk = 'ann'): JournalRecord {
-  return { t: 'accept', slot, ballot: ballot(slot), chosen: slot - 1, value: batch(buy(`r${slot}`, '1 demo', { clerk })) };
+  return { t: 'accept', slot, ballot: ballot(slot), commitIndex: slot - 1, value: batch(buy(`r${slot}`, '1 demo', { clerk })) };
 }
 
 async function writeJournal(groups: readonly (readonly JournalRecord[])[]): Promise<JournalRecord[]> {
@@ -79,7 +79,7 @@ function zeroSector(bytes: Buffer, sector: number, from = 0): Buffer {
 describe('the journal', () => {
   it('returns every record in order, with the same incarnation', async () => {
     const firstGroup: JournalRecord[] = [{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')];
-    const records = await writeJournal([firstGroup, [{ t: 'chosen', slot: 2 }]]);
+    const records = await writeJournal([firstGroup, [{ t: 'commit', commitIndex: 2 }]]);
     const incarnation = await readIncarnation();
     expect(await reopen()).toEqual({ records, incarnation, notes: [], snapshot: null, isRejoining: false });
   });
@@ -150,7 +150,7 @@ describe('a damaged journal', () => {
     const records: JournalRecord[] = Array.from({ length: 300 }, (_, index) => {
       const slot = index + 1;
       if (slot % 20 === 0) return accept(slot, slot % 40 === 0 ? 'Zoë' : 'ann');
-      return slot % 7 === 0 ? { t: 'promise', ballot: ballot(slot) } : { t: 'chosen', slot };
+      return slot % 7 === 0 ? { t: 'promise', ballot: ballot(slot) } : { t: 'commit', commitIndex: slot };
     });
     const result: JournalRecord[][] = [];
     while (records.length > 0) result.push(records.splice(0, 1 + (result.length % 6)));

@@ -282,7 +282,7 @@ async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
   try {
     const segmentNumbers = await listSegments(options.folder);
     for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), true);
-    return reader.summary.chosen > 0;
+    return reader.summary.commitIndex > 0;
   } catch (error) {
     if (!(error instanceof StorageError) || error.fault === 'io') throw error;
     return true;
@@ -333,7 +333,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   const ledgerFile = new LedgerFile(options, header.incarnation);
   const ledger = await ledgerFile.load({ isOriginal: marker?.isOriginal === true, isJournalCurrent: markReading.isOriginal }, notes);
   const archive = await Archive.open(folder, options.log);
-  const learnRecords = await findEntriesOnlyInArchive(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
+  const learnRecords = await findEntriesOnlyInArchive(records, archive, Math.max(summary.commitIndex, snapshot?.slot ?? 0));
   // Write the marker file only after the journal is durable, because the next start treats a marker without a journal as data loss.
   if (!marker?.isOriginal) await writeMarker(options, header.incarnation);
   const highWaterMark = await HighWaterMark.open(options, header.incarnation, lastId);

@@ -24,8 +24,8 @@ export function event(id: string, capacity: number): EventSpec {
 }
 
 export function bootstrap(...events: EventSpec[]): Bootstrap {
-  const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
-  return { kind: 'founding', uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events, version: COMMANDS_VERSION };
+  const member = { node: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
+  return { kind: 'bootstrap', uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events, version: COMMANDS_VERSION };
 }
 
 /** Returns the state of a new site with these events. */

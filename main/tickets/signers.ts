@@ -18,16 +18,17 @@ export type SignerStanding = 'trusted' | 'retired' | 'stolen';
 export function findSignerStanding(state: State, kiosk: KioskId): SignerStanding {
   const { roster } = state;
   if (roster.isStolen(kiosk)) return 'stolen';
-  if (state.members.some((member) => member.kiosk === kiosk) || roster.isJoining(kiosk)) return 'trusted';
+  if (state.members.some((member) => member.node === kiosk) || roster.isJoining(kiosk)) return 'trusted';
   return state.wasEverMember(kiosk) || roster.get(kiosk) !== undefined ? 'retired' : 'trusted';
 }
 
 /** Returns the retired kiosks in ascending order, without the stolen ones. */
 export function listRetiredKiosks(state: State): KioskId[] {
-  const known = [...state.memberships.flatMap(({ members }) => members), ...state.roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
-  return [...new Set(known.map(({ kiosk }) => kiosk))]
-    .filter((kiosk) => findSignerStanding(state, kiosk) === 'retired')
-    .sort((a, b) => a - b);
+  const known = [
+    ...state.memberships.flatMap(({ members }) => members.map(({ node }) => node)),
+    ...state.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk),
+  ];
+  return [...new Set(known)].filter((kiosk) => findSignerStanding(state, kiosk) === 'retired').sort((a, b) => a - b);
 }
 
 /**
@@ -92,6 +93,6 @@ function findDepartureSlot(state: State, kiosk: KioskId, standing: SignerStandin
 
 /** Returns the configuration that last removed a kiosk, or null if the kiosk is a member or never was one. */
 function findRemoval({ memberships }: State, kiosk: KioskId): MembershipEntry | null {
-  const last = memberships.findLastIndex(({ members }) => members.some((member) => member.kiosk === kiosk));
+  const last = memberships.findLastIndex(({ members }) => members.some((member) => member.node === kiosk));
   return last === -1 ? null : (memberships[last + 1] ?? null);
 }

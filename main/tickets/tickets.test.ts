@@ -32,7 +32,7 @@ describe('the log', () => {
     const bootstrapped = openOffice(['match', 100]);
     expect(bootstrapped.applied).toBe(1);
     expect(() => bootstrapped.apply(1, NO_OP)).toThrow(/slot 1 is applied after slot 1/);
-    expect(() => bootstrapped.apply(2, bootstrap(event('other', 5)))).toThrow(/founding in slot 2/);
+    expect(() => bootstrapped.apply(2, bootstrap(event('other', 5)))).toThrow(/bootstrap in slot 2/);
   });
 
   it('has the events of the bootstrap in the same order', () => {
@@ -358,9 +358,9 @@ describe('the hash chain', () => {
     tickets.apply(3, NO_OP);
     // The expected hash input is written out by hand. It has sorted keys, and contains no ballots or message texts.
     const bootstrapJson =
-      '{"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"founding",' +
+      '{"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"bootstrap",' +
       '"locality":{"currency":"USD","place":"Harder Stadium","timeZone":"America/Los_Angeles"},' +
-      '"members":[{"host":"127.0.0.1","incarnation":"incarnation1","kiosk":1,"name":"One","port":7401,"priority":0}],"uid":"uid00000",' +
+      '"members":[{"host":"127.0.0.1","incarnation":"incarnation1","name":"One","node":1,"port":7401,"priority":0}],"uid":"uid00000",' +
       `"version":${COMMANDS_VERSION}}`;
     const buyJson = (id: string) =>
       `{"at":0,"clerk":"operator","issued":0,"items":[{"category":"adult","event":"match","n":2}],"kiosk":1,"op":"buy","requestId":"${id}"}`;

@@ -217,7 +217,7 @@ export class Tickets implements State {
   }
 
   wasEverMember(kiosk: KioskId): boolean {
-    return this.membership.some(({ members }) => members.some((member) => member.kiosk === kiosk));
+    return this.membership.some(({ members }) => members.some((member) => member.node === kiosk));
   }
 
   /**
@@ -225,7 +225,7 @@ export class Tickets implements State {
    */
   findOwner({ own, slot, kiosk }: Sale): string | null {
     const members = own ? this.membership.findLast((entry) => entry.slot <= slot)!.members : [];
-    return members.find((member) => member.kiosk === kiosk)?.incarnation ?? null;
+    return members.find((member) => member.node === kiosk)?.incarnation ?? null;
   }
 
   /**
@@ -393,17 +393,17 @@ export class Tickets implements State {
   }
 
   private execute(slot: Slot, value: Value): readonly CommandResult[] {
-    invariant((slot === 1) === (value.kind === 'founding'), `a ${value.kind} in slot ${slot}: slot 1, and no other, founds the site`);
+    invariant((slot === 1) === (value.kind === 'bootstrap'), `a ${value.kind} in slot ${slot}: slot 1, and no other, founds the site`);
     const previousMembership = value.kind === 'batch' ? undefined : this.membership.at(-1);
     const membership = toMembershipEntry(
       slot,
       value,
-      previousMembership === undefined ? null : { ...previousMembership, from: getFirstGovernedSlot(previousMembership) },
+      previousMembership === undefined ? null : { ...previousMembership, fromSlot: getFirstGovernedSlot(previousMembership) },
     );
     if (membership !== null) this.membership.push(membership);
-    for (const { kiosk } of membership?.members ?? []) this.roster.endJoining(kiosk);
+    for (const { node: kiosk } of membership?.members ?? []) this.roster.endJoining(kiosk);
     switch (value.kind) {
-      case 'founding':
+      case 'bootstrap':
         this.bootstrap(value);
         return [];
       case 'no-op':

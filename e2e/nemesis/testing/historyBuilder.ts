@@ -83,5 +83,5 @@ export class HistoryBuilder {
 }
 
 function makeMembers(...kiosks: number[]) {
-  return kiosks.map((kiosk) => ({ ...bootstrap().members[0]!, kiosk, incarnation: `incarnation${kiosk}` }));
+  return kiosks.map((kiosk) => ({ ...bootstrap().members[0]!, node: kiosk, incarnation: `incarnation${kiosk}` }));
 }

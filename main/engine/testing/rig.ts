@@ -35,7 +35,7 @@ export class EscrowRig {
     view: () => ({ peers: [] }),
   };
   readonly config = {
-    self: { kiosk: 1, incarnation: 'incarnation1' },
+    self: { node: 1, incarnation: 'incarnation1' },
     uid: 'uid00000',
     events: [],
     firstRound: 0,

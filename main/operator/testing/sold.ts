@@ -21,11 +21,11 @@ export const UID = 'uid00000';
 const START_TIME = 1_790_000_000_000;
 
 const BOOTSTRAP: Bootstrap = {
-  kind: 'founding',
+  kind: 'bootstrap',
   uid: UID,
   version: COMMANDS_VERSION,
   locality: VENUE_SETTINGS,
-  members: [{ kiosk: 1, incarnation: '0123456789abcdef', name: 'Kiosk 1', host: '127.0.0.1', port: 7401, priority: 0 }],
+  members: [{ node: 1, incarnation: '0123456789abcdef', name: 'Kiosk 1', host: '127.0.0.1', port: 7401, priority: 0 }],
   events: [
     {
       id: 'match',
@@ -73,7 +73,7 @@ export function makeHistory(
     const results = tickets.apply(slot, value);
     entries.push({
       slot,
-      ballot: { round: 1, priority: 0, kiosk: 1, incarnation: '0123456789abcdef' },
+      ballot: { round: 1, priority: 0, node: 1, incarnation: '0123456789abcdef' },
       value,
       results,
       hash: tickets.hash,

@@ -13,7 +13,7 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
     { id: 'cup', remaining: 0, holds: [{ n: 9 }], downward: true },
     { id: 'over', remaining: 0 },
   ];
-  const replica = { members: [{ kiosk: 1 }, { kiosk: 2 }], reachesMajority: false, canPropose: false, catchUpProgress, generation: 2 };
+  const replica = { members: [{ node: 1 }, { node: 2 }], reachesMajority: false, canPropose: false, catchUpProgress, generation: 2 };
   const deps = {
     self: { id: 1 },
     files: { site: { site: 'test' } },

@@ -44,7 +44,7 @@ export async function handleInvite(
   const { self, engine, driver } = deps;
   if (!(await driver.confirm())) return refuse('no_majority', explainNotSent('changed', deps));
   const { members } = engine.tickets;
-  if (!members.some(({ kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
+  if (!members.some(({ node: kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
   if (members.length >= MEMBERS_MAX) return refuse('not_allowed', messageFields('site_full', MEMBERS_MAX));
   const authorization = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
   const enrol: EnrolHandler = (joiner) =>

@@ -94,7 +94,7 @@ export class MembershipHandler {
       op,
       requestId,
       kiosk,
-      members: members.map((member) => member.kiosk),
+      members: members.map((member) => member.node),
       ...(slot !== null && slot + ALPHA === membersEffectiveFrom ? { inForce: membersEffectiveFrom } : {}),
     };
   }
@@ -107,7 +107,7 @@ export class MembershipHandler {
     if (chosenSlot !== null) return { ...base, progress: 'voting', percent: toPercent(replica.commitIndex - chosenSlot, ALPHA) };
     if (command.change.kind === 'remove') return this.measureRemovalProgress(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
-    const peer = replica.peers.find((other) => other.kiosk === kiosk);
+    const peer = replica.peers.find((other) => other.node === kiosk);
     if (kiosk === this.deps.self.id)
       return {
         ...base,
@@ -124,10 +124,10 @@ export class MembershipHandler {
     replica: EngineView,
     kiosk: number,
   ): ProgressResponse {
-    const remainingMembers = replica.members.filter((member) => member.kiosk !== kiosk);
+    const remainingMembers = replica.members.filter((member) => member.node !== kiosk);
     const fractions = remainingMembers.map((member) => {
-      if (member.kiosk === this.deps.self.id) return computeHistoryFraction(this.deps.history.firstSlot, replica.applied);
-      const peer = replica.peers.find((other) => other.kiosk === member.kiosk);
+      if (member.node === this.deps.self.id) return computeHistoryFraction(this.deps.history.firstSlot, replica.applied);
+      const peer = replica.peers.find((other) => other.node === member.node);
       return peer === undefined || peer.firstSlot === 0 ? 0 : computeHistoryFraction(peer.firstSlot, peer.applied);
     });
     const majorityFractions = fractions.sort((a, b) => b - a).slice(0, Math.floor(remainingMembers.length / 2) + 1);
@@ -142,13 +142,13 @@ export class MembershipHandler {
     const { members, peers, reachesMajority } = this.deps.driver.view();
     const unreachableMembers = members.filter(
       (member) =>
-        member.kiosk !== this.deps.self.id && !peers.some((peer) => peer.kiosk === member.kiosk && peer.incarnation === member.incarnation),
+        member.node !== this.deps.self.id && !peers.some((peer) => peer.node === member.node && peer.incarnation === member.incarnation),
     );
     if (unreachableMembers.length === 0 || reachesMajority || this.deps.feed.view.role === 'removed')
       return explainNotSent('changed', this.deps);
     return messageFields(
       'majority_away',
-      unreachableMembers.map(({ kiosk }) => kiosk),
+      unreachableMembers.map(({ node }) => node),
       this.deps.files.site.site,
     );
   }

@@ -23,7 +23,7 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
   const eventIds = events.map(({ id }) => id);
   const unknownEntry = heldBack.find(({ event }) => !eventIds.includes(event));
   if (unknownEntry !== undefined) return refuse('unknown_event', unknownEventMessage(unknownEntry.event, eventIds));
-  const unreachableKiosks = replica.members.map(({ kiosk }) => kiosk).filter((kiosk) => kiosk !== deps.self.id);
+  const unreachableKiosks = replica.members.map(({ node }) => node).filter((kiosk) => kiosk !== deps.self.id);
   const missingEvents = events.filter(
     (event) => event.remaining + countHeld(event) > 0 && !heldBack.some((entry) => entry.event === event.id),
   );

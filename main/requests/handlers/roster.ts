@@ -76,9 +76,13 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
   const enrolments = roster.enrolledKiosks.map(({ enrolment }) => enrolment);
   const memberKeys = members.flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []);
   // The keyring outlives the data, so an earlier incarnation may have filled it from a false log.
-  const hasRejoined = members.some(({ kiosk, incarnation }) => kiosk === self.kiosk && incarnation !== self.incarnation);
+  const hasRejoined = members.some(({ node: kiosk, incarnation }) => kiosk === self.node && incarnation !== self.incarnation);
   return files.updateKeyring((keyring) => {
-    if (hasRejoined && gone !== null) keyring.forgetUnconfirmed([...enrolments, ...memberKeys], members);
+    if (hasRejoined && gone !== null)
+      keyring.forgetUnconfirmed(
+        [...enrolments, ...memberKeys],
+        members.map(({ node }) => node),
+      );
     keyring.learnFromLog(enrolments);
     keyring.pinMembers(memberKeys);
     keyring.markStolen(roster.stolenKiosks);
@@ -114,10 +118,7 @@ export async function handleStolen(command: StolenCommand, submitter: Submitter,
 function findHighestKioskId({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId {
   const { enrolments, stolen, lost } = files.keyring.export();
   const { roster, memberships } = engine.tickets;
-  const kiosks = [
-    ...enrolments,
-    ...roster.enrolledKiosks.map(({ enrolment }) => enrolment),
-    ...memberships.flatMap(({ members }) => members),
-  ];
-  return Math.max(...kiosks.map(({ kiosk }) => kiosk), ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost);
+  const enrolled = [...enrolments, ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)].map(({ kiosk }) => kiosk);
+  const members = memberships.flatMap((entry) => entry.members.map(({ node }) => node));
+  return Math.max(...enrolled, ...members, ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost);
 }

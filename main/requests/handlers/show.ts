@@ -28,7 +28,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
   const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
     events,
-    members: replica.members.map(({ kiosk }) => kiosk),
+    members: replica.members.map(({ node }) => node),
     leader: replica.leader,
     applied: tickets.applied,
     hash: tickets.hash,

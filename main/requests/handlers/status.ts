@@ -30,7 +30,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     ballot,
     applied: deps.engine.tickets.applied,
     committed: replica.commitIndex,
-    members: replica.members.map(({ kiosk }) => kiosk),
+    members: replica.members.map(({ node }) => node),
     connected: problem === null ? [...replica.connectedPeers].sort((a, b) => a - b) : [],
     majority: problem === null && replica.reachesMajority && !replica.isStalled,
     pid: process.pid,

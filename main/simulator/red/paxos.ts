@@ -38,7 +38,8 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
   {
     name: 'reuses a ballot after a restart',
     patches: [patch(CORE, 'this.highestRound + 1', 'Math.max(1, this.highestRound)')],
-    caughtBy: /ballot reuse|one proposal per ballot:|two values in ballot|after it promised|would change its value|one value per slot|promise never falls/,
+    caughtBy:
+      /ballot reuse|one proposal per ballot:|two values in ballot|after it promised|would change its value|one value per slot|promise never falls/,
   },
   {
     name: "counts a leader's own vote before it is durable",
@@ -58,7 +59,7 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'ignores the incarnation of votes',
-    patches: [patch(CONFIGURATIONS, 'voters.has(voterKey(member))', "[...voters].some((voter) => voter.startsWith(member.kiosk + ':'))")],
+    patches: [patch(CONFIGURATIONS, 'voters.has(voterKey(member))', "[...voters].some((voter) => voter.startsWith(member.node + ':'))")],
     caughtBy: anyOf(DISAGREEMENT, /is proposed/),
   },
   {
@@ -68,7 +69,7 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'applies a stale value below the commit index',
-    patches: [patch('main/paxos/catchUp.ts', 'isSameBallot(next.ballot, ballot)', 'true')],
+    patches: [patch('main/paxos/learner.ts', 'isSameBallot(next.ballot, ballot)', 'true')],
     caughtBy: DISAGREEMENT,
   },
   {

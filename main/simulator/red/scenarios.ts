@@ -23,10 +23,13 @@ export function receiveInvalidVotes(): void {
 }
 
 export function findTwoValues(): void {
-  const node = new TestReplica(1, [BOOTSTRAP_RECORD, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), chosen: 1 }]);
+  const node = new TestReplica(1, [
+    BOOTSTRAP_RECORD,
+    { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('older'), commitIndex: 1 },
+  ]);
   const ownBallot = node.campaign(ballot(5, 3));
   const entries = [{ slot: 2, ballot: ballot(5, 3), value: command('newer') }];
-  node.receive(3, { t: 'promise', ballot: ownBallot, from: 2, chosen: 1, entries });
+  node.receive(3, { t: 'promise', ballot: ownBallot, fromSlot: 2, commitIndex: 1, entries });
   expect(node.sentMessages('accept')[0]?.entries[0]?.value, 'the value of the highest ballot').toEqual(command('newer'));
 }
 
@@ -42,14 +45,14 @@ export function readWithoutPeers(): void {
 
 export function leadDuringInstallation(): void {
   const node = new TestReplica(1);
-  node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, chosen: 40, entries: [], base: 30 });
+  node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 30 });
   node.receive(3, WHOLE_SNAPSHOT_PAGE);
   expect(node.installs).toHaveLength(1);
   node.answerPings(ZERO_BALLOT);
-  node.receive(2, { t: 'hand-over', ballot: ZERO_BALLOT, chosen: 1 });
+  node.receive(2, { t: 'hand-over', ballot: ZERO_BALLOT, commitIndex: 1 });
   const { ballot: ownBallot } = node.view;
   const entries = [{ slot: 2, ballot: ballot(0, 2), value: command('found') }];
-  node.receive(2, { t: 'promise', ballot: ownBallot, from: 2, chosen: 1, entries });
+  node.receive(2, { t: 'promise', ballot: ownBallot, fromSlot: 2, commitIndex: 1, entries });
   node.receive(2, { t: 'accepted', ballot: ownBallot, slots: [2] });
   expect(node.applied.slice(1), 'the slots chosen during the installation').toEqual([]);
 }

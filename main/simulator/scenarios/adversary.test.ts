@@ -28,7 +28,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
   const asThief = ({ self }: Attack, body: CommandBody): Command => ({
     ...body,
     requestId: FORGED,
-    kiosk: self.kiosk,
+    kiosk: self.node,
     clerk: 'operator',
     issued: 1,
     at: 0,
@@ -46,13 +46,13 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     ['no-ops instead of the news', (attack) => attack.listMissed().map(() => ({ kind: 'no-op' }))],
     ['one false entry before the news', () => [toBatch(addManager(1))]],
     ['a longer log than the true one', () => Array.from({ length: 150 }, () => toBatch(addManager(1)))],
-    ['an enrolment of his own', (attack) => [toBatch(asThief(attack, { op: 'enrol', ...fakeEnrolment(99, 'own', attack.self.kiosk) }))]],
+    ['an enrolment of his own', (attack) => [toBatch(asThief(attack, { op: 'enrol', ...fakeEnrolment(99, 'own', attack.self.node) }))]],
   ])('rejoins after %s, and passes nothing on', (_, forge) => {
     const attack = open();
     attack.givePages(forge(attack));
     attack.site.heal();
     for (let round = 0; round < 100 && attack.kiosk.isAlive; round += 1)
-      attack.send({ t: 'forward', commands: [addManager(attack.self.kiosk)], applied: 1 });
+      attack.send({ t: 'forward', commands: [addManager(attack.self.node)], applied: 1 });
     attack.reunite();
     attack.site.run(3_000);
     expect([attack.hasRejoined, attack.listForgeries()]).toEqual([true, []]);
@@ -78,7 +78,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     const attack = open();
     const slot = attack.site.checker.length + 3;
     const ballot = { round: 50, priority: 0, ...attack.self };
-    attack.send({ t: 'accept', ballot, chosen: 1, entries: [{ slot, value: toBatch(addManager(1)) }] });
+    attack.send({ t: 'accept', ballot, commitIndex: 1, entries: [{ slot, value: toBatch(addManager(1)) }] });
     attack.reunite();
     expect([attack.hasRejoined, attack.listForgeries()]).toEqual([true, []]);
   });
@@ -93,16 +93,18 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       const situation = { self, members: [1], commitIndex: 1, round: 0, epochs: attack.kiosk.engine!.peers.epochs };
       const status = { ...listAttacks(situation).pong[0]!.status, claims: false, serves: false };
       site.onSent = (from, to, message) => {
-        if (from === ABSENT && to === self.kiosk && message.t === 'ping')
-          site.runLater(1, () => attack.kiosk.input({ type: 'message', from: self, message: { t: 'pong', round: message.round, status } }));
+        if (from === ABSENT && to === self.node && message.t === 'ping')
+          site.runLater(1, () =>
+            attack.kiosk.input({ type: 'message', from: self, message: { t: 'pong', heartbeatRound: message.heartbeatRound, status } }),
+          );
       };
       site.run(500);
-      attack.send({ t: 'log-page', entries: [], chosen: 1_000_000, base: 999_999, generation: 1, recovery: '' });
+      attack.send({ t: 'log-page', entries: [], commitIndex: 1_000_000, base: 999_999, generation: 1, recovery: '' });
       site.heal();
       for (let step = 1; step <= 300; step += 1) {
         const raised = { round: Math.floor(max / 300) * step, priority: 0, ...self };
-        attack.send({ t: 'prepare', ballot: raised, from: 1 });
-        attack.send({ t: 'accept', ballot: raised, chosen: 1, entries: [{ slot: 1e15, value: { kind: 'no-op' } }] });
+        attack.send({ t: 'prepare', ballot: raised, fromSlot: 1 });
+        attack.send({ t: 'accept', ballot: raised, commitIndex: 1, entries: [{ slot: 1e15, value: { kind: 'no-op' } }] });
         if (step % 100 === 0) sell(site, 1);
       }
       expect(site.view(1).ballot).toEqual(ballot);
@@ -116,14 +118,14 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
   it('does not resend after a restart a request that he made in its name', () => {
     const attack = open();
     const { site, kiosk, self } = attack;
-    const command = { ...asThief(attack, { op: 'change', change: { kind: 'add', kiosk: self.kiosk } }), kiosk: ABSENT };
+    const command = { ...asThief(attack, { op: 'change', change: { kind: 'add', kiosk: self.node } }), kiosk: ABSENT };
     const entries = [{ slot: kiosk.tickets.applied + 2, value: toBatch(command) }];
-    attack.send({ t: 'accept', ballot: { round: 1, priority: 9, ...self }, chosen: 1, entries });
+    attack.send({ t: 'accept', ballot: { round: 1, priority: 9, ...self }, commitIndex: 1, entries });
     site.run(100);
     site.crash(ABSENT);
     site.start(ABSENT);
     attack.reunite();
-    expect(site.kiosk(site.leader()!).engine!.peers.standing(self.kiosk)).toBe(key);
+    expect(site.kiosk(site.leader()!).engine!.peers.standing(self.node)).toBe(key);
     expect(attack.listForgeries()).toEqual([]);
   });
 
@@ -132,7 +134,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
     state.apply(state.applied + 1, toBatch(addManager(1)));
     const snapshot = state.snapshot();
-    attack.send({ t: 'log-page', entries: [], chosen: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
+    attack.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
     expect(attack.received.at(-1)).toMatchObject({ t: 'snapshot-request' });
     for (const [part, { bytes }] of snapshot.parts.entries()) attack.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
     attack.site.run(200);
@@ -159,10 +161,14 @@ it('a kiosk that the thief has elected does not propose what he promised, once i
   site.onSent = (from, to, message) => {
     if (from !== 2 || to !== 3) return;
     if (message.t === 'ping')
-      say({ t: 'pong', round: message.round, status: { ...status, claims: false, content: false, connected: false } });
+      say({
+        t: 'pong',
+        heartbeatRound: message.heartbeatRound,
+        status: { ...status, claims: false, hasFitLeader: false, reachesMajority: false },
+      });
     if (message.t !== 'prepare') return;
     const entries = [{ slot: site.checker.length + 2, ballot: status.promised, value: toBatch(addManager(1)) }];
-    say({ t: 'promise', ballot: message.ballot, from: message.from, chosen: commitIndex, entries });
+    say({ t: 'promise', ballot: message.ballot, fromSlot: message.fromSlot, commitIndex, entries });
   };
   victim.input({ type: 'connected', peer: { ...site.kiosk(3).member, supports: 1, observedVote: null }, epochs: situation.epochs });
   waitUntil(site, () => site.view(2).role === 'leader');
@@ -180,7 +186,7 @@ it('a site elects a leader again once a member that has used up the rounds is ma
     for (const round of rounds)
       site
         .kiosk(kiosk)
-        .input({ type: 'message', from: thief, message: { t: 'prepare', ballot: { round, priority: 0, ...thief }, from: 1 } });
+        .input({ type: 'message', from: thief, message: { t: 'prepare', ballot: { round, priority: 0, ...thief }, fromSlot: 1 } });
   site.crash(3);
   site.run(5_000);
   expect(site.leader()).toBeNull();

@@ -58,7 +58,7 @@ export class Attack {
   }
 
   get self() {
-    return { kiosk: KEYS[this.key], incarnation: `incarnation${KEYS[this.key]}` };
+    return { node: KEYS[this.key], incarnation: `incarnation${KEYS[this.key]}` };
   }
 
   get kiosk() {
@@ -82,7 +82,7 @@ export class Attack {
   givePages(values: readonly Value[]): void {
     const first = this.kiosk.tickets.applied + 1;
     const entries = values.map((value, index) => ({ slot: first + index, ballot: { round: 1, priority: 0, ...this.self }, value }));
-    for (const _ of values) this.send({ t: 'log-page', entries, chosen: entries.at(-1)!.slot, generation: 1, recovery: '' });
+    for (const _ of values) this.send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot, generation: 1, recovery: '' });
   }
 
   /** Returns the true entries that the victim has missed. */

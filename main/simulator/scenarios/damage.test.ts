@@ -91,7 +91,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       expect(pendingSale.result).toBeNull();
       expect(site.view(3)).toMatchObject({ reachesMajority: false, canPropose: false });
       site.recover(3);
-      expect(site.view(3)).toMatchObject({ generation: 2, members: [{ kiosk: 3 }] });
+      expect(site.view(3)).toMatchObject({ generation: 2, members: [{ node: 3 }] });
       expect(awaitResult(site, pendingSale)).toMatchObject({ ok: true });
       expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
       site.start(1);

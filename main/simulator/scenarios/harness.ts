@@ -55,7 +55,7 @@ export function addKiosks(site: Site, viaKiosk: number, kiosks: readonly number[
     expect(awaitResult(site, site.changeMembership(viaKiosk, 'add', kiosk))).toMatchObject({ ok: true });
     waitUntil(
       site,
-      () => site.view(viaKiosk).areMembersEffective && site.view(viaKiosk).members.some((member) => member.kiosk === kiosk),
+      () => site.view(viaKiosk).areMembersEffective && site.view(viaKiosk).members.some((member) => member.node === kiosk),
       10_000,
     );
   }

@@ -89,7 +89,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     const site = openSite(seed);
     expect(awaitResult(site, site.move(1, 2, 7_555))).toMatchObject({ ok: true });
     waitUntil(site, () => site.view(1).areMembersEffective, 10_000);
-    expect(site.view(3).members.find(({ kiosk }) => kiosk === 2)?.port).toBe(7_555);
+    expect(site.view(3).members.find(({ node: kiosk }) => kiosk === 2)?.port).toBe(7_555);
     site.crash(site.leader() === 1 ? 3 : 1);
     expect(awaitResult(site, site.buy(2, 1))).toMatchObject({ ok: true });
   });
@@ -107,7 +107,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     expect(awaitResult(site, addFive)).toMatchObject({ ok: false, reason: 'withdrawn' });
     for (const kiosk of [4, 5]) site.start(kiosk);
     site.run(5_000);
-    expect(site.checker.members.map(({ kiosk }) => kiosk)).toEqual([1, 2, 3]);
+    expect(site.checker.members.map(({ node }) => node)).toEqual([1, 2, 3]);
     expect(awaitResult(site, site.changeMembership(1, 'remove', 5))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
@@ -141,7 +141,11 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     const kiosk = site.kiosk(1);
     const [status] = SAMPLES.flatMap((message) => (message.t === 'ping' ? [message.status!] : []));
     const receivePing = (version: number) =>
-      kiosk.input({ type: 'message', from: site.kiosk(2).identity, message: { t: 'ping', round: 1, status: { ...status!, version } } });
+      kiosk.input({
+        type: 'message',
+        from: site.kiosk(2).identity,
+        message: { t: 'ping', heartbeatRound: 1, status: { ...status!, version } },
+      });
     kiosk.isExposed = true;
     receivePing(COMMANDS_VERSION);
     expect(kiosk.stopped).toBeNull();

@@ -125,7 +125,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     for (const kiosk of [1, 2]) site.crash(kiosk);
     for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
     awaitConvergence(site);
-    expect(site.view(4).members.map(({ kiosk }) => kiosk)).toEqual([3, 4, 5]);
+    expect(site.view(4).members.map(({ node }) => node)).toEqual([3, 4, 5]);
     expect(site.soldCount(5)).toBe(sales.length + 1);
     site.crash(3);
     expect(awaitResult(site, site.buy(5, 1))).toMatchObject({ ok: true });

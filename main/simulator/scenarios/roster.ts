@@ -3,7 +3,7 @@ import type { Site } from '../site';
 import { awaitResult, openSite } from './harness';
 
 export function listMembers(site: Site): readonly number[] {
-  return site.checker.members.map(({ kiosk }) => kiosk);
+  return site.checker.members.map(({ node }) => node);
 }
 
 /** Asks to add a kiosk that the log lists as stolen. Returns the result. */

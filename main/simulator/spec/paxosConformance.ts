@@ -42,7 +42,7 @@ export class PaxosConformance {
   onDurable(node: ObservedNode, record: JournalRecord): void {
     const name = nameOf(node.identity);
     if (record.t === 'promise') this.take(node, { action: 'promise', node: name, ballot: toBallot(record.ballot) });
-    if (record.t === 'chosen') this.onSaved(node, record.slot);
+    if (record.t === 'commit') this.onSaved(node, record.commitIndex);
     if (record.t !== 'accept') return;
     const { slot, ballot, value } = record;
     const { state, firstSlot } = this.generationOf(node);
@@ -80,7 +80,7 @@ export class PaxosConformance {
   /** The first node to apply a slot commits it. All others must apply the same value. */
   onApplied(node: ObservedNode, slot: Slot, applied: Value): void {
     const value = this.toValue(applied);
-    if (applied.kind === 'founding')
+    if (applied.kind === 'bootstrap')
       this.newest ??= { state: spec.createState(ALPHA, { ...value, members: applied.members.map(nameOf) }), firstSlot: slot };
     const committed = this.generationOf(node).state.log[slot - 1];
     if (committed === undefined) this.take(node, { action: 'commit', slot, value });
@@ -136,14 +136,14 @@ export class PaxosConformance {
 }
 
 /** Each incarnation is a node of its own, because it has none of the earlier one's promises and votes. */
-export function nameOf({ kiosk, incarnation }: Identity): spec.Node {
-  return `${kiosk}:${incarnation}`;
+export function nameOf({ node, incarnation }: Identity): spec.Node {
+  return `${node}:${incarnation}`;
 }
 
 /** Pads the numbers, so that the strings are in the order of the ballots. */
-function toBallot({ round, priority, kiosk, incarnation }: Ballot): spec.Ballot {
+function toBallot({ round, priority, node, incarnation }: Ballot): spec.Ballot {
   const pad = (n: number) => String(n).padStart(16, '0');
-  return `${pad(round)}.${pad(priority)}.${pad(kiosk)}.${incarnation}`;
+  return `${pad(round)}.${pad(priority)}.${pad(node)}.${incarnation}`;
 }
 
 /** Describes a step, with the part of the state that its rules look at. */

@@ -51,5 +51,5 @@ export function checkTheftReport(state: State, issuer: KioskId, kiosks: readonly
 
 function checkIssuer({ roster, members }: State, op: 'enrol' | 'stolen', issuer: KioskId): Refused | null {
   if (roster.isStolen(issuer)) return refuse(op, 'not_allowed', 'kiosk_stolen', issuer);
-  return members.some(({ kiosk }) => kiosk === issuer) ? null : refuse(op, 'not_allowed', 'members_only', issuer);
+  return members.some(({ node: kiosk }) => kiosk === issuer) ? null : refuse(op, 'not_allowed', 'members_only', issuer);
 }

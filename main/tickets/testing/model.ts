@@ -128,14 +128,14 @@ export class Model {
    */
   check(slot: number, value: Value, results: readonly CommandResult[]): void {
     if ('members' in value && (value.kind !== 'configuration' || slot >= this.changesFrom)) {
-      this.members = new Map(value.members.map(({ kiosk, incarnation }) => [kiosk, incarnation]));
+      this.members = new Map(value.members.map(({ node: kiosk, incarnation }) => [kiosk, incarnation]));
       this.changesFrom = value.kind === 'configuration' ? slot + ALPHA : slot;
-      for (const { kiosk } of value.members) {
+      for (const { node: kiosk } of value.members) {
         this.everMembers.add(kiosk);
         this.joining.delete(kiosk);
       }
     }
-    if (value.kind === 'founding') {
+    if (value.kind === 'bootstrap') {
       this.coinCents = value.locality.currency === 'CHF' ? 5 : 1;
       if (value.manager !== undefined) this.clerks.set(value.manager.id, { isManager: true, active: true });
       for (const event of value.events) this.events.set(event.id, new ModelEvent(event));

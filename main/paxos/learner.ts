@@ -1,8 +1,8 @@
-import { type Ballot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
+import { type Ballot, isSameBallot, type NodeId, type Slot } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
 import { isMember } from './configurations';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { Heartbeats } from './heartbeats';
 import { type MessageOf, takePage } from './messages';
 import type { Progress, SnapshotExchange } from './snapshots';
 import { CHUNK_BYTES_MIN, LAG_SLOTS_MAX, type Millis } from './timing';
@@ -12,16 +12,16 @@ import type { Identity } from './values';
  * The learner (Lamport, "Paxos Made Simple", section 2.3). A node that keeps up commits the entries that it has accepted when the leader
  * announces its commit index. Any other committed entry it fetches, in pages, from any node that has it.
  */
-export class CatchUp {
+export class Learner {
   /** The page request in flight. There is at most one. `isRepeat` means that the same peer has failed to send this page before. */
-  private request: { readonly kiosk: KioskId; readonly from: Slot; readonly at: Millis; readonly isRepeat: boolean } | null = null;
+  private request: { readonly node: NodeId; readonly from: Slot; readonly at: Millis; readonly isRepeat: boolean } | null = null;
   private readonly chunkSizer: ChunkSizer;
   private commitIndexAtLastTick: Slot = 0;
   private lastRelayedSlot: Slot = 0;
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly heartbeats: Heartbeats,
     private readonly snapshots: SnapshotExchange,
   ) {
     this.chunkSizer = new ChunkSizer(core.config.pageBytes);
@@ -41,26 +41,26 @@ export class CatchUp {
       log.markChosen(log.commitIndex + 1);
       if (this.core.affectsPeers(log.commitIndex)) break;
     }
-    if (log.commitIndex < commitIndex) this.requestPage(from.kiosk);
+    if (log.commitIndex < commitIndex) this.requestPage(from.node);
   }
 
   /** Asks a peer for the entries above the commit index, unless this node is still waiting for a page or a snapshot. */
-  requestPage(kiosk: KioskId): void {
+  requestPage(node: NodeId): void {
     const { request, core } = this;
     if (this.snapshots.isBusy) return;
     if (request !== null) {
-      if (!this.chunkSizer.isLate(core.now - request.at, this.election.estimateRoundTrip(request.kiosk))) return;
+      if (!this.chunkSizer.isLate(core.now - request.at, this.heartbeats.estimateRoundTrip(request.node))) return;
       this.chunkSizer.onTimeout();
     }
     const from = core.log.commitIndex + 1;
-    this.request = { kiosk, from, at: core.now, isRepeat: request?.kiosk === kiosk && request.from === from };
-    core.out.send(kiosk, { t: 'log-request', from, bytes: this.chunkSizer.bytes });
+    this.request = { node, from, at: core.now, isRepeat: request?.node === node && request.from === from };
+    core.out.send(node, { t: 'log-request', fromSlot: from, bytes: this.chunkSizer.bytes });
   }
 
   /** Reports whether this node is stuck, because the page that it needs from this peer does not arrive. */
-  isStuckOn(kiosk: KioskId): boolean {
+  isStuckOn(node: NodeId): boolean {
     const { request } = this;
-    return request?.kiosk === kiosk && request.isRepeat && request.from > this.core.log.commitIndex;
+    return request?.node === node && request.isRepeat && request.from > this.core.log.commitIndex;
   }
 
   /**
@@ -72,41 +72,41 @@ export class CatchUp {
     if (log.commitIndex === this.lastRelayedSlot) return;
     const from = this.lastRelayedSlot + 1;
     this.lastRelayedSlot = log.commitIndex;
-    for (const { peer, status } of this.election.allNeighbours()) {
-      if (status?.relay === config.self.kiosk && isMember(this.core.voters, peer))
-        this.onRequest(peer, { t: 'log-request', from: Math.max(from, status.chosen + 1), bytes: CHUNK_BYTES_MIN });
+    for (const { peer, status } of this.heartbeats.allNeighbours()) {
+      if (status?.relay === config.self.node && isMember(this.core.voters, peer))
+        this.onRequest(peer, { t: 'log-request', fromSlot: Math.max(from, status.commitIndex + 1), bytes: CHUNK_BYTES_MIN });
     }
   }
 
   /** Responds with a page of committed entries. If those entries have been compacted, it sends the last compacted slot (`base`) instead. */
-  onRequest(from: Identity, { from: start, bytes }: MessageOf<'log-request'>): void {
+  onRequest(from: Identity, { fromSlot: start, bytes }: MessageOf<'log-request'>): void {
     const { log } = this.core;
     if (start > log.commitIndex || start < 1) return;
     if (start <= log.base) {
-      this.core.out.send(from.kiosk, { t: 'log-page', entries: [], chosen: log.commitIndex, base: log.base, ...this.core.logId });
+      this.core.out.send(from.node, { t: 'log-page', entries: [], commitIndex: log.commitIndex, base: log.base, ...this.core.logId });
       return;
     }
     const { entries } = takePage(log.range(start, log.commitIndex), Math.min(bytes, this.core.config.pageBytes));
-    this.core.out.send(from.kiosk, { t: 'log-page', entries, chosen: log.commitIndex, ...this.core.logId });
+    this.core.out.send(from.node, { t: 'log-page', entries, commitIndex: log.commitIndex, ...this.core.logId });
   }
 
   /** Journals and commits the entries of a page. If the peer has more, it then requests the next page or a snapshot. */
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
     if (core.installing || !this.belongsToLocalLog(message)) return;
-    if (this.request?.kiosk === from.kiosk)
-      this.chunkSizer.onArrival(core.now - this.request.at, this.election.estimateRoundTrip(from.kiosk));
+    if (this.request?.node === from.node)
+      this.chunkSizer.onArrival(core.now - this.request.at, this.heartbeats.estimateRoundTrip(from.node));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
       // If this peer's snapshot is not wanted, leave the request unanswered, so that another peer is asked next.
-      if (this.snapshots.start(from.kiosk)) this.request = null;
+      if (this.snapshots.start(from.node)) this.request = null;
       return;
     }
     const previousCommitIndex = core.log.commitIndex;
     for (const { slot, ballot, value } of message.entries) {
       if (slot !== core.log.commitIndex + 1) continue;
       // Ignore a log that belongs to another cluster. The transport should never have connected the two nodes.
-      if (value.kind === 'founding' && value.uid !== core.config.uid) return;
-      if ((value.kind === 'founding') !== (slot === 1)) break;
+      if (value.kind === 'bootstrap' && value.uid !== core.config.uid) return;
+      if ((value.kind === 'bootstrap') !== (slot === 1)) break;
       // A recovery is learned only by a node that has followed that generation from the start.
       const { generation } = core.log.configurations;
       if (value.kind === 'recovery' && (value.generation !== generation + 1 || generation === core.targetLogId.generation)) break;
@@ -121,7 +121,7 @@ export class CatchUp {
     // A duplicate or late page must not trigger another request, because one is already in flight.
     if (core.log.commitIndex === previousCommitIndex) return;
     this.request = null;
-    if (message.chosen > core.log.commitIndex) this.requestPage(from.kiosk);
+    if (message.commitIndex > core.log.commitIndex) this.requestPage(from.node);
   }
 
   /**
@@ -139,7 +139,7 @@ export class CatchUp {
 
   /** How many slots this node is behind the leader. A lag of up to LAG_SLOTS_MAX is normal and counts as 0. */
   get lag(): number {
-    const slotsBehind = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.commitIndex;
+    const slotsBehind = (this.heartbeats.servingNeighbour()?.status?.commitIndex ?? 0) - this.core.log.commitIndex;
     return slotsBehind > LAG_SLOTS_MAX ? slotsBehind : 0;
   }
 
@@ -153,8 +153,8 @@ export class CatchUp {
     return this.snapshots.progress ?? (lag === 0 ? null : { done: commitIndex, total: commitIndex + lag });
   }
 
-  onDisconnected(kiosk: KioskId): void {
-    if (this.request?.kiosk === kiosk) this.request = null;
+  onDisconnected(node: NodeId): void {
+    if (this.request?.node === node) this.request = null;
   }
 
   /** If the commit index has not moved since the last tick, requests a page from the peer that is furthest ahead. */
@@ -163,12 +163,12 @@ export class CatchUp {
     const stalled = core.log.commitIndex === this.commitIndexAtLastTick;
     this.commitIndexAtLastTick = core.log.commitIndex;
     if (!stalled) return;
-    const peersAhead = this.election
+    const peersAhead = this.heartbeats
       .allNeighbours()
-      .filter(({ status }) => status !== null && status.chosen > core.log.commitIndex)
-      .sort((a, b) => b.status!.chosen - a.status!.chosen);
+      .filter(({ status }) => status !== null && status.commitIndex > core.log.commitIndex)
+      .sort((a, b) => b.status!.commitIndex - a.status!.commitIndex);
     // Prefer a peer other than the one that has just failed to respond.
-    const source = peersAhead.find(({ peer }) => peer.kiosk !== this.request?.kiosk) ?? peersAhead[0];
-    if (source !== undefined) this.requestPage(source.peer.kiosk);
+    const source = peersAhead.find(({ peer }) => peer.node !== this.request?.node) ?? peersAhead[0];
+    if (source !== undefined) this.requestPage(source.peer.node);
   }
 }

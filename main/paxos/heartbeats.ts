@@ -1,4 +1,4 @@
-import { type Ballot, compareBallots, isSameBallot, type KioskId } from '../../shared/ballot';
+import { type Ballot, compareBallots, isSameBallot, type NodeId } from '../../shared/ballot';
 import { ClusterTime } from './clusterTime';
 import { isMajority, isMember, isSameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
@@ -66,9 +66,9 @@ export interface LeadershipClaim {
  * The failure detector. Heartbeat rounds tell each node which peers it reaches in both directions, how fast they respond, and whether they
  * have a healthy leader (Ng, Haridi and Carbone, "Omni-Paxos", EuroSys 2023, section 5). Nothing here affects safety.
  */
-export class Election {
-  private readonly neighbours = new Map<KioskId, Neighbour>();
-  private readonly roundTrips = new Map<KioskId, RoundTrip>();
+export class Heartbeats {
+  private readonly neighbours = new Map<NodeId, Neighbour>();
+  private readonly roundTrips = new Map<NodeId, RoundTrip>();
   /** The recent rounds, each with its start time and the value of `Health.pausedMs` at that time. */
   private readonly rounds = new Map<number, { readonly at: Millis; readonly pausedMs: Millis }>();
   private round: number;
@@ -93,10 +93,10 @@ export class Election {
   }
 
   onConnected(peer: Peer): void {
-    const roundTrip = this.roundTrips.get(peer.kiosk) ?? new RoundTrip();
-    this.roundTrips.set(peer.kiosk, roundTrip);
+    const roundTrip = this.roundTrips.get(peer.node) ?? new RoundTrip();
+    this.roundTrips.set(peer.node, roundTrip);
     // Start with a fresh record of the peer, because responses over an earlier link do not show that this one works.
-    this.neighbours.set(peer.kiosk, {
+    this.neighbours.set(peer.node, {
       peer,
       connectedAt: this.core.now,
       status: null,
@@ -113,9 +113,9 @@ export class Election {
   }
 
   /** Forgets a disconnected peer. A closed link usually means a crash, so a heartbeat round starts at once to speed up any election. */
-  onDisconnected(kiosk: KioskId): void {
-    if (!this.neighbours.delete(kiosk)) return;
-    this.clusterTime.onDisconnected(kiosk);
+  onDisconnected(node: NodeId): void {
+    if (!this.neighbours.delete(node)) return;
+    this.clusterTime.onDisconnected(node);
     this.cachedMajority = null;
     this.startRound();
   }
@@ -130,13 +130,13 @@ export class Election {
     this.cachedMajority = null;
   }
 
-  neighbour(kiosk: KioskId): Neighbour | undefined {
-    return this.neighbours.get(kiosk);
+  neighbour(node: NodeId): Neighbour | undefined {
+    return this.neighbours.get(node);
   }
 
-  /** Returns the neighbour with this kiosk id and incarnation, or undefined if it is not connected. */
+  /** Returns the neighbour with this node id and incarnation, or undefined if it is not connected. */
   findLinkedNeighbour(identity: Identity): Neighbour | undefined {
-    const neighbour = this.neighbours.get(identity.kiosk);
+    const neighbour = this.neighbours.get(identity.node);
     return neighbour !== undefined && isSameIdentity(neighbour.peer, identity) ? neighbour : undefined;
   }
 
@@ -153,14 +153,14 @@ export class Election {
     return this.core.now <= this.reachableUntil(neighbour);
   }
 
-  reaches(kiosk: KioskId): boolean {
-    const neighbour = this.neighbours.get(kiosk);
+  reaches(node: NodeId): boolean {
+    const neighbour = this.neighbours.get(node);
     return neighbour !== undefined && this.isReachable(neighbour);
   }
 
   /** Reports whether a connected peer has failed to respond in time. Unlike `isReachable`, this waits for a new link's first response. */
-  isSilent(kiosk: KioskId): boolean {
-    const neighbour = this.neighbours.get(kiosk);
+  isSilent(node: NodeId): boolean {
+    const neighbour = this.neighbours.get(node);
     return (
       neighbour !== undefined &&
       this.core.now > Math.max(neighbour.reachedAt, neighbour.connectedAt) + this.reachabilityTimeoutMs(neighbour)
@@ -223,8 +223,8 @@ export class Election {
     return 2 * neighbour.roundTrip.timeoutMs + REACHABILITY_TIMEOUT_INTERVALS * this.heartbeatIntervalMs(neighbour);
   }
 
-  estimateRoundTrip(kiosk: KioskId): RoundTripEstimate {
-    return this.neighbours.get(kiosk)?.roundTrip ?? { baseMs: 0, timeoutMs: 0 };
+  estimateRoundTrip(node: NodeId): RoundTripEstimate {
+    return this.neighbours.get(node)?.roundTrip ?? { baseMs: 0, timeoutMs: 0 };
   }
 
   /** Returns an estimated upper bound on the time in which a majority responds with votes. A slow minority does not raise it. */
@@ -307,11 +307,11 @@ export class Election {
     if (!this.core.isBootstrapped) return false;
     if (this.claim().claims) return this.reachesMajority();
     const leader = this.leaderNeighbour();
-    return leader?.status?.connected === true;
+    return leader?.status?.reachesMajority === true;
   }
 
   /** Whether this node wants no election, because it has a leader that is healthy and fit. */
-  get isContent(): boolean {
+  get hasFitLeader(): boolean {
     return this.hasHealthyLeader() && !this.isLeaderUnfit;
   }
 
@@ -332,7 +332,7 @@ export class Election {
     // A peer's report comes late over a slow link, so the peer counts as no faster than that link.
     const observe = ({ peer, status }: Contender): Fitness => ({
       ...status,
-      majorityMs: Math.max(status.majorityMs, this.measureLinkMs(this.neighbours.get(peer.kiosk)!)),
+      majorityMs: Math.max(status.majorityMs, this.measureLinkMs(this.neighbours.get(peer.node)!)),
     });
     const leaderFitness = observe({ peer: leader.peer, status: leader.status! });
     const rivals = this.listContenders(this.reachableNeighbours()).map(observe);
@@ -357,7 +357,7 @@ export class Election {
     let best: Neighbour | null = null;
     for (const neighbour of this.neighbours.values()) {
       const { status } = neighbour;
-      if (status === null || !status.claims || !status.serves || !status.connected || !this.isReachable(neighbour)) continue;
+      if (status === null || !status.claims || !status.serves || !status.reachesMajority || !this.isReachable(neighbour)) continue;
       if (best?.status == null || compareBallots(status.promised, best.status.promised) > 0) best = neighbour;
     }
     return best;
@@ -372,9 +372,9 @@ export class Election {
   /** Returns the way to a leader that takes commands, or null if there is none or this node has been removed. */
   findRoute(): Route | null {
     const { config, promised } = this.core;
-    if (this.claim().serves) return { via: config.self.kiosk, isLeader: true, round: promised.round };
+    if (this.claim().serves) return { via: config.self.node, isLeader: true, round: promised.round };
     const hop = this.core.isRemoved ? null : this.nextHop();
-    return hop === null ? null : { via: hop.peer.kiosk, isLeader: hop.status!.claims, round: hop.status!.promised.round };
+    return hop === null ? null : { via: hop.peer.node, isLeader: hop.status!.claims, round: hop.status!.promised.round };
   }
 
   status(): PeerStatus {
@@ -385,11 +385,11 @@ export class Election {
       promised: this.core.promised,
       claims,
       serves: claims ? serves : this.servingNeighbour() !== null,
-      ...(hop?.status?.claims === false ? { relay: hop.peer.kiosk } : {}),
+      ...(hop?.status?.claims === false ? { relay: hop.peer.node } : {}),
       quietMs: Math.round(this.core.now - (this.lastActivityAt ?? this.core.now)),
-      connected: this.reachesMajority(),
-      content: this.isContent,
-      chosen: this.core.log.commitIndex,
+      reachesMajority: this.reachesMajority(),
+      hasFitLeader: this.hasFitLeader,
+      commitIndex: this.core.log.commitIndex,
       applied: this.core.applied,
       version: this.core.summary.version,
       firstSlot: this.core.firstSlot,
@@ -397,7 +397,7 @@ export class Election {
       confirmedTime: this.clusterTime.confirmedTime,
       ...this.fitness(),
       ...(voteMs === 0 ? {} : { voteMs }),
-      reaches: this.reachableNeighbours().map(({ peer }) => peer.kiosk),
+      reaches: this.reachableNeighbours().map(({ peer }) => peer.node),
       ...(this.stateHash === undefined ? {} : { hash: this.stateHash }),
     };
   }
@@ -411,11 +411,11 @@ export class Election {
     this.roundStartedAt = this.core.now;
     this.rounds.set(this.round, { at: this.core.now, pausedMs: this.core.health.pausedMs });
     for (const [round, { at }] of this.rounds) if (this.core.now - at > ROUND_TRIP_MAX_MS) this.rounds.delete(round);
-    const ping = { t: 'ping', round: this.round, ...(isRoutine ? {} : { status: this.status() }) } as const;
-    for (const [kiosk, neighbour] of this.neighbours) {
+    const ping = { t: 'ping', heartbeatRound: this.round, ...(isRoutine ? {} : { status: this.status() }) } as const;
+    for (const [node, neighbour] of this.neighbours) {
       if (isRoutine && this.core.now - neighbour.pingedAt < this.heartbeatIntervalMs(neighbour)) continue;
       neighbour.pingedAt = this.core.now;
-      this.core.out.send(kiosk, ping);
+      this.core.out.send(node, ping);
     }
     return this.round;
   }
@@ -423,7 +423,7 @@ export class Election {
   onPing(from: Identity, round: number, status: PeerStatus | undefined): void {
     if (this.findLinkedNeighbour(from) === undefined) return;
     if (status !== undefined) this.updateStatus(from, status);
-    this.core.out.send(from.kiosk, { t: 'pong', round, status: this.status() });
+    this.core.out.send(from.node, { t: 'pong', heartbeatRound: round, status: this.status() });
   }
 
   /** Records a peer's response to a heartbeat. Returns false if the peer is not connected, or if the round is unknown or too old. */
@@ -463,8 +463,8 @@ export class Election {
     const { promised } = this.core;
     const isKnown = status.claims && isSameBallot(status.promised, promised);
     const serves = type === 'accept' || (isKnown && status.serves);
-    if (!isKnown || !status.connected || serves !== status.serves)
-      neighbour.status = { ...status, promised, claims: true, serves, connected: true };
+    if (!isKnown || !status.reachesMajority || serves !== status.serves)
+      neighbour.status = { ...status, promised, claims: true, serves, reachesMajority: true };
   }
 
   tick(): void {
@@ -505,7 +505,9 @@ export class Election {
 
   /** Returns those of the neighbours that could lead, because they are members and reach a majority. */
   listContenders(neighbours: readonly Neighbour[]): Contender[] {
-    return neighbours.flatMap(({ peer, status }) => (status?.connected && isMember(this.core.voters, peer) ? [{ peer, status }] : []));
+    return neighbours.flatMap(({ peer, status }) =>
+      status?.reachesMajority && isMember(this.core.voters, peer) ? [{ peer, status }] : [],
+    );
   }
 
   /** Returns how well this node can lead. */
@@ -522,7 +524,7 @@ export class Election {
       ] as const
     ).toSorted((a, b) => b.ms - a.ms);
     return {
-      behind: this.allNeighbours().some(({ status }) => status !== null && status.chosen > log.commitIndex + ALPHA),
+      behind: this.allNeighbours().some(({ status }) => status !== null && status.commitIndex > log.commitIndex + ALPHA),
       majorityMs: Math.round(this.measureMajority((neighbour) => this.measureLinkMs(neighbour) + getVoteMs(neighbour), this.ownVoteMs)),
       wrongClock: this.clusterTime.isLocalClockWrong,
       ...(delay!.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay!.cause, ms: Math.round(delay!.ms) } }),
@@ -540,7 +542,7 @@ export class Election {
     // Ignore a status that arrives out of order. A peer's promised ballot and commit index never decrease, so a lower value means an older
     // status.
     const previous = neighbour.status;
-    if (previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.chosen < previous.chosen)) return;
+    if (previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.commitIndex < previous.commitIndex)) return;
     neighbour.status = status;
     neighbour.heardAt = this.core.now;
     // Subtract the time that the status spent in transit. Otherwise each heartbeat would make the last activity look a little more recent,
