@@ -23,11 +23,13 @@ export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'
 }
 
 export function toEngineView({ role, bootstrap, ...view }: ReplicaView<Shop>, own: Pick<EngineView, 'isStalled' | 'pending'>): EngineView {
+  // People are shown a member without a leader as a candidate, whether or not it campaigns yet.
+  const isLeaderless = role === 'follower' && !view.hasHealthyLeader;
   return {
     ...view,
     ...own,
     faults: view.faults.map(({ node, kind }) => ({ kiosk: node, kind })),
-    role: role === 'bootstrapping' ? 'founding' : role,
+    role: role === 'bootstrapping' ? 'founding' : isLeaderless ? 'candidate' : role,
     bootstrap: bootstrap && toBootstrapWait(bootstrap),
   };
 }

@@ -96,7 +96,7 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     z.object({ t: z.literal('reject'), ballot: ballotSchema, promised: ballotSchema }),
     /** The leader of `ballot` announces its commit index. */
     z.object({ t: z.literal('commit'), ballot: ballotSchema, commitIndex: slotSchema }),
-    /** Asks a member to write a commit index of at least `slot` to disk. This is the barrier that precedes a new configuration. */
+    /** Announces that `slot` is committed, and asks a member to write that to disk; see `Barrier`. */
     z.object({ t: z.literal('barrier'), ballot: ballotSchema, slot: slotSchema }),
     /** Acknowledges the barrier: the sender has a commit index of at least `slot` on disk. */
     z.object({ t: z.literal('barrier-ack'), ballot: ballotSchema, slot: slotSchema }),

@@ -46,7 +46,7 @@ describe('a replica', () => {
     leader.tick(100);
     const sentBefore = cluster.queue.splice(0);
     leader.step({ type: 'slept' });
-    expect(leader.view).toMatchObject({ role: 'candidate', canPropose: false, reachesMajority: false, leader: null });
+    expect(leader.view).toMatchObject({ role: 'follower', canPropose: false, reachesMajority: false, leader: null });
     // Responses to the heartbeats that the leader sent before it slept still arrive, but no longer prove that it reaches a majority.
     for (const { to, message } of sentBefore) if (message.t === 'ping') leader.receive(to, { ...message, t: 'pong', status: IDLE_STATUS });
     expect(leader.view).toMatchObject({ canPropose: false, reachesMajority: false });

@@ -224,7 +224,8 @@ export class Replica<A extends App = AnyApp> {
         learner.onCommit(from, message.ballot, message.commitIndex);
         break;
       case 'barrier':
-        if (core.isBootstrapped) acceptor.onBarrier(from, message);
+        learner.onCommit(from, message.ballot, message.slot);
+        acceptor.onBarrier(from, message);
         break;
       case 'barrier-ack':
         if (role.kind === 'leader') role.onBarrierAck(from, message);

@@ -17,8 +17,10 @@ interface Fault {
 }
 
 export interface ReplicaView<A extends App = AnyApp> {
-  /** A `learner` receives the log but does not vote. A `candidate` is a member without a healthy leader, whether or not it campaigns. */
+  /** A `learner` receives the log but does not vote. */
   readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader' | 'removed';
+  /** Whether the owner of the promised ballot, which may be this node, responds and reaches a majority. */
+  readonly hasHealthyLeader: boolean;
   /** The highest ballot that this node has promised. */
   readonly ballot: Ballot;
   /** The leader that this node follows (possibly itself), or null if there is none. */
@@ -86,6 +88,7 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
   const { newest } = core.log.configurations;
   return {
     role: determineRole(deps),
+    hasHealthyLeader: heartbeats.hasHealthyLeader(),
     ballot: core.promised,
     leader: role !== 'follower' ? core.config.self.node : findLeader(deps),
     canPropose,
@@ -150,9 +153,8 @@ function findLeader({ core, heartbeats }: ReplicaComponents): NodeId | null {
   return heartbeats.servingNeighbour()?.peer.node ?? null;
 }
 
-function determineRole({ core, heartbeats, bootstrapper, role }: ReplicaComponents): ReplicaView['role'] {
+function determineRole({ core, bootstrapper, role }: ReplicaComponents): ReplicaView['role'] {
   if (!core.isBootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
-  if (role !== 'follower') return role;
-  if (!core.isVoter) return core.isRemoved ? 'removed' : 'learner';
-  return heartbeats.hasHealthyLeader() ? 'follower' : 'candidate';
+  if (role !== 'follower' || core.isVoter) return role;
+  return core.isRemoved ? 'removed' : 'learner';
 }
