@@ -165,14 +165,15 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
 }
 
 /**
- * Returns the kiosks that `signers` have enrolled, directly or through other kiosks, and those whose signers are unknown and so may lead to
- * them. It leaves out `self`, the signers themselves, and kiosks whose keys are no longer trusted.
+ * Returns the kiosks that `signers` have enrolled, directly or through other kiosks. A thief can hide behind a key that nobody has pinned,
+ * so for him it also returns those whose signers are unknown. It leaves out `self`, the signers, and kiosks that are no longer trusted.
  */
 export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, addresses: AddressBook, self: KioskId): readonly KioskId[] {
   const kiosks = addresses.all().map(({ kiosk }) => kiosk);
+  const isTheft = signers.some((signer) => keyring.trustLevel(signer) === 'stolen');
   const isSuspect = (kiosk: KioskId) => {
     const chain = keyring.chain(kiosk);
-    return chain.some(({ by }) => by !== null && signers.includes(by)) || chain.at(-1)?.by != null;
+    return chain.some(({ by }) => by !== null && signers.includes(by)) || (isTheft && chain.at(-1)?.by != null);
   };
   const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trustLevel(kiosk));
   return kiosks.filter((kiosk) => isSuspect(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
