@@ -11,6 +11,7 @@ it.each(QUICK_PAXOS_BOUNDS.map(createPaxosModel))('keeps its invariants in every
 });
 
 const ONE_SLOT = createPaxosModel({ members: 'abc', changes: [], slots: 1, ballots: 2, alpha: 1 });
+const THREE_BALLOTS = createPaxosModel({ members: 'abc', changes: [], slots: 1, ballots: 3, alpha: 1 });
 const FOUR_BALLOTS = createPaxosModel({ members: 'abc', changes: [], slots: 1, ballots: 4, alpha: 1 });
 const ONE_CHANGE = createPaxosModel({ members: 'a', changes: ['b'], slots: 2, ballots: 2, alpha: 1 });
 const TWO_CHANGES = createPaxosModel({ members: 'a', changes: ['b', 'c'], slots: 4, ballots: 1, alpha: 2 });
@@ -33,7 +34,7 @@ const MISTAKES: readonly [string, typeof ONE_SLOT, string, number][] = [
   ],
   [
     'a leader takes any earlier value, not the highest',
-    replaceRules(FOUR_BALLOTS, 'propose', {
+    replaceRules(THREE_BALLOTS, 'propose', {
       'safe value': (state, step) =>
         isSafe(state, step, membersOf(state, step.slot)) ||
         (isMajority(membersOf(state, step.slot), (node) => promiseOf(state, node) >= step.ballot) &&
@@ -59,7 +60,7 @@ const MISTAKES: readonly [string, typeof ONE_SLOT, string, number][] = [
         ),
     }),
     'agreement',
-    0,
+    12,
   ],
   ['a leader proposes beyond the window', replaceRules(ONE_CHANGE, 'propose', { window: always }), 'old members may go', 7],
   [
