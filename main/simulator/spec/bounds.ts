@@ -8,17 +8,18 @@ export const QUICK_PAXOS_BOUNDS: readonly PaxosBounds[] = [
   // New members, whose majorities need not overlap with the old ones.
   { members: 'abc', changes: ['cd'], slots: 2, ballots: 2, alpha: 1 },
   // Pipelining, and two pending changes.
-  { members: 'abc', changes: ['ab', 'c'], slots: 3, ballots: 2, alpha: 2 },
+  { members: 'abc', changes: ['ab', 'c'], slots: 4, ballots: 2, alpha: 2 },
 ];
 export const QUICK_LOANS = 3;
 
 /** The nightly run explores these in turn, as far as its time allows. */
 export const LARGE_PAXOS_BOUNDS: readonly PaxosBounds[] = [
-  { members: 'abcde', changes: [], slots: 1, ballots: 4, alpha: 1 },
-  { members: 'abc', changes: ['def'], slots: 2, ballots: 3, alpha: 1 },
-  { members: 'abc', changes: ['abcd', 'ab'], slots: 4, ballots: 2, alpha: 2 },
-  { members: 'ab', changes: ['bc', 'c'], slots: 4, ballots: 2, alpha: 3 },
+  { members: 'abcde', changes: [], slots: 1, ballots: 3, alpha: 1 },
+  { members: 'ab', changes: ['b', 'a'], slots: 4, ballots: 2, alpha: 3 },
+  { members: 'abc', changes: [], slots: 1, ballots: 5, alpha: 1 },
+  { members: 'abc', changes: ['abcd', 'abd'], slots: 4, ballots: 2, alpha: 2 },
   { members: 'ab', changes: ['b', 'a'], slots: 4, ballots: 3, alpha: 2 },
-  { members: 'abc', changes: ['ab', 'c'], slots: 3, ballots: 3, alpha: 2 },
+  { members: 'abc', changes: ['def'], slots: 2, ballots: 3, alpha: 1 },
+  { members: 'abc', changes: ['ab', 'c'], slots: 4, ballots: 3, alpha: 2 },
 ];
-export const LARGE_LOANS = 5;
+export const LARGE_LOANS = 4;

@@ -1,11 +1,13 @@
+import { getHeapStatistics } from 'node:v8';
 import { LARGE_LOANS, LARGE_PAXOS_BOUNDS } from './bounds';
 import { explore, type Model } from './explore';
 import { createPaxosModel } from './paxosModel';
 import { createReservesModel } from './reservesModel';
 import type { AnyStep } from './specification';
 
-/** A search that has found this many states stops, so that it needs no more than about 2 GB. */
-const STATES_MAX = 6_000_000;
+const BYTES_PER_STATE = 800;
+/** A search stops before it fills the heap, or the `Set` of its keys. Node's `--max-old-space-size` makes the heap larger. */
+const STATES_MAX = Math.min(16_000_000, getHeapStatistics().heap_size_limit / BYTES_PER_STATE);
 
 /**
  * Explores the specifications in the large bounds, and prints how far each search got. One that runs out of time or memory is no failure.
