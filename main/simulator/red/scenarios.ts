@@ -141,6 +141,26 @@ export function cancelAfterOfflinePrint(): void {
   reconnect(site);
 }
 
+/** Kiosk 1 is offline, and is asked to print a sale while its owner cancels it. */
+export function printAtOtherKiosk(): void {
+  const { site, sale } = sellThree(1);
+  site.isolate(1, true);
+  site.run(2_000);
+  site.print(1, sale, [1]);
+  site.run(1_000);
+  awaitResult(site, site.cancel(3, 'sold'));
+  reconnect(site);
+}
+
+export function scanAroundRestart(): void {
+  const { site, scan } = sellThree(1);
+  site.isolate(3, true);
+  site.run(2_000);
+  scan(3);
+  restartOffline(site, 3);
+  scan(3);
+}
+
 export function refundTwice(): void {
   const { site, sale } = sellThree(1);
   for (const kiosk of [1, 2]) awaitResult(site, site.void(kiosk, sale));

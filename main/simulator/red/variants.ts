@@ -278,6 +278,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   {
     name: 'prints the sales of other kiosks offline',
     patches: [patch(OFFLINE, "'confirm') return this.ownsSale(command.sale)", "'confirm') return true")],
+    scenario: (scenarios) => scenarios.printAtOtherKiosk(),
     caughtBy: /two originals|printed stays sold/,
   },
   {
@@ -312,7 +313,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   {
     name: 'forgets its scans on restart',
     patches: [patch(DISK, 'ledger: disk.ledger', "$&.filter(({ command }) => command?.op !== 'admit')")],
-    faults: { crashRate: 1 },
+    scenario: (scenarios) => scenarios.scanAroundRestart(),
     caughtBy: /once per gate/,
   },
   {
