@@ -62,7 +62,6 @@ export const SAMPLES: readonly Message[] = [
     at: 0,
     bytes: new Uint8Array(4),
   },
-  { t: 'forward', commands: [COMMAND], applied: 1 },
   { t: 'read', id: 'r', hops: 0 },
   { t: 'read-index', id: 'r', index: 4 },
   {
@@ -70,6 +69,7 @@ export const SAMPLES: readonly Message[] = [
     bootstrap: { kind: 'bootstrap', uid: 'uid00000', locality: VENUE_SETTINGS, members: [MEMBER], events: [EVENT], version: 1 },
   },
   { t: 'hand-over', ballot: BALLOT, commitIndex: 4 },
+  { t: 'forward', commands: [COMMAND], applied: 1 },
   { t: 'epochs', applied: 4, epochs: [{ slot: 2, hash: 'a' }], wantsResponse: true },
   { t: 'archive-request', fromSlot: 1 },
   { t: 'history-request', to: 4, bytes: 1_000 },
