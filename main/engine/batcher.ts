@@ -33,10 +33,10 @@ export class Batcher {
   /** When this kiosk first had a free slot as leader. Null while it does not lead. */
   private leadsSince: Millis | null = null;
 
-  /** @param onInFlight called when a command has entered this kiosk's log, and so may take effect */
+  /** @param onProposed called when a command has entered this kiosk's log, and so may take effect */
   constructor(
     private readonly deps: ChangeDeps,
-    private readonly onInFlight: (id: RequestId) => void,
+    private readonly onProposed: (command: Command) => void,
   ) {}
 
   /**
@@ -48,7 +48,7 @@ export class Batcher {
     const committed = this.recent.get(id) ?? this.older.get(id);
     if (committed !== undefined && committed.slot > applied && isSameAttempt(committed, command)) return;
     if (this.deps.replica.leadership?.isAnyProposed((value) => commandsIn(value).some(({ requestId }) => requestId === id)))
-      this.onInFlight(id);
+      this.onProposed(command);
     else if (command.op === 'change') this.changes.set(id, command);
     else this.commands.set(id, command);
   }
@@ -88,7 +88,7 @@ export class Batcher {
     const value = this.nextValue(this.deps.replica.leadership!);
     if (value === null) return null;
     const commands = commandsIn(value);
-    for (const { requestId } of commands) this.onInFlight(requestId);
+    for (const command of commands) this.onProposed(command);
     // Only its own kiosk waits for a buy. Any other command is announced to all kiosks at once, so that a client that retries a buy at
     // another kiosk sees whether the sale has been cancelled or voided.
     const hasOnlyBuys = value.kind === 'batch' && commands.every(({ op }) => op === 'buy');

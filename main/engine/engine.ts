@@ -127,7 +127,9 @@ export class Engine {
       this.requests.onInFlight(id);
       this.escrow.onInFlight(id);
     };
-    this.batcher = new Batcher({ ...logDeps, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, onInFlight);
+    this.batcher = new Batcher({ ...logDeps, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, (command) =>
+      this.forwarder.onProposed(command),
+    );
     this.forwarder = new Forwarder(logDeps, this.batcher, persisted.records, onInFlight);
     const deps: EngineDeps = { ...logDeps, forwarder: this.forwarder };
     this.peers = new Peers(deps);

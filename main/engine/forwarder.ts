@@ -37,6 +37,8 @@ export class Forwarder {
   private readonly pending = new Map<RequestId, Command>();
   /** The pending commands whose journal record is not yet on disk. */
   private readonly unsaved = new Set<RequestId>();
+  /** This kiosk's own commands that it has proposed as leader. They need no record while it leads, because its log has them. */
+  private readonly proposed = new Map<RequestId, Command>();
   /** The requests that were uncommitted when this kiosk stepped down as leader, or pending when it restarted. */
   private readonly unacknowledged = new Set<RequestId>();
 
@@ -159,12 +161,20 @@ export class Forwarder {
     return false;
   }
 
+  /** Called when any kiosk's command has entered the log at this kiosk, which leads. */
+  onProposed(command: Command): void {
+    this.onInFlight(command.requestId);
+    if (command.kiosk === this.deps.config.self.node) this.proposed.set(command.requestId, command);
+  }
+
   /** Notes the commands that this kiosk has proposed as leader but not committed. Its own become pending, as if they had been forwarded. */
   onLeadershipLost(): void {
-    for (const command of this.listOwnProposals().flatMap(({ value }) => commandsIn(value))) {
+    // The message that has deposed this kiosk may already have replaced some of its entries.
+    for (const command of [...this.proposed.values(), ...this.listOwnProposals().flatMap(({ value }) => commandsIn(value))]) {
       this.unacknowledged.add(command.requestId);
       if (command.kiosk === this.deps.config.self.node) this.journal(command, false);
     }
+    this.proposed.clear();
   }
 
   /**
@@ -195,6 +205,7 @@ export class Forwarder {
 
   private forget(id: RequestId): void {
     this.outgoing.delete(id);
+    this.proposed.delete(id);
     this.pending.delete(id);
   }
 

@@ -35,6 +35,21 @@ describe.each(SEEDS.slice(0, 3))('pending commands, seed %i', (seed) => {
     expect(listPending(site, kiosk)).toEqual([]);
   });
 
+  it('include a buy that its kiosk proposed as leader, even if the message that deposes it replaces that entry', () => {
+    const site = openSite(seed);
+    const [leader, other] = leaderFirst(site);
+    sell(site, leader);
+    site.run(100);
+    const { ballot, commitIndex } = site.view(leader);
+    site.isolate(leader);
+    site.withdraw(leader, site.buy(leader, 1, 'replaced'));
+    const from = site.kiosk(other).identity;
+    const entries = [{ slot: commitIndex + 1, value: { kind: 'no-op' } as const }];
+    const message = { t: 'accept', ballot: { ...ballot, ...from, round: 9 }, commitIndex, entries } as const;
+    site.kiosk(leader).input({ type: 'message', from, message });
+    expect(listPending(site, leader)).toEqual(['replaced']);
+  });
+
   it('survive the deletion of old journal records', () => {
     const site = openSite(seed, { snapshotEvery: 5 });
     const [leader, kiosk] = leaderFirst(site);
