@@ -48,8 +48,9 @@ export class Acceptor {
       slots.push(slot);
       const stored = core.log.get(slot);
       if (slot <= core.log.commitIndex) {
-        // Do not vote if the slot was committed in a higher ballot than this Accept's, because the Accept may carry a different value.
-        // `mayVote` above does not catch this case, since learning an entry from a peer does not raise the promised ballot.
+        // A vote for a committed slot need not be stored, because every later promise reports the commit index instead. The Accept may
+        // be from a lower ballot than the chosen value, and so differ from it: learning a value does not raise the promise. Such a ballot
+        // can't reach a majority any more, so it does not matter whether it gets this vote.
         if (stored !== undefined && compareBallots(message.ballot, stored.ballot) < 0) {
           slots.pop();
           continue;

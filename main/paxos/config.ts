@@ -23,7 +23,7 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   readonly clock?: () => number;
   /** Reports whether the application can be restored from this peer's snapshot. If not, the snapshot is dropped. The default is true. */
   readonly canRestore?: (snapshot: Snapshot<A['partKind']>, from: NodeId) => boolean;
-  /** Reports whether a value may change which peers the transport believes; see `Core.affectsPeers`. The default is false. */
+  /** Reports whether a value may change which peers the transport believes; see `Core.havePeersChangedAfter`. The default is false. */
   readonly affectsPeers?: (value: Value<A>) => boolean;
 
   /** The id of the cluster. A node never learns a log with another id. The default is the empty string. */

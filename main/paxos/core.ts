@@ -151,8 +151,9 @@ export class Core {
   }
 
   /**
-   * Reports whether the members that decide a slot are known. A configuration governs from ALPHA slots after its own, so none that is
-   * still unapplied can govern this slot (Lamport, "Paxos Made Simple", section 3).
+   * Reports whether the members that decide a slot are known. A change of members governs from ALPHA slots after its own, so none that
+   * is still unapplied can govern this slot (Lamport, "Paxos Made Simple", section 3). The commit index would be enough for that. Going by
+   * `applied` also keeps a leader from running ahead of its application.
    */
   isWithinWindow(slot: Slot): boolean {
     return slot <= this.applied + ALPHA;
@@ -178,11 +179,15 @@ export class Core {
   }
 
   /**
-   * Reports whether a committed slot may change which peers are believed, for example because it removes one. A message commits nothing
-   * beyond such a slot, so that the transport can judge the sender anew before it takes any more on that sender's word.
+   * Reports whether any slot that was committed after `slot` may change which peers are believed, for example because it removes one. The
+   * learner takes nothing more from a message once that has happened, so that the transport can first judge the sender anew.
    */
-  affectsPeers(slot: Slot): boolean {
-    return slot === this.log.configurations.newest?.fromSlot || this.config.affectsPeers(this.log.get(slot)!.value);
+  havePeersChangedAfter(slot: Slot): boolean {
+    const { log, config } = this;
+    const takeOverSlot = log.configurations.newest?.fromSlot;
+    for (let next = slot + 1; next <= log.commitIndex; next += 1)
+      if (next === takeOverSlot || config.affectsPeers(log.get(next)!.value)) return true;
+    return false;
   }
 
   /** Whether this incarnation was a member and no longer is. */

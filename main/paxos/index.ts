@@ -1,9 +1,14 @@
 /**
  * Multi-Paxos as a deterministic state machine without I/O. It replicates a log of commands whose meaning it does not know.
  *
- * Start with `counter.test.ts`, which is a complete example, and the message flows in `transcripts/`. `acceptor.ts` has phases 1b and 2b,
- * `promises.ts` phase 1a and the choice of values, and `leader.ts` phase 2a. `replica.ts` and `io.ts` are the interface.
- * docs/protocol.md describes the whole protocol.
+ * Start with `counter.test.ts`, which is a complete example, and the message flows in `transcripts/`. Then read, for each question:
+ * - Why is a chosen value never lost? `acceptor.ts`, `promises.ts` and `leader.ts`.
+ * - Who decides a slot while the members change? `configurations.ts`, and `mayPropose` in `leader.ts`.
+ * - How do the others find out? `learner.ts`, and `endsBallot` in `replica.ts`.
+ * - How is it used? `replica.ts` and `io.ts`.
+ *
+ * A value is *chosen* once a majority has accepted it in one ballot. It is *committed* at a node that knows it and all earlier values to be
+ * chosen, and *applied* once the application has executed it. docs/protocol.md describes the whole protocol.
  */
 export type { BootstrapStatus } from './bootstrap';
 export { ChunkSizer } from './chunkSizer';

@@ -23,8 +23,8 @@ interface InFlight {
 }
 
 /**
- * A candidate that a majority has promised. It runs only phase 2 for each slot (Lamport, "Paxos Made Simple", section 3), until it becomes
- * a `Follower` again.
+ * A candidate that a majority has promised. It needs only phase 2 for each slot (Lamport, "Paxos Made Simple", section 3), until it becomes
+ * a `Follower` again. Phase 1 goes on in `promises`, for members that are added meanwhile.
  */
 export class Leader {
   readonly kind = 'leader';
@@ -35,7 +35,7 @@ export class Leader {
   private barrier: Barrier | null = null;
   private lastProposedAt: Millis = Number.NEGATIVE_INFINITY;
   /** Since when slots have been in flight without a commit, as a reading of `Health.runningMs`. */
-  private waiting: { readonly since: Millis; readonly commitIndex: Slot } | null = null;
+  private stall: { readonly since: Millis; readonly commitIndex: Slot } | null = null;
   /** The target of a leadership transfer, and the time at which it was told to campaign. */
   private successor: { readonly node: NodeId; askedAt: Millis | null } | null = null;
 
@@ -71,17 +71,18 @@ export class Leader {
     for (const node of recipients) this.announcer.onAcceptSent(node);
     this.announcer.advance();
     const { commitIndex } = core.log;
-    if (this.isIdle) this.waiting = null;
-    else if (this.waiting?.commitIndex !== commitIndex) this.waiting = { since: core.health.runningMs, commitIndex };
+    if (this.isIdle) this.stall = null;
+    else if (this.stall?.commitIndex !== commitIndex) this.stall = { since: core.health.runningMs, commitIndex };
   }
 
   /**
    * A slot may be proposed once its members are known and a majority of them has promised. That is why two configurations can't disagree:
-   * every leader finds the same members for a slot, and asks only those.
+   * every leader finds the same members for a slot, and counts only those.
    */
   private mayPropose(slot: Slot): boolean {
     const { core } = this;
     if (!core.isWithinWindow(slot) || !this.promises.hasMajorityOf(core.electorate(slot))) return false;
+    // Agreement needs nothing more. The rest makes the first slot of a new configuration wait for its `Barrier`.
     const configuration = core.log.configurations.findForSlot(slot)!;
     if (core.log.commitIndex >= configuration.fromSlot) return true;
     return isMember(configuration.members, core.config.self) && this.hasPassedBarrier(configuration);
@@ -160,7 +161,7 @@ export class Leader {
 
   /** How long this leader's slots have been waiting without a commit if that is too long, and otherwise 0. */
   get overdueMs(): Millis {
-    const ms = this.waiting === null ? 0 : this.core.health.runningMs - this.waiting.since;
+    const ms = this.stall === null ? 0 : this.core.health.runningMs - this.stall.since;
     return this.heartbeats.isOverdue(ms, STALL_MS) ? ms : 0;
   }
 

@@ -36,10 +36,11 @@ export class Learner {
     const { log, installing } = this.core;
     if (installing) return;
     while (log.commitIndex < commitIndex) {
-      const next = log.get(log.commitIndex + 1);
+      const slot = log.commitIndex + 1;
+      const next = log.get(slot);
       if (next === undefined || !isSameBallot(next.ballot, ballot)) break;
-      log.markChosen(log.commitIndex + 1);
-      if (this.core.affectsPeers(log.commitIndex)) break;
+      log.markChosen(slot);
+      if (this.core.havePeersChangedAfter(slot - 1)) break;
     }
     if (log.commitIndex < commitIndex) this.requestPage(from.node);
   }
@@ -116,7 +117,7 @@ export class Learner {
         core.write({ t: 'learn', slot, ballot, value });
       }
       core.log.markChosen(slot);
-      if (slot > 1 && core.affectsPeers(slot)) break;
+      if (slot > 1 && core.havePeersChangedAfter(slot - 1)) break;
     }
     // A duplicate or late page must not trigger another request, because one is already in flight.
     if (core.log.commitIndex === previousCommitIndex) return;

@@ -294,7 +294,7 @@ export class Replica<A extends App = AnyApp> {
         // followers that accepted its proposal would commit the wrong value.
         if (role.kind === 'leader' && message.entries.some(({ ballot }) => isHigher(ballot))) return true;
         // If the page has barred a peer, that peer's promise must no longer count.
-        return core.log.commitIndex > previousCommitIndex && core.affectsPeers(core.log.commitIndex);
+        return core.havePeersChangedAfter(previousCommitIndex);
       default:
         return false;
     }
