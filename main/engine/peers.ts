@@ -65,6 +65,8 @@ export class Peers {
     const relation = this.findRelation(kiosk, epochs);
     if (standing === 'retired' && link?.wasHeard) return 'leaving';
     if (relation === 'diverged' && RIGHTS.hello.from.includes(standing)) return 'diverged';
+    // A member that has lost its data has replayed the log on the word of whoever was there. It is believed again once it is readmitted.
+    if (standing === 'member' && link !== undefined && this.awaitsReadmission(link.peer)) return 'learner';
     return standing === 'member' && relation === 'behind' ? 'behind' : standing;
   }
 
@@ -119,7 +121,7 @@ export class Peers {
   acceptsSnapshot(state: Tickets, from: KioskId): boolean {
     const { applied, memberships } = this.deps.tickets();
     const { generation } = this.deps.replica.view(this.deps.now());
-    if (compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
+    if (!state.matchesNewestEpoch || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (!this.isLogCurrent || this.isInvited(from)) return true;
     const wasMember = (index: number) => state.memberships[index]?.members.some(({ node: kiosk }) => kiosk === from) === true;
@@ -313,6 +315,15 @@ export class Peers {
     return configurations.newest!.members.some(includes) || configurations.findForSlot(commitIndex)!.members.some(includes);
   }
 
+  private awaitsReadmission(peer: Identity): boolean {
+    const { configurations, commitIndex } = this.deps.replica;
+    return (
+      commitIndex > 0 &&
+      !isMember(configurations.newest!.members, peer) &&
+      !isMember(configurations.findForSlot(commitIndex)!.members, peer)
+    );
+  }
+
   /**
    * Returns the first slot in which a removed kiosk or incarnation is no longer a member, or null if it has not been removed. The result
    * stays null until that slot is committed, because the kiosk's vote may still be needed.
@@ -385,7 +396,8 @@ export class Peers {
     // A member that is behind may have made its promise to a thief, who could then depose every leader through it.
     if (relation.kind === 'behind' && (status.commitIndex >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))
       return null;
-    const round = this.roundMax;
+    // An excessive promise is reduced, but never below this kiosk's own, because it would then confirm reads.
+    const round = Math.max(this.roundMax, this.deps.replica.promised.round + 1);
     return promised.round <= round ? status : { ...status, promised: { ...promised, round }, claims: false, serves: false };
   }
 

@@ -9,7 +9,7 @@ export const STANDINGS = [
   'behind',
   /** Its log contradicts this kiosk's, so somebody has deceived one of the two. */
   'diverged',
-  /** It is listed in the site file, or joining by a committed entry. */
+  /** It is listed in the site file, or joining by a committed entry, or a member that has lost its data. */
   'learner',
   /** It would be `retired` or `vouched`, but a member has asked to add it. */
   'invited',

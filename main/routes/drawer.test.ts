@@ -27,7 +27,7 @@ async function createKiosk() {
     const command = { requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: slot * 1_000, ...fields } as ShiftCommand;
     const value = batch(command);
     const results = state.tickets.apply(slot, value);
-    entries.push(toLogEntryView({ slot, ballot: { round: 1, kiosk: 1 }, value, results } as unknown as AppliedEntry));
+    entries.push(toLogEntryView({ slot, ballot: { round: 1, node: 1 }, value, results } as unknown as AppliedEntry));
     return resultToResponse(command.op, command.requestId, results[0]!);
   };
   const pin = hashTestPin(MIA.pin);

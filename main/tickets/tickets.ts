@@ -295,11 +295,19 @@ export class Tickets implements State {
   /** The hash covers part of the state as well as the log, because a false snapshot could come with the hash of the true log. */
   private startEpoch(): void {
     const { slot, roster } = this;
-    const hash = hashText(canonicalJson([this.hash, roster.state(), this.membership, [...this.clerks.values()]])).slice(
-      0,
-      EPOCH_HASH_LENGTH,
-    );
-    this.epochs = [...this.epochs, { slot, hash, enrolledCount: roster.enrolledKiosks.length, stolenCount: roster.stolenKiosks.length }];
+    const seed = hashText(canonicalJson([this.hash, [...this.clerks.values()]])).slice(0, EPOCH_HASH_LENGTH);
+    const counts = { enrolledCount: roster.enrolledKiosks.length, stolenCount: roster.stolenKiosks.length };
+    this.epochs = [...this.epochs, { slot, seed, hash: this.hashEpoch(slot, seed), ...counts }];
+  }
+
+  /** Whether the kiosks in this state are those that its newest epoch stands for. Only a forged snapshot can make that false. */
+  get matchesNewestEpoch(): boolean {
+    const epoch = this.epochs.at(-1);
+    return epoch === undefined || (epoch.slot <= this.applied && epoch.hash === this.hashEpoch(epoch.slot, epoch.seed));
+  }
+
+  private hashEpoch(slot: Slot, seed: string): string {
+    return hashText(canonicalJson([slot, seed, this.roster.state(), this.memberships])).slice(0, EPOCH_HASH_LENGTH);
   }
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */

@@ -36,7 +36,7 @@ function openKiosk() {
       updateKeyring: async (change: (keyring: Keyring) => void) => change(keyring),
     },
     engine: {
-      config: { self: { kiosk: 1, incarnation: '' } },
+      config: { self: { node: 1, incarnation: '' } },
       problem: null,
       siteTime: 0,
       peers: { listRetired: () => null },

@@ -129,6 +129,39 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     expect(attack.listForgeries()).toEqual([]);
   });
 
+  it('refuses a snapshot that shows the true epochs, but has him as a member', () => {
+    const attack = open();
+    const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
+    Object.assign(state, { membership: attack.kiosk.tickets.memberships });
+    Object.assign(state.roster, { current: { ...state.roster.state(), stolen: [] } });
+    const snapshot = state.snapshot();
+    const { applied } = attack.kiosk.tickets;
+    attack.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
+    for (const [part, { bytes }] of snapshot.parts.entries()) attack.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
+    attack.site.run(200);
+    expect(attack.kiosk.tickets.applied).toBe(applied);
+  });
+
+  it('passes nothing on if it has also lost its data, and he gives it the true log with a false end', () => {
+    const attack = new Attack(key, 'a kiosk that has missed the news');
+    const { site, kiosk } = attack;
+    kiosk.isExposed = true;
+    site.crash(ABSENT);
+    site.wipe(ABSENT, true);
+    site.start(ABSENT);
+    attack.link();
+    const entries = site
+      .kiosk(1)
+      .disk.records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [record] : []))
+      .map(({ slot, ballot, value }) => ({ slot, ballot, value }));
+    const end = { slot: entries.length + 1, ballot: entries.at(-1)!.ballot, value: toBatch(addManager(1)) };
+    for (const _ of entries) attack.send({ t: 'log-page', entries: [...entries, end], commitIndex: end.slot, generation: 1, recovery: '' });
+    site.heal();
+    site.run(3_000);
+    sell(site, 1);
+    expect(attack.listForgeries()).toEqual([]);
+  });
+
   it('refuses his snapshot if it bars him, because he could have added anything', () => {
     const attack = open();
     const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
