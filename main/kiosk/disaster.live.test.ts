@@ -145,8 +145,8 @@ describe('a site that is lost', () => {
     await rm(site.dataFolder(2), { recursive: true });
     // Kiosk 3 is unreachable during the recovery, so it keeps the old log.
     site.signal(3, 'SIGSTOP');
-    await site.expectStatus(1, { majority: false });
-    expect(await site.ask(1, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true });
+    // The recovery is refused until the heartbeats have timed out.
+    await expect.poll(() => site.ask(1, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true });
     site.signal(3, 'SIGCONT');
     await site.start(2);
     await site.expectStatus(2, { connected: [3] });

@@ -102,7 +102,7 @@ describe('nothing is sold twice', () => {
     await site.sellWithRetry(1);
     await site.sell(1, 3);
     // The operator recovers kiosk 3, knowing only of the three tickets that were sold before it was cut off.
-    expect(await site.runClient(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
+    await expect.poll(() => site.runClient(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
     await site.sell(3, 3);
     await site.sell(2, 3);
     expectNoTicketSoldTwice(site);
@@ -128,7 +128,7 @@ describe('nothing is sold twice', () => {
     expect(await site.buy(3, 'open', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'timeout' });
     await site.expectStatus(3, { majority: false });
     await site.sellWithRetry(1);
-    expect(await site.runClient(3, ['recover', 'test', 'match=4'])).toMatchObject({ status: 0 });
+    await expect.poll(() => site.runClient(3, ['recover', 'test', 'match=4'])).toMatchObject({ status: 0 });
     expect(await site.buy(3, 'open')).toMatchObject({ ok: true });
     await site.sellWithRetry(1);
     await site.killKiosks(THREE_KIOSKS);
