@@ -1,5 +1,6 @@
 import { compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import { KIOSK_ID_MAX } from '../../shared/constants';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
@@ -17,8 +18,8 @@ const INVITATION_MS: Millis = 60_000;
  * that bars him starts an epoch, so whoever knows of it can outbid every ballot that he has left behind.
  */
 const ROUNDS_PER_EPOCH = 2 ** 32;
-/** A kiosk does not vote further than this beyond its applied slot, because a leader would have to fill the gap with no-ops. */
-const VOTE_AHEAD_SLOTS_MAX = 2 ** 20;
+/** A kiosk does not vote further than this beyond its applied slot, because a leader needs seconds to fill such a gap with no-ops. */
+const VOTE_AHEAD_SLOTS_MAX = 2 ** 14;
 
 /** How much the replica hears of a peer, from least to most. A `source` is a non-member whose commit index is believed. */
 const HEARING = ['nothing', 'progress', 'source', 'everything'] as const;
@@ -412,11 +413,11 @@ export class Peers {
     return value.kind !== 'version' || value.version <= this.deps.config.supports;
   }
 
-  /** The highest round that this kiosk takes part in. A theft that is not in the log yet allows more, or nobody could commit it. */
+  /** The highest round that this kiosk takes part in. Each theft that is not in the log yet allows more, or nobody could commit it. */
   private get roundMax(): number {
     const { epochs, roster } = this.deps.tickets();
-    const hasUnloggedTheft = this.deps.config.keyring.reportedThefts.some((kiosk) => !roster.isStolen(kiosk));
-    return (epochs.length + (hasUnloggedTheft ? 1.5 : 1)) * ROUNDS_PER_EPOCH;
+    const unloggedThefts = this.deps.config.keyring.reportedThefts.filter((kiosk) => !roster.isStolen(kiosk));
+    return (epochs.length + 1 + unloggedThefts.length / (KIOSK_ID_MAX + 1)) * ROUNDS_PER_EPOCH;
   }
 
   /** Returns as much of a message as the peer may be told, or null. */

@@ -210,22 +210,24 @@ it('a kiosk that the thief has elected does not propose what he promised, once i
   expect(forged).toEqual([]);
 });
 
-it('a site elects a leader again once a member that has used up the rounds is marked as stolen', () => {
-  const site = openSite(1);
+it('a site elects a leader again once the members that have used up the rounds are marked as stolen, one after the other', () => {
+  const site = openSite(1, { initialMembers: 5 });
   sell(site, 1);
-  const thief = site.kiosk(3).identity;
-  const rounds = [Number.MAX_SAFE_INTEGER, ...[4, 3, 2, 1].map((epochs) => epochs * 2 ** 32)];
-  for (const kiosk of [1, 2])
-    for (const round of rounds)
-      site
-        .kiosk(kiosk)
-        .input({ type: 'message', from: thief, message: { t: 'prepare', ballot: { round, priority: 0, ...thief }, fromSlot: 1 } });
-  site.crash(3);
-  site.run(5_000);
-  expect(site.leader()).toBeNull();
-  for (const kiosk of [1, 2]) site.lockOut(kiosk, 3);
-  waitUntil(site, () => site.view(1).members.length === 2);
-  for (const kiosk of [1, 2]) sell(site, kiosk);
+  const honest = [1, 2, 3];
+  // Each thief bids down from the highest round, and so finds whatever the limit is.
+  const rounds = [Number.MAX_SAFE_INTEGER, ...Array.from({ length: 1_024 }, (_, step) => (1_024 - step) * 2 ** 24)];
+  for (const thief of [4, 5]) site.pause(thief, 600_000);
+  for (const thief of [4, 5]) {
+    const from = site.kiosk(thief).identity;
+    for (const kiosk of honest)
+      for (const round of rounds)
+        site.kiosk(kiosk).input({ type: 'message', from, message: { t: 'prepare', ballot: { round, priority: 0, ...from }, fromSlot: 1 } });
+    site.run(3_000);
+    expect(honest.map((kiosk) => site.view(kiosk).role)).not.toContain('leader');
+    for (const kiosk of honest) site.lockOut(kiosk, thief);
+  }
+  waitUntil(site, () => site.view(1).members.length === 3);
+  for (const kiosk of honest) sell(site, kiosk);
 });
 
 it('a kiosk remembers a retirement over a power cut, even if that was the last thing that the site did', () => {
