@@ -356,7 +356,7 @@ function believe(statements: readonly Statement[], key: Key, target: Target, cau
 
 const RIGHTS_VARIANTS: readonly RedVariant[] = [
   believe(['accept'], 'listed', 'a follower', /quorum:/),
-  believe(['prepare'], 'joining', 'the leader', /expected \{ ballot/),
+  believe(['prepare'], 'joining', 'the leader', /to match object \{ ballot/),
   believe(['log-page'], 'listed', 'the leader', /quorum:/),
   believe(['ping', 'forward'], 'retired', 'the leader', /expected \[ 6 \]/),
   believe(['ping', 'log-request', 'log-page'], 'vouched', 'a follower', /quorum:/),
