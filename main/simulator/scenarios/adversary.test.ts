@@ -6,7 +6,7 @@ import { commandsIn, type Value } from '../../log/values';
 import { toSnapshotPage } from '../../paxos/snapshots';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
-import { addManager, FORGED, listAttacks, toBatch } from '../attacks';
+import { addManager, claimToBeAhead, FORGED, listAttacks, toBatch } from '../attacks';
 import { ABSENT, Attack, checkRule, KEYS, type Key, TARGETS } from './adversary';
 import { addKiosks, execute, openSite, sell, waitUntil } from './harness';
 
@@ -150,12 +150,13 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     site.wipe(ABSENT, true);
     site.start(ABSENT);
     attack.link();
-    const entries = site
-      .kiosk(1)
-      .disk.records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [record] : []))
-      .map(({ slot, ballot, value }) => ({ slot, ballot, value }));
-    const end = { slot: entries.length + 1, ballot: entries.at(-1)!.ballot, value: toBatch(addManager(1)) };
-    for (const _ of entries) attack.send({ t: 'log-page', entries: [...entries, end], commitIndex: end.slot, generation: 1, recovery: '' });
+    attack.send({ t: 'epochs', ...claimToBeAhead(site.kiosk(1).engine!.peers.epochs), wantsResponse: false });
+    const { records } = site.kiosk(1).disk;
+    const log = new Map(records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [[record.slot, record.value]] : [])));
+    const values = [...log.values(), toBatch(addManager(1))];
+    attack.givePages(values);
+    // While it replays the log, it goes by its keyring. That does not list the retirement, and only a theft ends his link at once.
+    expect(kiosk.tickets.applied === values.length).toBe(key === 'retired');
     site.heal();
     site.run(3_000);
     sell(site, 1);
