@@ -1,3 +1,5 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { listPinnedEnrolments } from '../../shared/domain/site';
@@ -11,6 +13,7 @@ import type { LinkRefusal } from '../mesh/options';
 import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../simulator/attacks';
 import { readKeys } from '../site/keyFiles';
 import { buildKeyring } from '../site/keyring';
+import { MARKER_FILE } from '../storage/format';
 import { FATAL_STATUS } from './failStop';
 
 /** Attacks real kiosks over real links. `simulator/scenarios/adversary.test.ts` has more cases. */
@@ -81,7 +84,9 @@ class Attacker {
     const file = await site.readSite();
     const { kiosk } = keys.chain[0]!;
     const findSpec = (id: number) => file.kiosks.find((spec) => spec.id === id);
-    const attacker = new Attacker({ node: kiosk, incarnation: 'badbadbadbadbad0' }, victim);
+    // He finds the incarnation on the disk, if his kiosk has ever run.
+    const marker = await readFile(path.join(site.dataFolder(kiosk), MARKER_FILE), 'utf8').catch(() => '{}');
+    const attacker = new Attacker({ node: kiosk, incarnation: JSON.parse(marker).incarnation ?? 'badbadbadbadbad0' }, victim);
     const { incarnation } = await site.status(victim);
     // He claims to remember a vote that the victim has lost, unless he passes for a member: then that would work.
     const ballot = { round: 99, priority: 0, node: victim, incarnation };
