@@ -269,6 +269,8 @@ export class Links {
       return { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, ...notice };
     if (standing !== 'vouched')
       return { reason: 'retired', message: `kiosk ${kiosk} was removed from the site; add it again with add_kiosk ${kiosk}`, ...notice };
+    this.addresses.noteCaller(hello);
+    this.deps.onChange();
     return {
       reason: 'unlisted',
       message: `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`,
@@ -321,7 +323,8 @@ export class Links {
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
     // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
-    if (engine.peers.standing(hello.kiosk, hello) !== 'vouched') this.addresses.learn([hello]);
+    if (engine.peers.standing(hello.kiosk, hello) === 'vouched') this.addresses.noteCaller(hello);
+    else this.addresses.learn([hello]);
     driver.dispatch({ type: 'handshake', from: toIdentity(hello), status: hello, linked: true });
     const observedVote = hello.remembers.find((vote) => vote.node === self.id && vote.incarnation === incarnation) ?? null;
     driver.dispatch({

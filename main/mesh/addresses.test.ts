@@ -65,3 +65,10 @@ it('announcements make a kiosk dial few addresses, and those of one host leave r
   expect(onChange.mock.calls.length).toBeLessThan(500);
   expect(listHosts()).toHaveLength(1 + 32);
 });
+
+it('the last few kiosks that ask to be added are shown, but not dialled', () => {
+  const { addresses } = createBook();
+  for (const kiosk of [3, 4, 5, 6, 7, 7, 2]) addresses.noteCaller(member(kiosk, '10.0.9.9'));
+  expect(addresses.allWithCallers().map(({ kiosk }) => kiosk)).toEqual([1, 2, 5, 6, 7]);
+  expect(addresses.peers().map(({ host }) => host)).toEqual(['10.0.0.2']);
+});

@@ -14,6 +14,8 @@ interface NamedAddress extends PeerAddress {
 const ADDRESSES_PER_KIOSK = 4;
 /** How many unverified addresses are dialled in all. */
 const UNVERIFIED_ADDRESSES_MAX = 32;
+/** How many kiosks that ask to be added are shown. One key can vouch for hundreds of others. */
+const CALLERS_MAX = 4;
 /** How many new addresses one host may announce. Each makes this kiosk dial, and may push out a true one. */
 const ANNOUNCEMENTS_PER_SECOND = 0.2;
 const ANNOUNCEMENTS_BURST = 16;
@@ -28,6 +30,8 @@ export class AddressBook {
   private readonly trustedAddresses = new Map<KioskId, readonly NamedAddress[]>();
   /** The unverified addresses of all kiosks, newest first. */
   private unverifiedAddresses: readonly PeerAddress[] = [];
+  /** The vouched kiosks that have called this one, newest first. They are shown to the operator, but never dialled. */
+  private callers: readonly NamedAddress[] = [];
   private readonly announcements = new Budget(ANNOUNCEMENTS_PER_SECOND, ANNOUNCEMENTS_BURST);
   private siteKiosks: readonly KioskSpec[] = [];
 
@@ -82,6 +86,11 @@ export class AddressBook {
     for (const address of addresses) if (this.trustedAddresses.has(address.kiosk)) this.addUnverified(address);
   }
 
+  /** Notes a vouched kiosk that has called, so that the operator can add it. */
+  noteCaller({ kiosk, name, host, port }: NamedAddress): void {
+    this.callers = [{ kiosk, name, host, port }, ...this.callers.filter((other) => other.kiosk !== kiosk)].slice(0, CALLERS_MAX);
+  }
+
   /** Returns false if the address is known already. */
   private addUnverified({ kiosk, host, port }: PeerAddress): boolean {
     const address = { kiosk, host, port, isUnverified: true };
@@ -103,6 +112,11 @@ export class AddressBook {
   /** Returns the newest address of each kiosk, ordered by id. */
   all(): readonly NamedAddress[] {
     return [...this.trustedAddresses.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
+  }
+
+  /** Returns `all()` and the other kiosks that have called, ordered by id. */
+  allWithCallers(): readonly NamedAddress[] {
+    return [...this.all(), ...this.callers.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk))].sort((a, b) => a.kiosk - b.kiosk);
   }
 
   /** Returns all addresses at which the other kiosks should be dialled. */

@@ -132,7 +132,7 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
   const { replica, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
   const faults = listFaults(replica, reports);
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
-  return addresses.all().map(({ kiosk, name, host, port }) => {
+  return addresses.allWithCallers().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.node === kiosk);
     const reachedPeer = peer?.isReachable ? peer : undefined;
     const isSelf = kiosk === self.id;
@@ -169,7 +169,7 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
  * so for him it also returns those whose signers are unknown. It leaves out `self`, the signers, and kiosks that are no longer trusted.
  */
 export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, addresses: AddressBook, self: KioskId): readonly KioskId[] {
-  const kiosks = addresses.all().map(({ kiosk }) => kiosk);
+  const kiosks = addresses.allWithCallers().map(({ kiosk }) => kiosk);
   const isTheft = signers.some((signer) => keyring.trustLevel(signer) === 'stolen');
   const isSuspect = (kiosk: KioskId) => {
     const chain = keyring.chain(kiosk);
