@@ -58,7 +58,7 @@ class Newcomers {
 
   /** Joins the site with a new kiosk, but does not start it. Returns the kiosk's id. */
   async enrol(invitation: Invitation, name: string | null): Promise<number> {
-    const files = await joinSite({ ...invitation, name, expectedSite: null });
+    const files = await joinSite({ ...invitation, name, expectedSite: null, ports: await findFreePorts(1) });
     if (!files.ok) throw new Error(files.message);
     const { kiosk } = files.value;
     await install(files.value, { kioskMode: false, startAtLogin: false, language: null, printsAtOnce: false }, { home: this.home(kiosk) });

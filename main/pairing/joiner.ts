@@ -39,6 +39,8 @@ const REDIAL_MS = 50;
 export interface JoinOptions {
   /** The code as it was typed. */
   readonly code: string;
+  /** The ports at which this machine can listen. The default is the first free ones from `BASE_PORT`. */
+  readonly ports?: number[];
   /** The inviter's address as it was typed, with or without a port. If it is null, every kiosk that mDNS finds is tried. */
   readonly address: string | null;
   /** The new kiosk's name. If it is null or blank, the name is "Kiosk N". A name that the inviter has chosen overrides it. */
@@ -67,7 +69,7 @@ export async function joinSite(options: JoinOptions): Promise<Result<KioskFiles>
   }
 }
 
-async function join({ code: typedCode, address: typedAddress, name: typedName, expectedSite }: JoinOptions): Promise<KioskFiles> {
+async function join({ code: typedCode, address: typedAddress, name: typedName, expectedSite, ports }: JoinOptions): Promise<KioskFiles> {
   const code = parseCode(typedCode);
   if (code === null) throw appError('join_code_malformed');
   const name = joinerNameSchema.nullable().safeParse(typedName?.trim() || null);
@@ -80,7 +82,7 @@ async function join({ code: typedCode, address: typedAddress, name: typedName, e
   const request: JoinRequest = {
     name: name.data,
     signing: derivePublicKeys(keys).signing,
-    ports: await findFreePorts(PORTS_OFFERED),
+    ports: ports ?? (await findFreePorts(PORTS_OFFERED)),
     protocol: PROTOCOL_VERSION,
     supports: COMMANDS_VERSION,
     site: expectedSite,
