@@ -1,9 +1,9 @@
 import type { PeerStatus } from './messages';
-import { type Millis, SLOW_MS, SLOWER_FACTOR } from './timing';
+import { type Millis, SLOW_DISK_MS, SLOW_MS, SLOWER_FACTOR } from './timing';
 import type { Member } from './values';
 
 /** What decides how well a node can lead. Every node reports it in its heartbeats. */
-export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wrongClock'>;
+export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wasSlow' | 'wrongClock'>;
 
 /** A member that could lead. */
 export interface Contender {
@@ -22,18 +22,20 @@ export function compareContenders(a: Contender, b: Contender): number {
  *
  * A node that is behind comes last, because it has to catch up before it can serve. Then comes the speed of the node together with its
  * majority, then its own speed, and then a correct clock. Only a large difference in speed counts, so that the leadership does not bounce
- * between nodes that are all slow.
+ * between nodes that are all slow. For the same reason, a node that was slow a moment ago does not count as fast.
  */
 export function compareFitness(a: Fitness, b: Fitness): number {
-  const [aMs, bMs] = [a.delay?.ms ?? 0, b.delay?.ms ?? 0];
   return (
     Number(a.behind) - Number(b.behind) ||
-    compareTimes(a.majorityMs + aMs, b.majorityMs + bMs) ||
-    compareTimes(aMs, bMs) ||
+    compareSpeeds(a, b, a.majorityMs, b.majorityMs) ||
+    compareSpeeds(a, b, 0, 0) ||
     Number(a.wrongClock) - Number(b.wrongClock)
   );
 }
 
-function compareTimes(a: Millis, b: Millis): number {
-  return Number(a > SLOW_MS + SLOWER_FACTOR * b) - Number(b > SLOW_MS + SLOWER_FACTOR * a);
+/** Compares the delays of two nodes, with a time added to each. */
+function compareSpeeds(a: Fitness, b: Fitness, aMs: Millis, bMs: Millis): number {
+  const isSlower = (node: Fitness, nodeMs: Millis, rival: Fitness, rivalMs: Millis) =>
+    nodeMs + (node.delay?.ms ?? 0) > SLOW_MS + SLOWER_FACTOR * (rivalMs + Math.max(rival.delay?.ms ?? 0, rival.wasSlow ? SLOW_DISK_MS : 0));
+  return Number(isSlower(a, aMs, b, bMs)) - Number(isSlower(b, bMs, a, aMs));
 }

@@ -1,4 +1,13 @@
-import { IDLE_PROBE_PAUSE_MS, type Millis, PAUSE_THRESHOLD_TICKS, PROBE_PAUSE_MS, SLOW_DISK_MS, USUAL_WRITE_MAX_MS } from './timing';
+import {
+  IDLE_PROBE_PAUSE_MS,
+  type Millis,
+  PAUSE_THRESHOLD_TICKS,
+  PROBE_PAUSE_MS,
+  SLOW_DISK_MS,
+  SLOW_MEMORY_MS,
+  SLOW_MS,
+  USUAL_WRITE_MAX_MS,
+} from './timing';
 
 /** A longer pause of the process counts only this much in `pauseMs`, so that one long pause is soon forgotten. */
 const PAUSE_SAMPLE_MAX_MS: Millis = 1_000;
@@ -20,12 +29,15 @@ export class Health {
   private isWriting = false;
   private lastWriteMs: Millis = 0;
   private slowWriteCount = 0;
+  /** When the disk or the processor was last slow. It is a reading of `runningMs`. */
+  private slowAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** Advances `runningMs`. Call it at the start of every step. `tickMs` is the current interval between ticks. */
   onStep(now: Millis, tickMs: Millis, isTick: boolean): void {
     this.tickAt ??= now;
     const pauseMs = Math.max(0, now - this.tickAt - PAUSE_THRESHOLD_TICKS * tickMs);
     this.runningMs = Math.max(this.runningMs, now - this.pausedMs - pauseMs);
+    if (this.diskMs > SLOW_DISK_MS || this.pauseMs > SLOW_MS) this.slowAt = this.runningMs;
     if (!isTick) return;
     this.tickAt = now;
     this.pausedMs = now - this.runningMs;
@@ -43,6 +55,11 @@ export class Health {
     this.slowWriteCount = this.lastWriteMs > SLOW_DISK_MS ? this.slowWriteCount + 1 : 0;
     this.isWriting = false;
     this.writeAt = this.runningMs;
+  }
+
+  /** Whether the disk or the processor has been slow within SLOW_MEMORY_MS. */
+  get wasSlow(): boolean {
+    return this.runningMs - this.slowAt < SLOW_MEMORY_MS;
   }
 
   /** How long a journal write takes: the duration of the last one, or of the one in progress if that is longer. */

@@ -527,6 +527,7 @@ export class Heartbeats {
       behind: this.allNeighbours().some(({ status }) => status !== null && status.commitIndex > log.commitIndex + ALPHA),
       majorityMs: Math.round(this.measureMajority((neighbour) => this.measureLinkMs(neighbour) + getVoteMs(neighbour), this.ownVoteMs)),
       wrongClock: this.clusterTime.isLocalClockWrong,
+      ...(health.wasSlow ? { wasSlow: true } : {}),
       ...(delay!.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay!.cause, ms: Math.round(delay!.ms) } }),
     };
   }

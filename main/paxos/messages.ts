@@ -47,6 +47,8 @@ const statusSchema = z.object({
   clock: z.int(),
   /** The time that a majority has confirmed, carried forward by the node; see `ClusterTime`. It is omitted if the node knows none. */
   confirmedTime: z.int().optional(),
+  /** Set if the node's disk or processor has been slow within SLOW_MEMORY_MS. */
+  wasSlow: z.literal(true).optional(),
   /** Whether the node's wall clock is far from the cluster time. */
   wrongClock: z.boolean(),
   /** The peers that the node reaches. Paxos does not use this; it only passes it on to the application. */

@@ -82,6 +82,8 @@ export const USUAL_WRITE_MAX_MS: Millis = 5_000;
 /** One node is clearly slower than another if its delay exceeds SLOW_MS plus SLOWER_FACTOR times the other's; see `compareFitness`. */
 export const SLOW_MS: Millis = 120;
 export const SLOWER_FACTOR = 4;
+/** For this long after its disk or processor was slow, a node does not count as fast; see `compareFitness`. */
+export const SLOW_MEMORY_MS: Millis = 10_000;
 /** A leader hands over once another member has been fitter for this long. */
 export const UNFIT_LEADER_MS: Millis = 500;
 /** A link is reported as slow if its average round trip exceeds SLOW_LINK_MS, and for SLOW_LINK_MEMORY_MS afterwards. */
