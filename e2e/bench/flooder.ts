@@ -18,6 +18,7 @@ import {
   type PacketFlood,
   PLAIN_FLOODS,
 } from '../harness/floods';
+import { poseAsKiosk } from '../harness/kioskServer';
 import { FLOOD_PER_SECOND, type FloodOrder, MANY_ADDRESSES, SIGNED_ANNOUNCEMENTS, STRANGER } from './flood';
 
 /**
@@ -36,9 +37,12 @@ async function main(ownAddress: string, uid: string, siteFolder: string): Promis
     [SIGNED_ANNOUNCEMENTS]: forgeAnnouncements(uid, FIRST_PORT, PORTS),
   };
   // A kiosk that dials an announced address meets costly certificates.
-  const serverOptions = tlsOptions(await forgeCostlyKeys(COSTLY_CERTIFICATES.few));
+  const costlyKeys = await forgeCostlyKeys(COSTLY_CERTIFICATES.few);
   for (let port = FIRST_PORT; port < FIRST_PORT + PORTS; port += 1)
-    tls.createServer(serverOptions, (socket) => socket.destroy()).listen(port);
+    poseAsKiosk(
+      tls.createServer(tlsOptions(costlyKeys), (socket) => socket.destroy()),
+      costlyKeys,
+    ).listen(port);
   const udp = dgram.createSocket('udp4').on('error', () => undefined);
   await once(udp.bind(), 'listening');
   process.stdout.write('ready\n');

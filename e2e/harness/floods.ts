@@ -5,6 +5,7 @@ import { Duplex } from 'node:stream';
 import tls from 'node:tls';
 import * as x509 from '@peculiar/x509';
 import { encodeAnnouncement, QUERY } from '../../main/mesh/mdnsPackets';
+import { encodeChainRecord } from '../../main/mesh/meteredTls';
 import { type LinkKeys, PAIRING_PROTOCOL, tlsOptions } from '../../main/mesh/tls';
 import { createCertificate } from '../../main/site/certificate';
 import { derivePublicKeys, generateKeys, signEnrolment } from '../../main/site/keys';
@@ -15,7 +16,7 @@ import { encodeFrame } from '../fuzz/frames';
 const MEGABYTE = 1_000_000;
 const NOISE = randomBytes(MEGABYTE).fill(0, 0, 1);
 const HEADER_BYTES = 12;
-/** The most that fit into the bytes that a kiosk allows for a handshake, and the most that OpenSSL takes. */
+/** The certificates in 7 KB, which take 50 ms to verify, and the most that OpenSSL takes. */
 export const COSTLY_CERTIFICATES = { few: 5, many: 70 };
 
 /** Uses a connection that has just been opened. */
@@ -58,12 +59,12 @@ export const PLAIN_FLOODS = {
   '1 MB of HTTP requests': (socket) => socket.resume().write(PIPELINED_REQUESTS),
 } satisfies Record<string, ConnectionFlood>;
 
-/** Returns keys whose certificate has the longest chain of enrolments. Its signatures are valid, but lead to no kiosk of the site. */
+/** Returns keys with the longest chain of enrolments. Its signatures are valid, but lead to no kiosk of the site. */
 export async function forgeKeys(uid: string): Promise<LinkKeys> {
   const keys = generateKeys();
   const enrol = (kiosk: number) => signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: kiosk + 1 }, keys.signing);
   const chain = Array.from({ length: 16 }, (_, index) => enrol(200 + index));
-  return { link: keys.link, certificate: await createCertificate(keys.link, chain) };
+  return { link: keys.link, certificate: await createCertificate(keys.link), chain };
 }
 
 /** Returns keys with a chain of certificates whose RSA keys have an exponent as long as the modulus, which makes them slow to verify. */
@@ -74,7 +75,7 @@ export async function forgeCostlyKeys(count: number): Promise<LinkKeys> {
   const [n, e] = [0xff, 0xef].map((byte) => Buffer.alloc(algorithm.modulusLength / 8, byte).toString('base64url'));
   const costlyKey = await subtle.importKey('jwk', { kty: 'RSA', n: n!, e: e! }, algorithm, true, ['verify']);
   const { link } = generateKeys();
-  const { publicKey } = new x509.X509Certificate(await createCertificate(link, []));
+  const { publicKey } = new x509.X509Certificate(await createCertificate(link));
   const create = (_: unknown, index: number) =>
     x509.X509CertificateGenerator.create(
       {
@@ -87,7 +88,7 @@ export async function forgeCostlyKeys(count: number): Promise<LinkKeys> {
       webcrypto as unknown as Crypto,
     );
   const chain = await Promise.all(Array.from({ length: count + 1 }, create));
-  return { link, certificate: chain.map((certificate) => `${certificate.toString('pem')}\n`).join('') };
+  return { link, chain: [], certificate: chain.map((certificate) => `${certificate.toString('pem')}\n`).join('') };
 }
 
 /** Returns what opens a WebSocket and sends socket.io's greeting with 1 MB of JSON. */
@@ -106,11 +107,14 @@ function buildHugeHello(): Buffer {
 export async function createTlsFloods(uid: string, barredKeys: LinkKeys) {
   const shakeHands = (keys: LinkKeys, protocol = 'http/1.1', data: Buffer | string = NOISE): ConnectionFlood => {
     const secureContext = tls.createSecureContext(tlsOptions(keys));
-    return (socket) => {
+    const chainRecord = encodeChainRecord(keys.chain);
+    const startTls: ConnectionFlood = (socket) => {
       const tlsSocket = tls.connect({ socket, secureContext, rejectUnauthorized: false, ALPNProtocols: [protocol] });
       tlsSocket.on('error', () => tlsSocket.destroy()).resume();
       tlsSocket.once('secureConnect', () => tlsSocket.write(data));
     };
+    // The kiosk answers with its own chain, which TLS must not see.
+    return (socket) => socket.once('data', () => startTls(socket)).write(chainRecord);
   };
   const keys = await forgeKeys(uid);
   const costlyHello = await captureClientHello('ffdhe8192');

@@ -3,7 +3,7 @@ import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { LinkReason } from '../../shared/domain/incidents';
 import { epochSchema } from '../log/epochs';
 import { type Hello, helloSchema } from '../log/messages';
-import type { PeerKey } from '../site/peerKey';
+import type { PeerKey } from './meteredTls';
 import type { LinkRefusal, MeshOptions } from './options';
 import { sanitizeTexts } from './refusals';
 

@@ -2,11 +2,12 @@ import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import { describe, expect, it, vi } from 'vitest';
 import { ConnectionLimiter } from './connectionLimiter';
-import type { Meter } from './meter';
+import { Meter } from './meter';
 import {
   CONNECT_TIMEOUT_MS,
   CONNECTION_COST_MS,
   FIRST_BYTE_TIMEOUT_MS,
+  PACE_BURST_MS,
   UNAUTHENTICATED_BURST_MS,
   UNAUTHENTICATED_MAX,
   UNAUTHENTICATED_OVERDRAFT_MS,
@@ -43,8 +44,9 @@ class FakeSocket extends EventEmitter {
   }
 }
 
-function createLimiter() {
+function createLimiter({ isPaced = false } = {}) {
   vi.useFakeTimers();
+  if (!isPaced) vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
   const floodingAddresses: string[] = [];
   const limiter = new ConnectionLimiter((address) => floodingAddresses.push(address));
   const connect = (address = '10.0.0.1') => {
@@ -91,6 +93,19 @@ describe('the connection limiter', () => {
       return isServed;
     });
     expect(results.filter(Boolean)).toHaveLength(Math.ceil(UNAUTHENTICATED_BURST_MS / (ms + CONNECTION_COST_MS)));
+  });
+
+  it('spreads a burst over time, and lets a kiosk pass it', () => {
+    const { limiter, connect } = createLimiter({ isPaced: true });
+    const sockets = Array.from({ length: UNAUTHENTICATED_MAX }, (_, index) => connect(`10.1.0.${index}`));
+    const countServed = () => sockets.filter(({ meter }) => meter !== null).length;
+    for (const socket of sockets) socket.speak();
+    expect(countServed() * CONNECTION_COST_MS).toBeLessThan(2 * PACE_BURST_MS);
+    expect(sockets.some(({ destroyed }) => destroyed)).toBe(false);
+    limiter.setGroup('10.0.0.1', 'kiosk 2');
+    expect(connect('10.0.0.1').speak()).toBe(true);
+    vi.advanceTimersByTime(1_000);
+    expect(countServed()).toBe(sockets.length);
   });
 
   it('lets connections finish on credit, but not without end', () => {

@@ -49,9 +49,9 @@ export class ConnectionLimiter {
     const key = connectionKey(socket);
     const address = peerAddress(socket);
     const group = this.groups.get(address) ?? 'unknown';
-    const budget = address === '127.0.0.1' || address === '::1' ? this.localBudget : this.remoteBudget;
+    const meter = new Meter(address === '127.0.0.1' || address === '::1' ? this.localBudget : this.remoteBudget, address, group);
     // Most connections of a flood end here, before anything is read.
-    if (budget.balance(address, group) <= 0) {
+    if (meter.isExhausted) {
       this.onFlood(address);
       socket.destroy();
       return;
@@ -73,12 +73,16 @@ export class ConnectionLimiter {
       if (socket.readableLength === 0) return close();
       clearTimeout(connection.timer);
       connection.timer = setTimeout(close, CONNECT_TIMEOUT_MS);
-      const meter = Meter.open(budget, address, group);
       connection.meter = meter;
-      if (meter?.run(() => serve(meter))) return;
+      serveInTurn();
+    });
+    const serveInTurn = () => {
+      if (socket.destroyed) return;
+      if (meter.pauseMs > 0) return void setTimeout(serveInTurn, meter.pauseMs).unref();
+      if (meter.open() && meter.run(() => serve(meter))) return;
       this.onFlood(address);
       close();
-    });
+    };
   }
 
   /** Lifts all limits from a connection, and refunds its cost. `socket` may be the TCP or the TLS socket. */

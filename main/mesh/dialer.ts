@@ -1,12 +1,11 @@
 import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import type { Budget } from '../budget';
-import type { PeerKey } from '../site/peerKey';
 import { formatAddress } from './addresses';
 import { admit, checkKey } from './admission';
 import type { HostResolver } from './hostResolver';
-import { type AddressGroup, Meter } from './meter';
+import { type AddressGroup, Meter, type WorkBudget } from './meter';
+import type { PeerKey } from './meteredTls';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { describeOversizedMessage, isOversizedMessageError, sanitizeForLog } from './refusals';
 import {
@@ -56,7 +55,7 @@ export class Dialer {
     private readonly callbacks: LinkCallbacks,
     private readonly resolver: HostResolver,
     /** The processor time for connections that do not become links. All dialers share it. */
-    private readonly budget: Budget,
+    private readonly budget: WorkBudget,
     /** The open probes of all dialers. */
     private readonly allProbes: Set<net.Socket>,
   ) {}
@@ -166,8 +165,9 @@ export class Dialer {
 
   private async connect(address: string): Promise<void> {
     const { port } = this.peer;
-    const meter = Meter.open(this.budget, `${address} ${port}`, this.group);
-    if (meter === null) return this.fail();
+    const meter = new Meter(this.budget, `${address} ${port}`, this.group);
+    if (meter.pauseMs > 0) return this.dialAfter(meter.pauseMs);
+    if (!meter.open()) return this.fail();
     this.meter = meter;
     const attempt = new AbortController();
     this.attempt = attempt;

@@ -18,8 +18,6 @@ const HOST = '127.0.0.1';
 
 export interface TestKeys extends PrivateKeys, LinkKeys {
   readonly uid: string;
-  /** The chain of enrolments: the kiosk's own, then that of the kiosk that signed it, and so on. */
-  readonly chain: readonly Enrolment[];
   /** The enrolments that the kiosk's site file pins. */
   readonly pins: readonly Enrolment[];
 }
@@ -28,7 +26,7 @@ export interface TestKeys extends PrivateKeys, LinkKeys {
 export async function generateSiteKeys(uid = UID): Promise<readonly [TestKeys, TestKeys, TestKeys]> {
   const keys = generateKeys();
   const chain = [enrolRoot(uid, 1, keys)];
-  const one = { ...keys, uid, chain, pins: chain, certificate: await createCertificate(keys.link, chain) };
+  const one = { ...keys, uid, chain, pins: chain, certificate: await createCertificate(keys.link) };
   const two = await enrol(2, one);
   const three = await enrol(3, one);
   const pins = [one, two, three].map((kiosk) => kiosk.chain[0]!);
@@ -45,7 +43,7 @@ export async function enrol(kiosk: number, signer: TestKeys): Promise<TestKeys> 
   const keys = generateKeys();
   const enrolment = signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: signer.chain[0]!.kiosk }, signer.signing);
   const chain = [enrolment, ...signer.chain];
-  return { ...keys, uid, chain, pins: [...signer.pins, enrolment], certificate: await createCertificate(keys.link, chain) };
+  return { ...keys, uid, chain, pins: [...signer.pins, enrolment], certificate: await createCertificate(keys.link) };
 }
 
 export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello {

@@ -2,22 +2,18 @@ import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
-import {
-  COSTLY_CERTIFICATES,
-  type ConnectionFlood,
-  connectFlood,
-  createTlsFloods,
-  forgeCostlyKeys,
-  PLAIN_FLOODS,
-} from '../../e2e/harness/floods';
+import { type ConnectionFlood, connectFlood, createTlsFloods, forgeCostlyKeys, PLAIN_FLOODS } from '../../e2e/harness/floods';
+import { poseAsKiosk } from '../../e2e/harness/kioskServer';
+import { Keyring } from '../site/keyring';
 import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
-import { PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS } from './settings';
+import { Meter } from './meter';
+import { BARRED_BYTES_MAX, PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
-const { link, pairing } = await createTlsFloods(UID, keys[2]);
+const { link, barred, pairing } = await createTlsFloods(UID, keys[2]);
 const { 'idle connections': _idle, ...plain } = PLAIN_FLOODS;
-const costlyKeys = await forgeCostlyKeys(COSTLY_CERTIFICATES.many);
+const costlyKeys = await forgeCostlyKeys(1);
 const network = new TestNetwork();
 /** What each piece of work is taken to cost. */
 const STEP_MS = 10;
@@ -50,6 +46,7 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     // The kiosk has moved, and its address is known only from mDNS.
     const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: 1, isUnverified: true }] });
     fixCosts(STEP_MS);
+    vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
     const answers = await flood(one, kind, 40);
     expect(answers.filter((bytes) => bytes > 0).length).toBeLessThanOrEqual(UNAUTHENTICATED_BURST_MS / STEP_MS);
     expect(Math.max(...answers)).toBeLessThan(2_000);
@@ -64,6 +61,21 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     const [answer] = await flood(one, link['handshakes with an 8192-bit key exchange'], 1);
     expect(answer).toBeLessThan(10);
   });
+});
+
+it.each(['stolen', 'retired'])('a huge hello with a %s key is not read', async (standing) => {
+  const one = await network.startMesh(1, keys[0]);
+  if (standing === 'stolen') vi.spyOn(Keyring.prototype, 'trustLevel').mockReturnValue('stolen');
+  else vi.spyOn(Keyring.prototype, 'isRetired').mockReturnValue(true);
+  const parse = vi.spyOn(JSON, 'parse');
+  const socket = connectFlood(barred['hellos of 1 MB with a stolen key'], {
+    host: '127.0.0.1',
+    port: one.mesh.port,
+    localAddress: '127.0.0.1',
+  });
+  await closed(socket);
+  expect(parse).toHaveBeenCalledWith(JSON.stringify(keys[2].chain));
+  expect(Math.max(...parse.mock.calls.map(([text]) => text.length))).toBeLessThan(BARRED_BYTES_MAX);
 });
 
 it('a linked peer that may not read the log is throttled, and a member is not', async () => {
@@ -86,7 +98,7 @@ it('a linked peer that may not read the log is throttled, and a member is not', 
   expect(one.messages.slice(2)).toEqual([2, 2, 2].map(makeMessage));
 });
 
-describe('a long chain of certificates is not read', () => {
+describe('a chain of certificates is not read', () => {
   it('by the listener', async () => {
     const one = await network.startMesh(1, keys[0]);
     const socket = tls.connect({ host: '127.0.0.1', port: one.mesh.port, ...tlsOptions(costlyKeys) });
@@ -96,7 +108,7 @@ describe('a long chain of certificates is not read', () => {
   });
 
   it('by a kiosk that dials', async () => {
-    const server = tls.createServer(tlsOptions(costlyKeys));
+    const server = poseAsKiosk(tls.createServer(tlsOptions(costlyKeys)), costlyKeys);
     network.onCleanup(() => server.close());
     const target = { host: '127.0.0.1', port: await listen(server), keys: keys[0], signal: new AbortController().signal };
     await expect(connectTls(target)).rejects.toMatchObject({ code: 'ERR_SSL_PACKET_LENGTH_TOO_LONG' });
@@ -119,9 +131,10 @@ it('a kiosk stops shaking hands with forged addresses, and still dials the true 
   const [foreignKeys] = await generateSiteKeys('uid11111');
   const server = tls.createServer(tlsOptions(foreignKeys), (socket) => socket.on('error', () => undefined));
   network.onCleanup(() => server.close());
-  const forged = { kiosk: 2, host: '127.0.0.1', port: await listen(server), isUnverified: true };
+  const forged = { kiosk: 2, host: '127.0.0.1', port: await listen(poseAsKiosk(server, foreignKeys)), isUnverified: true };
   const one = await network.startMesh(1, keys[0]);
   fixCosts(UNAUTHENTICATED_BURST_MS);
+  vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
   let handshakes = 0;
   server.on('keylog', (line) => (handshakes += Number(String(line).startsWith('SERVER_HANDSHAKE'))));
   one.mesh.setPeers([forged]);

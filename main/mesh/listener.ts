@@ -5,13 +5,14 @@ import tls, { type TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../log/messages';
-import { readPeerKey } from '../site/peerKey';
 import { admit, checkKey, findRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
-import { type AddressGroup, type Meter, startMeteredTls } from './meter';
+import type { AddressGroup, Meter } from './meter';
+import { encodeChainRecord, isFirstByteOfKiosk, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
 import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
 import { describeOversizedMessage, isOversizedMessageError } from './refusals';
 import {
+  BARRED_BYTES_MAX,
   CLOSE_GRACE_MS,
   CONNECT_TIMEOUT_MS,
   HELLO_EVENT,
@@ -25,10 +26,14 @@ import {
 } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
-/** The first byte that every TLS client sends. */
-const HANDSHAKE_RECORD = 22;
 /** All refusals of strangers share this key, so a flood gets one line in the log, whatever it sends and wherever it comes from. */
 const STRANGER = 'stranger';
+
+/** A connection whose key belongs to the site. */
+interface Caller extends Pick<MeteredTls, 'limitBytes'> {
+  readonly key: PeerKey | null;
+  hasGreeted: boolean;
+}
 
 /**
  * Accepts connections from other kiosks. A peer must pass the connection limiter, authenticate with a known key, and send a valid hello.
@@ -38,12 +43,12 @@ export class Listener {
   private readonly tcpServer = net.createServer({ noDelay: true }, (socket) => this.onConnection(socket));
   private readonly limiter: ConnectionLimiter;
   private readonly secureContext: tls.SecureContext;
+  private readonly chainRecord: Buffer;
   /** Gets the connections of the site's kiosks after their TLS handshake. */
   private readonly http: http.Server;
   private readonly socketIoServer: Server;
   private readonly sockets = new Set<TcpSocket>();
-  /** The connections that have sent a hello. */
-  private readonly greeted = new WeakSet<TLSSocket>();
+  private readonly callers = new WeakMap<TLSSocket, Caller>();
   private boundPort = 0;
   private retryTimer: NodeJS.Timeout | undefined;
   private listenError: LocalizedMessage | null = null;
@@ -57,6 +62,7 @@ export class Listener {
       callbacks.onIncident({ kind: 'refused-link', reason: 'too-many-connections', address });
     });
     this.secureContext = tls.createSecureContext({ ...tlsOptions(options.keys), sessionIdContext: PAIRING_PROTOCOL });
+    this.chainRecord = encodeChainRecord(options.keys.chain);
     this.http = http.createServer(
       { maxHeaderSize: REQUEST_HEADER_BYTES_MAX },
       // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
@@ -137,9 +143,9 @@ export class Listener {
   private startHandshake(socket: TcpSocket, meter: Meter): void {
     const refuse = (cause: string) => this.refuse(socket, { reason: 'no-key', message: `it is not a kiosk: it shows no key (${cause})` });
     const firstBytes: Buffer = socket.read();
-    if (firstBytes[0] !== HANDSHAKE_RECORD) return void refuse('no TLS');
+    if (!isFirstByteOfKiosk(firstBytes[0])) return void refuse('no TLS');
     socket.unshift(firstBytes);
-    const tlsSocket = startMeteredTls(
+    const connection = startMeteredTls(
       socket,
       meter,
       (stream) =>
@@ -150,23 +156,30 @@ export class Listener {
           rejectUnauthorized: false,
           ALPNProtocols: ['http/1.1', PAIRING_PROTOCOL],
         }),
+      () => socket.write(this.chainRecord),
     );
     const onHandshakeError = ({ code }: NodeJS.ErrnoException) => {
       // Log only TLS protocol errors. Any other error just means that the connection was lost.
       if (code?.startsWith('ERR_SSL')) refuse(code);
     };
-    tlsSocket.once('error', onHandshakeError).once('secure', () => this.onSecureConnection(tlsSocket.off('error', onHandshakeError)));
+    connection.socket.once('error', onHandshakeError).once('secure', () => {
+      connection.socket.off('error', onHandshakeError);
+      this.onSecureConnection(connection);
+    });
   }
 
-  private onSecureConnection(socket: TLSSocket): void {
-    const peer = readPeerKey(socket);
+  private onSecureConnection({ socket, readPeerKey, limitBytes }: MeteredTls): void {
+    const peer = readPeerKey();
     if (peer !== null && socket.alpnProtocol === PAIRING_PROTOCOL) {
       this.options.onPairing(socket, peer, () => this.limiter.markAuthenticated(socket));
       return;
     }
     const check = checkKey(this.options, peer);
-    if (check.ok) this.http.emit('connection', socket);
-    else this.refuse(socket, check);
+    if (!check.ok) return void this.refuse(socket, check);
+    const { keyring } = this.options;
+    if (keyring.trustLevel(check.kiosk) === 'stolen' || keyring.isRetired(check.kiosk)) limitBytes(BARRED_BYTES_MAX);
+    this.callers.set(socket, { key: peer, limitBytes, hasGreeted: false });
+    this.http.emit('connection', socket);
   }
 
   private refuse(socket: TcpSocket, { reason, message }: LinkRefusal): void {
@@ -179,10 +192,11 @@ export class Listener {
   private authorize(socket: Socket, next: (error?: Error) => void): void {
     const tlsSocket = socket.request.socket as TLSSocket;
     // socket.io would take any number of hellos on one connection, and the meter does not see the work that they cause here.
-    if (this.greeted.has(tlsSocket)) return void tlsSocket.destroy();
-    this.greeted.add(tlsSocket);
+    const caller = this.callers.get(tlsSocket)!;
+    if (caller.hasGreeted) return void tlsSocket.destroy();
+    caller.hasGreeted = true;
     // Check the key again, because the keyring may have changed since the handshake.
-    const check = checkKey(this.options, readPeerKey(tlsSocket));
+    const check = checkKey(this.options, caller.key);
     const admission = admit(this.options, socket.handshake.auth, check);
     const refusal = admission.ok ? this.options.findLinkRefusal(admission.hello) : admission;
     if (admission.ok) socket.data = admission.hello;
@@ -208,7 +222,7 @@ export class Listener {
       this.callbacks.onUnlink(hello.kiosk, socket);
     });
     const tlsSocket = socket.request.socket as TLSSocket;
-    const key = readPeerKey(tlsSocket);
+    const { key, limitBytes } = this.callers.get(tlsSocket)!;
     // A peer can leave this connection pending for a while before choosing it as the link, and may be marked as stolen meanwhile. The mesh
     // does not close pending connections, so check the key again before acting on anything that the peer sends.
     socket.once(LINK_REFUSED_EVENT, (refusal) => {
@@ -216,6 +230,7 @@ export class Listener {
     });
     socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
+      limitBytes(Number.POSITIVE_INFINITY);
       this.limiter.markAuthenticated(tlsSocket, () => !this.options.believes(hello.kiosk, 'history-request'));
       this.limiter.setGroup(peerAddress(tlsSocket), `kiosk ${hello.kiosk}`);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);

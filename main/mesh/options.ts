@@ -5,8 +5,8 @@ import type { LinkReason, MeshIncident } from '../../shared/domain/incidents';
 import type { EpochList } from '../log/epochs';
 import { type Hello, type LogStatus, logStatusSchema, type Message } from '../log/messages';
 import type { Keyring } from '../site/keyring';
-import type { PeerKey } from '../site/peerKey';
 import type { AddressGroup } from './meter';
+import type { PeerKey } from './meteredTls';
 import type { LinkKeys } from './tls';
 
 export interface Address {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
 import { encodeFrame, OPCODES } from '../../e2e/fuzz/frames';
+import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import { checkPeer } from '../operator/doctor/network';
 import { joinSite } from '../pairing/joiner';
 import { formatCode, generateCode } from '../pairing/protocol';
@@ -86,7 +87,7 @@ async function serve(response: string, frames: readonly Buffer[] = [], hangsUp =
     });
   });
   network.onCleanup(() => server.close());
-  return { port: await listen(server), closed, endWith: (bytes: Buffer) => connection.end(bytes) };
+  return { port: await listen(poseAsKiosk(server, keys[1])), closed, endWith: (bytes: Buffer) => connection.end(bytes) };
 }
 
 async function dial(...answer: Parameters<typeof serve>) {

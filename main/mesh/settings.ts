@@ -68,8 +68,24 @@ export const UNAUTHENTICATED_BURST_MS = 100;
 export const UNAUTHENTICATED_OVERDRAFT_MS = 150;
 /** What a connection is charged for the work that can't be measured, such as accepting and closing it. */
 export const CONNECTION_COST_MS = 0.5;
-/** How much a peer may send in a TLS handshake. A kiosk with the longest chain of enrolments sends less than 7 KB. */
-export const HANDSHAKE_BYTES_MAX = 8_192;
+/**
+ * How fast an address may use that time: per second, and at once. A step counts with at most `PACE_STEP_MAX_MS`, so that a kiosk's
+ * handshake hardly ever has to wait, even on a slow machine.
+ */
+export const PACE_MS_PER_SECOND = 25;
+export const PACE_BURST_MS = 15;
+export const PACE_STEP_MAX_MS = 2;
+/** The maximum length of a chain of enrolments. It limits how many signatures a stranger can make a kiosk verify. */
+export const CHAIN_LENGTH_MAX = 16;
+export const CHAIN_RECORD_BYTES_MAX = 5_120;
+/**
+ * How much a peer may send in a TLS handshake, in clear and encrypted. A kiosk encrypts about 600 bytes. There must be no room for a
+ * chain of certificates, because TLS would verify it, and the sender chooses what that costs.
+ */
+export const HANDSHAKE_CLEAR_BYTES_MAX = 4_096;
+export const HANDSHAKE_ENCRYPTED_BYTES_MAX = 768;
+/** How much a stolen or retired kiosk may send until it is linked. It is enough for a hello with a thousand epochs. */
+export const BARRED_BYTES_MAX = 100_000;
 /** Linked peers that may not even read the log together get this many times the processor time of an unauthenticated address. */
 export const THROTTLED_SHARE_FACTOR = 10;
 /** How many of a host name's IP addresses are used. */

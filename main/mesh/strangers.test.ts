@@ -4,6 +4,7 @@ import tls from 'node:tls';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
+import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Hello } from '../log/messages';
 import { admit } from './admission';
@@ -28,7 +29,7 @@ function rogueClient(node: TestMesh, files: TestKeys, hello: object): Socket {
 
 /** Starts a raw socket.io server with the keys of kiosk 2, lets `setUp` give it its behaviour, and returns a kiosk 1 that dials it. */
 async function dialRogueServer(setUp: (server: Server) => void): Promise<TestMesh> {
-  const httpsServer = https.createServer(tlsOptions(keys[1]));
+  const httpsServer = poseAsKiosk(https.createServer(tlsOptions(keys[1])), keys[1]);
   const server = new Server(httpsServer, { transports: ['websocket'], serveClient: false });
   setUp(server);
   network.onCleanup(() => server.close());
@@ -48,11 +49,12 @@ describe('strangers', () => {
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
-  it('a kiosk of another site is not sent a byte by the dialer', async () => {
+  it('a kiosk of another site is sent nothing by the dialer after the handshake', async () => {
     const received: Buffer[] = [];
     const server = tls.createServer(tlsOptions(foreignKeys[1]), (socket) => {
       socket.on('data', (chunk: Buffer) => received.push(chunk)).on('error', () => undefined);
     });
+    poseAsKiosk(server, foreignKeys[1]);
     const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(server) }] });
     await one.waitForRefusal(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its key is not known here: it belongs to another site/);
     await one.mesh.close();

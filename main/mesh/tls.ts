@@ -3,8 +3,9 @@ import { once } from 'node:events';
 import { Agent } from 'node:https';
 import net from 'node:net';
 import tls, { type TLSSocket } from 'node:tls';
-import { type PeerKey, readPeerKey } from '../site/peerKey';
-import { type Meter, startMeteredTls } from './meter';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import type { Meter } from './meter';
+import { encodeChainRecord, type PeerKey, startMeteredTls } from './meteredTls';
 
 /** The ALPN protocol that a machine requests in order to join the site. Pairing uses the same port as the links. */
 export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
@@ -13,6 +14,8 @@ export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
 export interface LinkKeys {
   readonly link: KeyObject;
   readonly certificate: string;
+  /** The kiosk's enrolment, that of its signer, and so on up to the root. It is empty before the machine has joined. */
+  readonly chain: readonly Enrolment[];
 }
 
 export interface TlsTarget {
@@ -38,7 +41,7 @@ export interface TlsConnection {
  * before it sends or reads any data. Session resumption is disabled, because a resumed handshake does not prove that the peer holds its
  * key.
  */
-export function tlsOptions({ link, certificate }: LinkKeys) {
+export function tlsOptions({ link, certificate }: Omit<LinkKeys, 'chain'>) {
   return {
     key: link.export({ type: 'pkcs8', format: 'pem' }).toString(),
     cert: certificate,
@@ -66,12 +69,13 @@ export async function connectTls({ host, port, keys, protocol, signal, meter }: 
   tcpSocket.on('error', destroy).once('close', () => signal.removeEventListener('abort', destroy));
   await once(tcpSocket, 'connect', { signal });
   const options = { ...tlsOptions(keys), ...(protocol === undefined ? {} : { ALPNProtocols: [protocol] }) };
-  const socket = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
+  if (keys.chain.length > 0) tcpSocket.write(encodeChainRecord(keys.chain));
+  const { socket, readPeerKey } = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
   await new Promise((resolve, reject) => {
     const onClose = () => reject(signal.reason ?? Object.assign(new Error('the connection was closed'), { code: 'ECONNRESET' }));
     socket.once('secureConnect', resolve).once('error', reject).once('close', onClose);
   });
-  return { socket, peer: readPeerKey(socket) };
+  return { socket, peer: readPeerKey() };
 }
 
 /** Returns an agent that sends one HTTPS request over an open connection. */

@@ -8,11 +8,10 @@ import { describe, expect, it, vi } from 'vitest';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import type { Hello } from '../log/messages';
-import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
-import type { PeerKey } from '../site/peerKey';
 import { at, enrol, generateSiteKeys, makeHello, type TestKeys, TestNetwork, UID } from './fixtures';
+import type { PeerKey } from './meteredTls';
 import type { LinkRefusal } from './options';
 import {
   CONNECT_TIMEOUT_MS,
@@ -137,7 +136,7 @@ describe('a certificate', () => {
 
   it('without a chain is named in the log by either side', async () => {
     const stranger = await enrol(3, keys1);
-    const bareKeys = { ...stranger, certificate: await createCertificate(stranger.link, []) };
+    const bareKeys = { ...stranger, chain: [] };
     const two = await network.startMesh(2, keys2);
     const bareNode = await network.startMesh(1, bareKeys, { peers: [at(2, two)] });
     two.mesh.setPeers([at(3, bareNode)]);

@@ -3,8 +3,8 @@ import type { InvitationView, OpenInvitation } from '../../shared/commands/invit
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { hostSchema } from '../../shared/domain/site';
 import { peerAddress } from '../mesh/connectionLimiter';
+import type { PeerKey } from '../mesh/meteredTls';
 import type { PublicKeys } from '../site/keys';
-import type { PeerKey } from '../site/peerKey';
 import { APP_VERSION } from '../version';
 import {
   Channel,

@@ -78,7 +78,7 @@ async function join({ code: typedCode, address: typedAddress, name: typedName, e
   const keys = generateKeys();
   // Import the certificate library lazily, because it is large and a running kiosk does not need it.
   const { createCertificate } = await import('../site/certificate');
-  const linkKeys = { link: keys.link, certificate: await createCertificate(keys.link, []) };
+  const linkKeys = { link: keys.link, certificate: await createCertificate(keys.link), chain: [] };
   const request: JoinRequest = {
     name: name.data,
     signing: derivePublicKeys(keys).signing,

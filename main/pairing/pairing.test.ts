@@ -13,8 +13,7 @@ import { PAIRING_PROTOCOL, tlsOptions } from '../mesh/tls';
 import { pinKeys, writeSite } from '../site/create';
 import { readJoinedKiosk } from '../site/folders';
 import { readInstallation } from '../site/installation';
-import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
-import { readPeerKey } from '../site/peerKey';
+import { derivePublicKeys, enrolRoot, generateKeys, hashLinkKey, signEnrolment } from '../site/keys';
 import { readSiteFiles } from '../site/siteFiles';
 import { type EnrolHandler, INVITATION_TTL_MS, Inviter, type Joiner } from './inviter';
 import { findFreePorts, type JoinOptions, joinSite } from './joiner';
@@ -77,7 +76,8 @@ async function openInvitation(remoteAddress = '127.0.0.1') {
   const onAuthenticated = vi.fn();
   const port = await listenForPairing((socket) => {
     sockets.push(Object.defineProperty(socket, 'remoteAddress', { value: remoteAddress }));
-    served.push(inviter.serve(socket, readPeerKey(socket)!, onAuthenticated));
+    const link = hashLinkKey(socket.getPeerX509Certificate()!.publicKey);
+    served.push(inviter.serve(socket, { link, chain: [] }, onAuthenticated));
   });
   const { code } = inviter.open([], enrol);
   const address = `127.0.0.1:${port}`;

@@ -1,18 +1,11 @@
 import 'reflect-metadata';
 import { createPublicKey, type KeyObject, webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
-import type { Enrolment } from '../../shared/domain/enrolment';
-import { encodeChain } from './peerKey';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 
-/**
- * Returns a self-signed certificate in PEM. TLS requires a certificate, but kiosks read only its public key and the chain of enrolments in
- * it. They ignore its dates.
- * @param chain the kiosk's enrolment, followed by its signer's enrolment, and so on up to the root. It is empty before the machine has
- * joined
- */
-export async function createCertificate(linkKey: KeyObject, chain: readonly Enrolment[]): Promise<string> {
+/** Returns a self-signed certificate in PEM. TLS requires a certificate, but kiosks read only its public key. They ignore its dates. */
+export async function createCertificate(linkKey: KeyObject): Promise<string> {
   const { subtle } = webcrypto;
   const privateKey = await subtle.importKey('pkcs8', linkKey.export({ type: 'pkcs8', format: 'der' }), ALGORITHM, false, ['sign']);
   const spki = createPublicKey(linkKey).export({ type: 'spki', format: 'der' });
@@ -25,7 +18,6 @@ export async function createCertificate(linkKey: KeyObject, chain: readonly Enro
       notAfter: new Date('9999-12-31T23:59:59Z'),
       signingAlgorithm: ALGORITHM,
       keys: { privateKey, publicKey } as unknown as CryptoKeyPair,
-      extensions: [new x509.SubjectAlternativeNameExtension([{ type: 'url', value: encodeChain(chain) }])],
     },
     webcrypto as unknown as Crypto,
   );

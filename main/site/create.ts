@@ -89,7 +89,7 @@ export interface KioskFiles {
   /** The site file. It lists this kiosk and pins its keys. */
   readonly site: SiteFile;
   readonly kiosk: KioskId;
-  readonly keys: Omit<KioskKeys, 'certificate'>;
+  readonly keys: Omit<KioskKeys, 'certificate' | 'chain'>;
   readonly keyring: SavedKeyring;
 }
 

@@ -4,6 +4,7 @@ import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
+import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
@@ -16,12 +17,19 @@ import { replacementRemedy, toolCommand } from './remedies';
 const KEYS_FILE = 'keys.json';
 const KEYRING_FILE = 'keyring.json';
 
-const keysFileSchema = z.strictObject({ link: z.string(), signing: z.string(), certificate: z.string(), backupCode: z.string() });
+const keysFileSchema = z.strictObject({
+  link: z.string(),
+  signing: z.string(),
+  certificate: z.string(),
+  chain: z.array(enrolmentSchema),
+  backupCode: z.string(),
+});
 
-/** The contents of a kiosk's keys.json: its private keys, its certificate and the backup code. */
+/** The contents of a kiosk's keys.json: its private keys, its certificate, its chain of enrolments and the backup code. */
 export interface KioskKeys extends PrivateKeys {
   /** The self-signed certificate of the link key, in PEM. */
   readonly certificate: string;
+  readonly chain: readonly Enrolment[];
   /** The code that encrypts the site's backups. It is the same at every kiosk, and is printed on the recovery sheet. */
   readonly backupCode: string;
 }
@@ -37,27 +45,32 @@ export function keysFile(siteFolder: string, kiosk: KioskId): string {
 }
 
 /**
- * Writes a kiosk's keys, with a new certificate that contains the kiosk's chain of enrolments, taken from `keyring`.
+ * Writes a kiosk's keys, with a new certificate and the kiosk's chain of enrolments, taken from `keyring`.
  * @throws the system's error
  */
-export async function writeKeys(siteFolder: string, kiosk: KioskId, keys: Omit<KioskKeys, 'certificate'>, keyring: Keyring): Promise<void> {
+export async function writeKeys(
+  siteFolder: string,
+  kiosk: KioskId,
+  keys: Omit<KioskKeys, 'certificate' | 'chain'>,
+  keyring: Keyring,
+): Promise<void> {
   // Import the certificate library lazily, because it is large and a running kiosk does not need it.
   const { createCertificate } = await import('./certificate');
-  const certificate = await createCertificate(keys.link, keyring.chain(kiosk));
+  const credentials = { certificate: await createCertificate(keys.link), chain: keyring.chain(kiosk) };
   const folder = keysFolder(siteFolder, kiosk);
   await makeFolder(folder, FOLDER_MODE);
   await ignoreInGit(folder, ['*']);
-  await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), certificate, backupCode: keys.backupCode }));
+  await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), ...credentials, backupCode: keys.backupCode }));
 }
 
 /** Reads a kiosk's keys synchronously. At startup, reading a small file is faster than waiting for the thread pool. */
 export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> {
   const file = keysFile(siteFolder, kiosk);
   try {
-    const { certificate, backupCode, ...pems } = keysFileSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
+    const { certificate, chain, backupCode, ...pems } = keysFileSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
     const keys = importKeys(pems);
     if (!new X509Certificate(certificate).checkPrivateKey(keys.link)) throw new Error('the certificate is for another key');
-    return { ok: true, value: { ...keys, certificate, backupCode } };
+    return { ok: true, value: { ...keys, certificate, chain, backupCode } };
   } catch (error) {
     return describeReadError(`the keys of kiosk ${kiosk}`, file, error);
   }

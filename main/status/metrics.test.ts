@@ -3,6 +3,7 @@ import { type ConnectionFlood, connectFlood, PLAIN_FLOODS } from '../../e2e/harn
 import { findFreePorts } from '../../scripts/ports.mjs';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import { Meter } from '../mesh/meter';
 import { type MetricsServer, startMetrics } from './metrics';
 import { parseMetricsAddress } from './metricsAddress';
 import { MetricsCollector } from './metricsCollector';
@@ -90,6 +91,7 @@ describe('metrics', () => {
       servers.push(await startMetrics({ host: '127.0.0.1', port }, render, (line) => logLines.push(line)));
       // The clock stands still, so that the budget does not grow.
       vi.useFakeTimers({ toFake: ['performance'] });
+      vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
       const send = async (flood: ConnectionFlood) => {
         const socket = connectFlood(flood, { host: '127.0.0.1', port, localAddress: '127.0.0.2' });
         await new Promise((resolve) => socket.once('close', resolve));

@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { createServer as createTlsServer } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { poseAsKiosk } from '../../../e2e/harness/kioskServer';
 import { Namespace } from '../../../e2e/harness/namespace';
 import { findFreePorts } from '../../../scripts/ports.mjs';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
@@ -52,11 +53,12 @@ afterEach(async () => {
 
 /** Starts a server that looks like a kiosk to the doctor. It uses the keys of kiosk `keysOf`, and reports `date` as its time. */
 async function startPeer(kiosk: number, keysOf = kiosk, date: string | null = null, siteFolder = folder) {
-  const server = https.createServer({ ...tlsOptions(unwrap(readKeys(siteFolder, keysOf))), requestCert: true }, (_request, response) => {
+  const keys = unwrap(readKeys(siteFolder, keysOf));
+  const server = https.createServer({ ...tlsOptions(keys), requestCert: true }, (_request, response) => {
     if (date !== null) response.setHeader('date', date);
     response.writeHead(404).end();
   });
-  await once(server.listen(site.kiosks[kiosk - 1]!.port, '127.0.0.1'), 'listening');
+  await once(poseAsKiosk(server, keys).listen(site.kiosks[kiosk - 1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => {
     server.closeAllConnections();
     server.close();
@@ -257,14 +259,15 @@ describe('the doctor', () => {
 
 it('gives up on a peer that trickles its response', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const server = createTlsServer(tlsOptions(unwrap(readKeys(folder, 2))), (socket) => {
+  const keys = unwrap(readKeys(folder, 2));
+  const server = createTlsServer(tlsOptions(keys), (socket) => {
     socket.on('error', () => undefined).write('HTTP/1.1 200 OK\r\nSlow: ');
     const trickle = setInterval(() => socket.write('x'), 100);
     socket.on('close', () => clearInterval(trickle));
     // Once the request has arrived, let the doctor's time limit pass.
     socket.once('data', () => vi.advanceTimersByTime(3_000));
   });
-  await once(server.listen(site.kiosks[1]!.port, '127.0.0.1'), 'listening');
+  await once(poseAsKiosk(server, keys).listen(site.kiosks[1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => server.close());
   expect(await checkPeer(site, site.kiosks[1]!, unwrap(loadKeys(folder, site, 1)))).toMatchObject([
     { what: expect.stringContaining('(no answer)') },
