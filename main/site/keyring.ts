@@ -41,7 +41,7 @@ export interface Identity {
 export class Keyring {
   private sitePins = new Map<KioskId, Enrolment>();
   private readonly logPins: Map<KioskId, Enrolment>;
-  /** Enrolments from peers' TLS certificates. They are not saved, because a peer presents them again whenever it connects. */
+  /** Enrolments from the chains that peers have sent. They are not saved, because a peer presents them again whenever it connects. */
   private readonly vouched = new Map<KioskId, Enrolment>();
   private readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
@@ -101,7 +101,7 @@ export class Keyring {
   /**
    * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. It does not modify the keyring. The
    * caller should pass the result to `markVouched`, and then check `trustLevel`.
-   * @param chain the enrolments in the peer's certificate, starting with its own
+   * @param chain the enrolments that the peer has sent, starting with its own
    */
   identify(link: string, chain: readonly Enrolment[]): Identity | null {
     const pinned = this.listPinned().find((enrolment) => enrolment.link === link);
