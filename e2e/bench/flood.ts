@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Request } from '../../shared/api/requests';
 import { Connections } from '../harness/connections';
 import type { createTlsFloods, PACKET_FLOODS, PLAIN_FLOODS } from '../harness/floods';
 import { Hosts } from '../harness/hosts';
@@ -14,10 +15,15 @@ export const FLOOD_PER_SECOND = 200;
 export const MANY_ADDRESSES = '10.78';
 export const SIGNED_ANNOUNCEMENTS = 'announcements by somebody with the site file';
 const RATIO_MAX = 2;
-/** Sales begin at a steady rate, whether or not earlier ones have ended, so a stall counts for all sales that it delays. */
-const SALES_PER_SECOND = 100;
+/**
+ * Sales begin at a steady rate, whether or not earlier ones have ended, so a stall counts for all sales that it delays. At a higher rate,
+ * three kiosks and the stranger would mostly measure how they compete for two processors.
+ */
+const SALES_PER_SECOND = 40;
 /** A flood that falls below this share of its rate proves nothing. */
 const SENT_SHARE_MIN = 0.9;
+const WARM_UP_SALES = 1_500;
+const SALE = { op: 'buy', items: [{ n: 1 }] } satisfies Request;
 const KIOSKS = [1, 2, 3];
 /** The stranger's host, and the stolen kiosk whose keys he has. */
 export const STRANGER = 4;
@@ -92,8 +98,8 @@ async function measure(listener: Listener, folder: string, { passes, seconds }: 
   const site = await new Site(folder).createFiles({ name: 'bench', kiosks: STRANGER, events: ['cup=1000000:1200'] });
   await site.placeOn(hosts);
   const { uid, kiosks } = await site.readSite();
-  // A real stranger has a processor of its own, so this one has a lower priority than the kiosks.
-  const program = ['nice', '-n', '5', process.execPath, path.join(BUILD_FOLDER, 'flooder.js')];
+  // A real stranger has a processor of its own, so this one gets only the time that the kiosks leave.
+  const program = ['chrt', '--idle', '0', process.execPath, path.join(BUILD_FOLDER, 'flooder.js')];
   const stranger = new TestProcess([...hosts.on(STRANGER), ...program, hosts.address(STRANGER), uid, site.siteFolder], { input: null });
   const end = () => Promise.all([site.killAll(), stranger.end()]);
   process.prependListener('exit', end);
@@ -102,7 +108,8 @@ async function measure(listener: Listener, folder: string, { passes, seconds }: 
   await site.askUntilOk(KIOSKS[0]!, { op: 'stolen', kiosks: [STRANGER], id: 'theft' });
   await site.waitForConvergence(KIOSKS);
   const connections = new Connections(site);
-  await sellSteadily(connections, KIOSKS[0]!, 2 * seconds);
+  // V8 compiles the kiosks' code during the first sales.
+  for (let count = 0; count < WARM_UP_SALES; count += 1) await connections.ask(KIOSKS[0]!, SALE);
 
   const rows: Row[] = [];
   const rates: number[] = [];
@@ -115,14 +122,19 @@ async function measure(listener: Listener, folder: string, { passes, seconds }: 
       if (!isFlooded) return sellSteadily(connections, leader, seconds);
       const id = rates.length;
       stranger.type(JSON.stringify({ id, ...flood, ...target, ms: 1_000 * seconds } satisfies FloodOrder));
-      const p99 = await sellSteadily(connections, leader, seconds);
+      const latencies = await sellSteadily(connections, leader, seconds);
       const sent = Number((await waitForLine(stranger, new RegExp(`^sent ${id} `))).split(' ')[2]);
       rates.push(sent / seconds);
-      return p99;
+      return latencies;
     });
     const what = `${listener}: ${flood.name}${flood.isFromMany ? ', from many addresses' : ''}${flood.isInviting ? ', code open' : ''}`;
     logProgress(`  ${what}`);
-    rows.push({ what: `${what}: p99`, unit: 'ms', ...compareSamples('quiet', results)((p99) => p99), atMost: RATIO_MAX });
+    // All passes count as one, so that a stall at the start of a flood is not dropped as an outlier.
+    const compare = compareSamples(
+      'quiet',
+      results.map((latencies) => [latencies.flat()]),
+    );
+    rows.push({ what: `${what}: p99`, unit: 'ms', ...compare((latencies) => quantile(latencies, 0.99)), atMost: RATIO_MAX });
   }
   rows.push({ what: `${listener}: the rate of the floods`, unit: '1/s', samples: rates, atLeast: SENT_SHARE_MIN * FLOOD_PER_SECOND });
   connections.close();
@@ -138,13 +150,13 @@ async function waitForLine(stranger: TestProcess, pattern: RegExp): Promise<stri
   return line;
 }
 
-/** Returns the 99th percentile of the sales' latency, in ms. A refused sale counts as endless. */
-async function sellSteadily(connections: Connections, kiosk: number, seconds: number): Promise<number> {
+/** Returns the sales' latencies, in ms. A refused sale counts as endless. */
+function sellSteadily(connections: Connections, kiosk: number, seconds: number): Promise<number[]> {
   const sellLater = async (_: unknown, index: number) => {
     await sleep((1_000 * index) / SALES_PER_SECOND);
     const start = performance.now();
-    const { ok } = await connections.ask(kiosk, { op: 'buy', items: [{ n: 1 }] });
+    const { ok } = await connections.ask(kiosk, SALE);
     return ok ? performance.now() - start : Number.MAX_SAFE_INTEGER;
   };
-  return quantile(await Promise.all(Array.from({ length: SALES_PER_SECOND * seconds }, sellLater)), 0.99);
+  return Promise.all(Array.from({ length: SALES_PER_SECOND * seconds }, sellLater));
 }
