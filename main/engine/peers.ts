@@ -66,8 +66,8 @@ export class Peers {
     const relation = this.findRelation(kiosk, epochs);
     if (standing === 'retired' && link?.wasHeard) return 'leaving';
     if (relation === 'diverged' && RIGHTS.hello.from.includes(standing)) return 'diverged';
-    // A member that has lost its data has replayed the log on the word of whoever was there. It is believed again once it is readmitted.
-    if (standing === 'member' && link !== undefined && this.awaitsReadmission(link.peer)) return 'learner';
+    if (standing === 'member' && link !== undefined && this.awaitsReadmission(link.peer))
+      return this.mayHaveBeenReadmitted(link.peer) ? 'learner' : 'rejoining';
     return standing === 'member' && relation === 'behind' ? 'behind' : standing;
   }
 
@@ -122,14 +122,10 @@ export class Peers {
   acceptsSnapshot(state: Tickets, from: KioskId): boolean {
     const { applied, memberships } = this.deps.tickets();
     const { generation } = this.deps.replica.view(this.deps.now());
-    if (!state.matchesNewestEpoch || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
+    if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
-    if (!this.isLogCurrent || this.isInvited(from)) return true;
-    const wasMember = (index: number) => state.memberships[index]?.members.some(({ node: kiosk }) => kiosk === from) === true;
-    return !state.memberships.some((entry, index) => {
-      const removedFrom = getFirstGovernedSlot(entry);
-      return removedFrom > applied && removedFrom <= state.applied && wasMember(index - 1) && !wasMember(index);
-    });
+    // Go by the epochs. The rest of the state may be forged, but to forge an epoch is to diverge from the others.
+    return !this.isLogCurrent || this.isInvited(from) || !state.epochs.some(({ slot, barred }) => slot > applied && barred.includes(from));
   }
 
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
@@ -326,6 +322,16 @@ export class Peers {
   }
 
   /**
+   * Reports whether this kiosk has a reason of its own to think that a peer was readmitted: it is still replaying history, it has voted for
+   * that, or an operator says so. The peer's word is not enough, because a thief could have put a readmission into its log.
+   */
+  private mayHaveBeenReadmitted(peer: Identity): boolean {
+    const { replica } = this.deps;
+    const readmits = ({ value }: { readonly value: Value }) => value.kind === 'configuration' && isMember(value.members, peer);
+    return !this.isLogCurrent || this.isInvitedHere(peer.node) || replica.listEntries(replica.commitIndex + 1).some(readmits);
+  }
+
+  /**
    * Returns the first slot in which a removed kiosk or incarnation is no longer a member, or null if it has not been removed. The result
    * stays null until that slot is committed, because the kiosk's vote may still be needed.
    */
@@ -358,11 +364,15 @@ export class Peers {
   }
 
   private isInvited(kiosk: KioskId): boolean {
-    const { forwarder, progress, config, tickets, now } = this.deps;
-    if (now() - (this.invitedAt.get(kiosk) ?? Number.NEGATIVE_INFINITY) < INVITATION_MS && progress.isCutOff) return true;
+    const { forwarder, config, tickets } = this.deps;
+    if (this.isInvitedHere(kiosk)) return true;
     const isBelieved = (issuer: KioskId) =>
       this.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
     return forwarder.listAdditions(kiosk).some((command) => isBelieved(command.kiosk));
+  }
+
+  private isInvitedHere(kiosk: KioskId): boolean {
+    return this.deps.now() - (this.invitedAt.get(kiosk) ?? Number.NEGATIVE_INFINITY) < INVITATION_MS && this.deps.progress.isCutOff;
   }
 
   private findRelation(kiosk: KioskId, epochs: EpochList | undefined): Relation['kind'] | undefined {

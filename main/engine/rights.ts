@@ -9,8 +9,10 @@ export const STANDINGS = [
   'behind',
   /** Its log contradicts this kiosk's, so somebody has deceived one of the two. */
   'diverged',
-  /** It is listed in the site file, or joining by a committed entry, or a member that has lost its data. */
+  /** It is listed in the site file, or joining by a committed entry. */
   'learner',
+  /** A member that has lost its data, and has not been readmitted. Whoever was there may have given it its log. */
+  'rejoining',
   /** It would be `retired` or `vouched`, but a member has asked to add it. */
   'invited',
   /** This kiosk does not know its key, but a kiosk in good standing has signed it. */
@@ -44,7 +46,7 @@ export interface Rights {
 }
 
 const MEMBERS = ['member', 'behind'] as const;
-const PROPOSERS = [...MEMBERS, 'learner'] as const;
+const PROPOSERS = [...MEMBERS, 'learner', 'rejoining'] as const;
 const READERS = [...PROPOSERS, 'invited'] as const;
 const LINKED = [...READERS, 'leaving', 'diverged'] as const;
 const NEWCOMERS = ['learner', 'invited', 'vouched'] as const;

@@ -101,8 +101,17 @@ const rosterSchema = z.strictObject({
 });
 export type RosterState = z.infer<typeof rosterSchema>;
 
-/** An epoch, with the lengths that the roster's lists had when it started. `seed` is the digest of its log and its clerks. */
-const epochRecordSchema = epochSchema.extend({ seed: z.string().max(64), enrolledCount: z.int().min(0), stolenCount: z.int().min(0) });
+/** An epoch, with what its hash stands for. */
+const epochRecordSchema = epochSchema.extend({
+  /** The digests of the log and the clerks, and of the enrolments and members, when the epoch started. */
+  seed: z.string().max(64),
+  kiosks: z.string().max(64),
+  /** The kiosks that were stolen then, or retired and no longer needed for a vote. */
+  barred: z.array(kioskIdSchema).readonly(),
+  /** The lengths that the roster's lists had. */
+  enrolledCount: z.int().min(0),
+  stolenCount: z.int().min(0),
+});
 export type EpochRecord = z.infer<typeof epochRecordSchema>;
 
 /** Records that a ticket was replaced, which gives it a new QR code and invalidates the old one. */

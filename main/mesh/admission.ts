@@ -6,6 +6,7 @@ import { type Hello, helloSchema } from '../log/messages';
 import type { PeerKey } from './meteredTls';
 import type { LinkRefusal, MeshOptions } from './options';
 import { sanitizeTexts } from './refusals';
+import { UNTRUSTED_BYTES_MAX } from './settings';
 
 type RefusalResult = { readonly ok: false } & LinkRefusal;
 
@@ -38,6 +39,11 @@ export function checkKey({ keyring, onLostKioskHandshake }: KeyOptions, peer: Pe
     );
   }
   return { ok: true, kiosk };
+}
+
+/** Returns how many bytes a kiosk may send between the TLS handshake and the link. */
+export function findHelloBytesMax({ keyring }: KeyOptions, kiosk: KioskId): number {
+  return keyring.trustLevel(kiosk) === 'pinned' && !keyring.isRetired(kiosk) ? Number.POSITIVE_INFINITY : UNTRUSTED_BYTES_MAX;
 }
 
 /**

@@ -2,10 +2,9 @@ import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress } from './addresses';
-import { admit, checkKey } from './admission';
+import { admit, checkKey, findHelloBytesMax } from './admission';
 import type { HostResolver } from './hostResolver';
 import { type AddressGroup, Meter, type WorkBudget } from './meter';
-import type { PeerKey } from './meteredTls';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { describeOversizedMessage, isOversizedMessageError, sanitizeForLog } from './refusals';
 import {
@@ -186,12 +185,14 @@ export class Dialer {
     else {
       // The expected kiosk has answered, so extend the timeout in case the network is slow.
       this.failAfter(CONNECT_TIMEOUT_MS);
+      connection.limitBytes(findHelloBytesMax(this.options, kiosk));
       this.sendHello(connection, address);
     }
   }
 
   /** Opens a WebSocket over the authenticated TLS connection, and sends the hello. */
-  private sendHello({ socket: tlsSocket, peer: key }: TlsConnection, address: string): void {
+  private sendHello(connection: TlsConnection, address: string): void {
+    const { socket: tlsSocket, peer: key } = connection;
     const { peer, options } = this;
     const { kiosk } = peer;
     // engine.io passes `agent`, `perMessageDeflate` and `maxPayload` on to the WebSocket, but its types do not allow these values.
@@ -220,11 +221,11 @@ export class Dialer {
       if (checkKey(options, key).ok) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       this.logAndFail(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });
-    socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, key, address));
+    socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, connection, address));
     socket.connect();
   }
 
-  private onHello(socket: Socket, value: unknown, key: PeerKey | null, address: string): void {
+  private onHello(socket: Socket, value: unknown, { peer: key, limitBytes }: TlsConnection, address: string): void {
     if (this.activeSocket !== socket) return;
     const { options, callbacks } = this;
     const admission = admit(options, value, checkKey(options, key));
@@ -236,6 +237,7 @@ export class Dialer {
       this.fail(REFUSED_RETRY_MS);
       return;
     }
+    limitBytes(Number.POSITIVE_INFINITY);
     if (options.hello.kiosk < this.peer.kiosk) socket.emit(SELECT_LINK_EVENT);
     callbacks.onLink(socket, admission.hello, address, key);
   }

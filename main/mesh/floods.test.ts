@@ -7,7 +7,7 @@ import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import { Keyring } from '../site/keyring';
 import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
 import { Meter } from './meter';
-import { BARRED_BYTES_MAX, PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS } from './settings';
+import { PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS, UNTRUSTED_BYTES_MAX } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
@@ -75,7 +75,7 @@ it.each(['stolen', 'retired'])('a huge hello with a %s key is not read', async (
   });
   await closed(socket);
   expect(parse).toHaveBeenCalledWith(JSON.stringify(keys[2].chain));
-  expect(Math.max(...parse.mock.calls.map(([text]) => text.length))).toBeLessThan(BARRED_BYTES_MAX);
+  expect(Math.max(...parse.mock.calls.map(([text]) => text.length))).toBeLessThan(UNTRUSTED_BYTES_MAX);
 });
 
 it('a linked peer that may not read the log is throttled, and a member is not', async () => {

@@ -5,14 +5,13 @@ import tls, { type TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../log/messages';
-import { admit, checkKey, findRefusal } from './admission';
+import { admit, checkKey, findHelloBytesMax, findRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
 import type { AddressGroup, Meter } from './meter';
 import { encodeChainRecord, isFirstByteOfKiosk, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
 import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
 import { describeOversizedMessage, isOversizedMessageError } from './refusals';
 import {
-  BARRED_BYTES_MAX,
   CLOSE_GRACE_MS,
   CONNECT_TIMEOUT_MS,
   HELLO_EVENT,
@@ -176,8 +175,7 @@ export class Listener {
     }
     const check = checkKey(this.options, peer);
     if (!check.ok) return void this.refuse(socket, check);
-    const { keyring } = this.options;
-    if (keyring.trustLevel(check.kiosk) === 'stolen' || keyring.isRetired(check.kiosk)) limitBytes(BARRED_BYTES_MAX);
+    limitBytes(findHelloBytesMax(this.options, check.kiosk));
     this.callers.set(socket, { key: peer, limitBytes, hasGreeted: false });
     this.http.emit('connection', socket);
   }

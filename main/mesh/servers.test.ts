@@ -8,6 +8,7 @@ import { joinSite } from '../pairing/joiner';
 import { formatCode, generateCode } from '../pairing/protocol';
 import { Keyring } from '../site/keyring';
 import { generateSiteKeys, listen, makeHello, makeMessage, TestNetwork, UID } from './fixtures';
+import { UNTRUSTED_BYTES_MAX } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 // Whatever escapes from a link is an uncaught error, which fails the run.
@@ -133,6 +134,15 @@ describe('a server with a key of the site', () => {
       expect(await joinSite(options)).toMatchObject({ ok: false });
     },
   );
+
+  it('cannot make a kiosk parse a huge hello, once that key is stolen', async () => {
+    vi.spyOn(Keyring.prototype, 'trustLevel').mockReturnValue('stolen');
+    const parse = vi.spyOn(JSON, 'parse');
+    const hello = event('hello', makeHello(2, { name: 'x'.repeat(2 * UNTRUSTED_BYTES_MAX) }));
+    const { closed } = await dial(`${UPGRADE}\r\n`, [...HONEST.slice(0, 2), hello], false);
+    await closed;
+    expect(Math.max(...parse.mock.calls.map(([json]) => json.length))).toBeLessThan(UNTRUSTED_BYTES_MAX);
+  });
 
   it('gets no control character into the log or onto the screen', async () => {
     const dirty = 'a\0\n\u001b\u202eb';

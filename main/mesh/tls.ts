@@ -5,7 +5,7 @@ import net from 'node:net';
 import tls, { type TLSSocket } from 'node:tls';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { Meter } from './meter';
-import { encodeChainRecord, type PeerKey, startMeteredTls } from './meteredTls';
+import { encodeChainRecord, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
 
 /** The ALPN protocol that a machine requests in order to join the site. Pairing uses the same port as the links. */
 export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
@@ -30,8 +30,7 @@ export interface TlsTarget {
   readonly meter?: Meter;
 }
 
-export interface TlsConnection {
-  readonly socket: TLSSocket;
+export interface TlsConnection extends Omit<MeteredTls, 'readPeerKey'> {
   /** The peer's key, or null if its certificate can't be read. */
   readonly peer: PeerKey | null;
 }
@@ -70,12 +69,12 @@ export async function connectTls({ host, port, keys, protocol, signal, meter }: 
   await once(tcpSocket, 'connect', { signal });
   const options = { ...tlsOptions(keys), ...(protocol === undefined ? {} : { ALPNProtocols: [protocol] }) };
   if (keys.chain.length > 0) tcpSocket.write(encodeChainRecord(keys.chain));
-  const { socket, readPeerKey } = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
+  const { socket, readPeerKey, limitBytes } = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
   await new Promise((resolve, reject) => {
     const onClose = () => reject(signal.reason ?? Object.assign(new Error('the connection was closed'), { code: 'ECONNRESET' }));
     socket.once('secureConnect', resolve).once('error', reject).once('close', onClose);
   });
-  return { socket, peer: readPeerKey() };
+  return { socket, limitBytes, peer: readPeerKey() };
 }
 
 /** Returns an agent that sends one HTTPS request over an open connection. */

@@ -428,7 +428,7 @@ export class SimulatedKiosk {
   }
 
   private save(snapshot: Snapshot): void {
-    assertRule(this.tickets.matchesNewestEpoch, 'epochs', `the kiosks have changed at kiosk ${this.id} without a new epoch`);
+    assertRule(this.tickets.matchesEpochs, 'epochs', `the kiosks have changed at kiosk ${this.id} without a new epoch`);
     this.later(2 * this.site.syncMs(this), () => {
       if (this.crashIfDiskFailing()) return;
       this.disk.snapshot = snapshot;

@@ -54,6 +54,7 @@ import { Roster } from './roster';
 import { Rows } from './rows';
 import { findTicketIndex, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { Shifts, toTransaction } from './shifts';
+import { listRetiredKiosks } from './signers';
 import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
 
 /** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */
@@ -108,6 +109,7 @@ interface RequestedItem {
 
 /** In hexadecimal digits. Every hello carries all epochs, so their hashes are cut to 128 bits. */
 const EPOCH_HASH_LENGTH = 32;
+const digestForEpoch = (value: unknown) => hashText(canonicalJson(value)).slice(0, EPOCH_HASH_LENGTH);
 
 export type ResolvedItems =
   { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };
@@ -295,19 +297,27 @@ export class Tickets implements State {
   /** The hash covers part of the state as well as the log, because a false snapshot could come with the hash of the true log. */
   private startEpoch(): void {
     const { slot, roster } = this;
-    const seed = hashText(canonicalJson([this.hash, [...this.clerks.values()]])).slice(0, EPOCH_HASH_LENGTH);
-    const counts = { enrolledCount: roster.enrolledKiosks.length, stolenCount: roster.stolenKiosks.length };
-    this.epochs = [...this.epochs, { slot, seed, hash: this.hashEpoch(slot, seed), ...counts }];
+    const voters = this.membership.findLast((entry) => getFirstGovernedSlot(entry) <= slot)?.members ?? [];
+    const retired = listRetiredKiosks(this).filter((kiosk) => !voters.some(({ node }) => node === kiosk));
+    const epoch = {
+      slot,
+      seed: digestForEpoch([this.hash, [...this.clerks.values()]]),
+      kiosks: this.kiosksDigest,
+      barred: [...roster.stolenKiosks, ...retired],
+      enrolledCount: roster.enrolledKiosks.length,
+      stolenCount: roster.stolenKiosks.length,
+    };
+    this.epochs = [...this.epochs, { ...epoch, hash: digestForEpoch(epoch) }];
   }
 
-  /** Whether the kiosks in this state are those that its newest epoch stands for. Only a forged snapshot can make that false. */
-  get matchesNewestEpoch(): boolean {
-    const epoch = this.epochs.at(-1);
-    return epoch === undefined || (epoch.slot <= this.applied && epoch.hash === this.hashEpoch(epoch.slot, epoch.seed));
+  /** Whether each epoch matches its hash, and the newest has this state's kiosks. Only a forged snapshot can make that false. */
+  get matchesEpochs(): boolean {
+    const isSound = ({ hash, ...epoch }: EpochRecord) => epoch.slot <= this.applied && hash === digestForEpoch(epoch);
+    return this.epochs.every(isSound) && (this.epochs.at(-1)?.kiosks ?? this.kiosksDigest) === this.kiosksDigest;
   }
 
-  private hashEpoch(slot: Slot, seed: string): string {
-    return hashText(canonicalJson([slot, seed, this.roster.state(), this.memberships])).slice(0, EPOCH_HASH_LENGTH);
+  private get kiosksDigest(): string {
+    return digestForEpoch([this.roster.state(), this.memberships]);
   }
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */

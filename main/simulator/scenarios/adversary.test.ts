@@ -33,6 +33,8 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     issued: 1,
     at: 0,
   });
+  const falseEpoch = (attack: Attack) =>
+    toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [200] }), kiosk: 1, issued: attack.site.checker.length });
 
   it('keeps its data if he tells the truth, and takes nothing after the entry that bars him', () => {
     const attack = open();
@@ -129,11 +131,22 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     expect(attack.listForgeries()).toEqual([]);
   });
 
-  it('refuses a snapshot that shows the true epochs, but has him as a member', () => {
+  it.each<[string, (state: Tickets, attack: Attack) => unknown]>([
+    ['and no more', () => undefined],
+    ['and one of his own', (state, attack) => state.apply(state.applied + 1, falseEpoch(attack))],
+    [
+      'and one of his own, and denies that they bar him',
+      (state, attack) => {
+        state.epochs = state.epochs.map((epoch) => ({ ...epoch, barred: [] }));
+        state.apply(state.applied + 1, falseEpoch(attack));
+      },
+    ],
+  ])('refuses a snapshot that has him as a member, but shows the true epochs %s', (_, forge) => {
     const attack = open();
     const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
     Object.assign(state, { membership: attack.kiosk.tickets.memberships });
     Object.assign(state.roster, { current: { ...state.roster.state(), stolen: [] } });
+    forge(state, attack);
     const snapshot = state.snapshot();
     const { applied } = attack.kiosk.tickets;
     attack.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
@@ -142,7 +155,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     expect(attack.kiosk.tickets.applied).toBe(applied);
   });
 
-  it('passes nothing on if it has also lost its data, and he gives it the true log with a false end', () => {
+  it.each([false, true])('passes on no false end of the true log if it has also lost its data; with an epoch: %s', (hasEpoch) => {
     const attack = new Attack(key, 'a kiosk that has missed the news');
     const { site, kiosk } = attack;
     kiosk.isExposed = true;
@@ -153,14 +166,20 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     attack.send({ t: 'epochs', ...claimToBeAhead(site.kiosk(1).engine!.peers.epochs), wantsResponse: false });
     const { records } = site.kiosk(1).disk;
     const log = new Map(records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [[record.slot, record.value]] : [])));
-    const values = [...log.values(), toBatch(addManager(1))];
+    const values = [...log.values(), toBatch(addManager(1)), ...(hasEpoch ? [falseEpoch(attack)] : [])];
     attack.givePages(values);
     // While it replays the log, it goes by its keyring. That does not list the retirement, and only a theft ends his link at once.
     expect(kiosk.tickets.applied === values.length).toBe(key === 'retired');
+    expect(kiosk.tickets.roster.isStolen(200)).toBe(hasEpoch && key === 'retired');
+    // In the morning, one member is switched on before the others.
+    for (const other of [2, 3, 4]) site.crash(other);
     site.heal();
-    site.run(3_000);
+    site.run(5_000);
+    // The others would propose another value for a slot that it has committed, and it would stop.
+    site.crash(ABSENT);
+    for (const other of [2, 3, 4]) site.start(other);
     sell(site, 1);
-    expect(attack.listForgeries()).toEqual([]);
+    expect([attack.listForgeries(), site.kiosk(1).tickets.clerks.size]).toEqual([[], 0]);
   });
 
   it('refuses his snapshot if it bars him, because he could have added anything', () => {
