@@ -158,7 +158,6 @@ export interface EngineDeps {
   readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
   /** What the components may ask the `Forwarder`. */
   readonly forwarder: {
-    readonly pendingCommands: readonly Command[];
     isSending(id: RequestId): boolean;
     listAdditions(kiosk: KioskId): readonly Command[];
   };

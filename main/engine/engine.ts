@@ -123,23 +123,18 @@ export class Engine {
       submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
-    const onInFlight = (id: RequestId) => {
-      this.requests.onInFlight(id);
-      this.escrow.onInFlight(id);
-    };
+    this.requests = new PendingRequests(logDeps, this);
     this.batcher = new Batcher({ ...logDeps, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, (command) =>
       this.forwarder.onProposed(command),
     );
-    this.forwarder = new Forwarder(logDeps, this.batcher, persisted.records, onInFlight);
+    this.forwarder = new Forwarder(logDeps, this.batcher, persisted.records, this.requests);
     const deps: EngineDeps = { ...logDeps, forwarder: this.forwarder };
     this.peers = new Peers(deps);
-    this.requests = new PendingRequests(deps, this);
     this.reads = new Reads(deps);
     this.fences = new Fences(deps, persisted.fences ?? {});
     this.guard = new SplitBrainGuard(deps, this.fences, persisted.records);
     this.escrow = new Escrow(deps, persisted.ledger ?? [], this.requests, this.guard, this.fences);
     this.reconciler = new Reconciler(deps);
-    this.requests.restore(this.view(0).pending);
   }
 
   /** The ticket state machine. Installing a snapshot replaces this object. */
@@ -199,7 +194,7 @@ export class Engine {
 
   /** Returns the command with this id if it is in flight from this kiosk, and otherwise null. */
   findPending(id: RequestId): Command | null {
-    return this.forwarder.findPending(id);
+    return this.requests.findJournaled(id);
   }
 
   /** The time that the site agrees on, in ms since 1970. */
@@ -236,7 +231,7 @@ export class Engine {
   }
 
   view(now: Millis): EngineView {
-    const pending = this.escrow.pendingCommands(this.forwarder.pendingCommands);
+    const pending = this.requests.listUndecided();
     return toEngineView(this.replica.view(now), { isStalled: this.progress.isStalled, pending });
   }
 
@@ -400,7 +395,7 @@ export class Engine {
     this.durableLsn = activeBatch.writes.at(-1) ?? this.durableLsn;
     const envelopes = this.heldMessages;
     this.heldMessages = [];
-    this.forwarder.onAppended(activeBatch.records);
+    this.requests.onAppended(activeBatch.records);
     for (const envelope of envelopes) this.send(envelope);
     return { type: 'durable', lsn: this.durableLsn };
   }
@@ -413,7 +408,7 @@ export class Engine {
     this.snapshotSlot = Math.max(this.snapshotSlot, snapshot.slot);
     if (installs) this.enqueueInput(this.install(snapshot));
     this.enqueueInput({ type: 'snapshot', snapshot });
-    this.forwarder.onCheckpoint();
+    this.requests.onCheckpoint();
   }
 
   /** Parses a snapshot from another kiosk. This must succeed before it is saved, because saving it deletes the previous one. */
@@ -432,7 +427,7 @@ export class Engine {
     this.effects.push({ type: 'installed', snapshot });
     this.escrow.onSnapshotInstalled();
     this.requests.onSnapshotInstalled();
-    this.forwarder.forgetSettled();
+    this.forwarder.onSnapshotInstalled();
     return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships }, summary: this.summary };
   }
 

@@ -22,5 +22,6 @@ it('notices a reserve without a ledger', () => {
 it('does not list an offline sale as a request with an unknown outcome', () => {
   const rig = new EscrowRig();
   rig.sell('a');
-  expect(rig.escrow.pendingCommands([buyCommand('a'), buyCommand('b')])).toEqual([buyCommand('b')]);
+  for (const id of ['a', 'b']) rig.requests.journal(buyCommand(id), true);
+  expect(rig.requests.listUndecided()).toEqual([buyCommand('b')]);
 });

@@ -2,11 +2,9 @@ import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
-import type { RequestId } from '../../shared/domain/ids';
 import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import type { LedgerRecord } from '../log/ledger';
 import { Ledger, type Refused } from '../tickets';
-import { isAutomatic } from './automatic';
 import { Borrower } from './borrower';
 import type { EngineDeps, Event } from './effects';
 import type { Fences } from './fences';
@@ -49,14 +47,14 @@ export class Escrow {
   constructor(
     private readonly deps: EngineDeps,
     records: readonly LedgerRecord[],
-    requests: Pick<PendingRequests, 'onInFlight' | 'onLedgerResult' | 'isBeingCancelled'>,
+    private readonly requests: PendingRequests,
     guard: Pick<SplitBrainGuard, 'maySellOffline'>,
     fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = new Ledger(deps.tickets, records);
     this.writer = new LedgerWriter(deps, this.ledger, requests);
     this.recalls = new Recalls(deps, this.ledger, requests);
-    this.offlineHandler = new OfflineHandler(deps, this.writer, this.recalls, requests, guard, fences);
+    this.offlineHandler = new OfflineHandler(deps, this.writer, requests, guard, fences);
     this.borrower = new Borrower(deps, this.writer);
   }
 
@@ -120,21 +118,17 @@ export class Escrow {
     return this.recalls.isHolderReachable(reserve);
   }
 
-  /** Returns the client commands whose outcome is still unknown. They are pending at the replica or waiting for reserves to be returned. */
-  pendingCommands(replicaPending: readonly Command[]): readonly Command[] {
-    const byId = new Map([...replicaPending, ...this.recalls.pending].map((command) => [command.requestId, command]));
-    return [...byId.values()].filter((command) => !isAutomatic(command) && !this.ledger.has(command.requestId));
-  }
-
   /**
    * Inspects an event before the replica gets it. Returns true to withhold a command that depends on offline work or is already being
-   * retried. Buys that do go to the replica are tracked here too, so that they can be served offline if no leader responds.
+   * retried.
    */
   intercept(event: Event): boolean {
-    if (event.type === 'propose') return this.offlineHandler.intercept(event.command) || this.recalls.intercept(event.command);
+    if (event.type === 'propose')
+      return this.offlineHandler.intercept(event.command) || Boolean(this.requests.get(event.command.requestId)?.recall);
     if (event.type === 'withdraw') {
       this.offlineHandler.onWithdrawn(event.requestId);
       this.recalls.onWithdrawn(event.requestId);
+      this.requests.onWithdrawn(event.requestId);
     }
     if (event.type === 'tick') this.saveCommitIndexAfterSale();
     if (event.type === 'slept') this.writer.onSlept();
@@ -144,12 +138,7 @@ export class Escrow {
     return false;
   }
 
-  onInFlight(id: RequestId): void {
-    this.recalls.onInFlight(id);
-  }
-
   onApplied(command: Command, result: CommandResult): void {
-    if (result.ok || result.reason !== 'lent') this.offlineHandler.onResult(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
     const slot = this.deps.tickets().applied;
@@ -159,7 +148,6 @@ export class Escrow {
   }
 
   onSnapshotInstalled(): void {
-    this.offlineHandler.onSnapshotInstalled();
     this.recalls.onSnapshotInstalled();
     this.borrower.onSnapshotInstalled();
   }

@@ -6,9 +6,9 @@ import type { Message } from '../log/messages';
 import { commandsIn, type Value } from '../log/values';
 import { isSameIdentity, type Millis, NO_OP, type Route, TICK_MS } from '../paxos';
 import { findCancelTarget } from '../tickets';
-import { isAutomatic } from './automatic';
 import type { Batcher } from './batcher';
 import type { EngineDeps } from './effects';
+import type { PendingRequests } from './pendingRequests';
 import type { Mark } from './progress';
 import { isSameRoute, Retry } from './retry';
 
@@ -23,9 +23,9 @@ interface Outgoing {
 }
 
 /**
- * Sends this kiosk's commands to the leader until they are committed or withdrawn, and remembers in the journal which of them may still
- * take effect. If the leader is not directly reachable, one other kiosk relays them. A command may be chosen more than once, so the state
- * machine applies each request id only once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3).
+ * Sends this kiosk's commands to the leader until they are committed or withdrawn. If the leader is not directly reachable, one other kiosk
+ * relays them. A command may be chosen more than once, so the state machine applies each request id only once (Ongaro, "Consensus: Bridging
+ * Theory and Practice", section 6.3).
  */
 export class Forwarder {
   private readonly outgoing = new Map<RequestId, Outgoing>();
@@ -33,40 +33,29 @@ export class Forwarder {
   private unsent: Outgoing[] = [];
   private route: Route | null = null;
   private retriesCheckedAt: Millis = Number.NEGATIVE_INFINITY;
-  /** The commands that may still take effect, also if they are no longer sent. They survive a restart. */
-  private readonly pending = new Map<RequestId, Command>();
-  /** The pending commands whose journal record is not yet on disk. */
-  private readonly unsaved = new Set<RequestId>();
-  /** This kiosk's own commands that it has proposed as leader. They need no record while it leads, because its log has them. */
-  private readonly proposed = new Map<RequestId, Command>();
   /** The requests that were uncommitted when this kiosk stepped down as leader, or pending when it restarted. */
-  private readonly unacknowledged = new Set<RequestId>();
+  private readonly unacknowledged: Set<RequestId>;
 
-  /** @param onInFlight called when a command may take effect from now on, so that it must not be reported as failed */
   constructor(
     private readonly deps: Pick<EngineDeps, 'config' | 'replica' | 'progress' | 'tickets' | 'now' | 'enqueueInput' | 'emit'>,
     private readonly batcher: Batcher,
     journal: readonly JournalRecord[],
-    private readonly onInFlight: (id: RequestId) => void,
+    private readonly requests: PendingRequests,
   ) {
     const { replica, config } = deps;
-    for (const record of journal) if (record.t === 'pending') this.pending.set(record.command.requestId, record.command);
-    for (const id of this.pending.keys()) this.unacknowledged.add(id);
+    const pending = new Map<RequestId, Command>();
+    for (const record of journal) if (record.t === 'pending') pending.set(record.command.requestId, record.command);
+    this.unacknowledged = new Set(pending.keys());
     // A proposer could name this kiosk in a command of its own, so only this kiosk's own records may make it resend a command.
     for (const command of replica.listEntries(replica.commitIndex + 1).flatMap(({ value }) => commandsIn(value)))
-      if (command.kiosk === config.self.node && !resumesAfterRestart(command)) this.pending.set(command.requestId, command);
-    for (const { value } of replica.listEntries(deps.tickets().applied + 1, replica.commitIndex)) this.onCommitted(value);
-    this.forgetSettled();
-    for (const command of this.pending.values()) if (resumesAfterRestart(command)) this.add(command, true);
-  }
-
-  /** The commands whose outcome is not known yet, oldest first. */
-  get pendingCommands(): readonly Command[] {
-    return [...this.pending.values()];
-  }
-
-  findPending(id: RequestId): Command | null {
-    return this.pending.get(id) ?? null;
+      if (command.kiosk === config.self.node && !resumesAfterRestart(command)) pending.set(command.requestId, command);
+    for (const { value } of replica.listEntries(deps.tickets().applied + 1, replica.commitIndex))
+      for (const id of listDecidedIds(value)) pending.delete(id);
+    for (const command of pending.values()) {
+      if (requests.isSettled(command)) continue;
+      requests.restore(command);
+      if (resumesAfterRestart(command)) this.add(command, true);
+    }
   }
 
   /** Reports whether a command is still being sent to the leader. */
@@ -92,7 +81,7 @@ export class Forwarder {
     if (this.outgoing.has(command.requestId)) return;
     this.add(command, false);
     // A cancellation must survive a restart even if no leader can be reached now.
-    if (command.op === 'cancel') this.journal(command);
+    if (command.op === 'cancel') this.requests.journal(command, false);
   }
 
   /** Stops sending a command. It may still be chosen if it is in flight. */
@@ -101,30 +90,13 @@ export class Forwarder {
     this.batcher.forget(id);
   }
 
-  /** Stops sending the commands of a committed value. A cancellation also decides the outcome of its target, even if it fails. */
   onCommitted(value: Value): void {
-    for (const command of commandsIn(value)) {
-      this.forget(command.requestId);
-      const target = findCancelTarget(command);
-      if (target !== null) this.forget(target);
-    }
+    for (const id of listDecidedIds(value)) this.finish(id);
   }
 
-  onAppended(records: readonly JournalRecord[]): void {
-    if (this.unsaved.size > 0) for (const record of records) if (record.t === 'pending') this.unsaved.delete(record.command.requestId);
-  }
-
-  /** Forgets the commands that have a result, which a snapshot may have brought, and those that the kiosk will issue again by itself. */
-  forgetSettled(): void {
-    for (const [id, command] of this.pending) if (this.isSettled(command)) this.forget(id);
-  }
-
-  /** Writes the pending commands again, because the older journal records are about to be deleted. */
-  onCheckpoint(): void {
-    for (const [id, command] of this.pending) {
-      if (this.isSettled(command)) this.pending.delete(id);
-      else this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred: false });
-    }
+  /** Stops sending the commands whose results the snapshot has brought, and those that the kiosk will issue again by itself. */
+  onSnapshotInstalled(): void {
+    for (const command of this.requests.listJournaled()) if (this.requests.isSettled(command)) this.finish(command.requestId);
   }
 
   /** Takes a peer's commands one step towards the log. */
@@ -163,18 +135,18 @@ export class Forwarder {
 
   /** Called when any kiosk's command has entered the log at this kiosk, which leads. */
   onProposed(command: Command): void {
-    this.onInFlight(command.requestId);
-    if (command.kiosk === this.deps.config.self.node) this.proposed.set(command.requestId, command);
+    this.requests.onInFlight(command.requestId);
+    if (command.kiosk === this.deps.config.self.node) this.requests.onLogged(command);
   }
 
   /** Notes the commands that this kiosk has proposed as leader but not committed. Its own become pending, as if they had been forwarded. */
   onLeadershipLost(): void {
     // The message that has deposed this kiosk may already have replaced some of its entries.
-    for (const command of [...this.proposed.values(), ...this.listOwnProposals().flatMap(({ value }) => commandsIn(value))]) {
+    const logged = [...this.requests.all()].flatMap(({ sent, journal }) => (journal === 'none' && sent) || []);
+    for (const command of [...logged, ...this.listOwnProposals().flatMap(({ value }) => commandsIn(value))]) {
       this.unacknowledged.add(command.requestId);
-      if (command.kiosk === this.deps.config.self.node) this.journal(command, false);
+      if (command.kiosk === this.deps.config.self.node) this.requests.journal(command, false);
     }
-    this.proposed.clear();
   }
 
   /**
@@ -203,14 +175,9 @@ export class Forwarder {
     this.unsent.push(outgoing);
   }
 
-  private forget(id: RequestId): void {
+  private finish(id: RequestId): void {
     this.outgoing.delete(id);
-    this.proposed.delete(id);
-    this.pending.delete(id);
-  }
-
-  private isSettled(command: Command): boolean {
-    return isAutomatic(command) || this.deps.tickets().findKnownResult(command) !== null;
+    this.requests.onCommitted(id);
   }
 
   /** Returns the commands that are new or whose retry is due, and notes that they are sent. */
@@ -229,7 +196,7 @@ export class Forwarder {
       if (this.outgoing.get(command.requestId) !== outgoing || (isBlocked && !isInFlight && !resumesAfterRestart(command))) return false;
       if (mustJournalBeforeSending(command)) {
         this.markInFlight(outgoing);
-        if (this.unsaved.has(command.requestId)) {
+        if (this.requests.get(command.requestId)?.journal === 'writing') {
           this.unsent.push(outgoing);
           return false;
         }
@@ -241,20 +208,16 @@ export class Forwarder {
   private markInFlight(outgoing: Outgoing): void {
     if (outgoing.isInFlight) return;
     outgoing.isInFlight = true;
-    this.onInFlight(outgoing.command.requestId);
-    this.journal(outgoing.command);
+    const { command } = outgoing;
+    this.requests.onInFlight(command.requestId);
+    this.requests.journal(command, !resumesAfterRestart(command) && !mustJournalBeforeSending(command));
   }
+}
 
-  /**
-   * Journals a command as pending, so that its client can be told after a restart that it may have taken effect. A crash may lose a
-   * deferred record, but if the command was chosen, its result can still be found in the log by its id.
-   */
-  private journal(command: Command, isDeferred = !resumesAfterRestart(command) && !mustJournalBeforeSending(command)): void {
-    if (this.pending.has(command.requestId)) return;
-    this.pending.set(command.requestId, command);
-    this.unsaved.add(command.requestId);
-    this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred });
-  }
+/** Returns the ids of a committed value's commands. A cancellation also decides the outcome of its target, even if it fails. */
+function listDecidedIds(value: Value): readonly RequestId[] {
+  const commands = commandsIn(value);
+  return [...commands.map(({ requestId }) => requestId), ...commands.map(findCancelTarget).filter((id) => id !== null)];
 }
 
 /** Only cancellations and requests to add a member are resent after a restart. Any other command waits until its client asks again. */

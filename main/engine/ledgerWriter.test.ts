@@ -15,6 +15,7 @@ it('runs one write at a time, and answers each sale only after its own write', (
 it('marks a sale as in flight before it is written, and lets a repeat wait for that write', () => {
   const rig = new EscrowRig();
   rig.wait(500);
+  rig.requests.start({ type: 'request', handle: 1, command: buyCommand('a'), timeoutMs: 5_000 });
   for (const id of ['a', 'a']) rig.propose(buyCommand(id));
-  expect([rig.inFlight, rig.records.length, rig.results]).toEqual([['a', 'a'], 1, []]);
+  expect([rig.requests.get('a')?.isInFlight, rig.records.length, rig.results]).toEqual([true, 1, []]);
 });

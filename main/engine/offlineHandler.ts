@@ -9,8 +9,7 @@ import { deriveSubject, formatSaleId, type Ledger, type Refused, refuse } from '
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
-import type { PendingRequests } from './pendingRequests';
-import type { Recalls } from './recalls';
+import type { PendingRequest, PendingRequests } from './pendingRequests';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
@@ -18,24 +17,18 @@ import type { SplitBrainGuard } from './splitBrainGuard';
  * and opens shifts. Even if the kiosk wrongly believes that it is offline, no ticket is sold twice or printed twice as an original.
  */
 export class OfflineHandler {
-  /** Commands that were proposed to the replica and have no result yet. They are served offline if the log stalls. */
-  private readonly proposed = new Map<RequestId, BuyCommand | OfflineCommand>();
   /** The commands that are withheld from the replica, because they depend on offline work in the ledger or on an earlier scan. */
   private deferred: Command[] = [];
   private readonly ledger: Ledger;
-  /** Requests that were already pending at startup. They may have been answered before the restart, so they are never sold offline. */
-  private readonly requestsPendingAtStartup: ReadonlySet<RequestId>;
 
   constructor(
     private readonly deps: EngineDeps,
     private readonly writer: LedgerWriter,
-    private readonly recalls: Recalls,
-    private readonly requests: Pick<PendingRequests, 'isBeingCancelled'>,
+    private readonly requests: PendingRequests,
     private readonly guard: Pick<SplitBrainGuard, 'maySellOffline'>,
     private readonly fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = writer.ledger;
-    this.requestsPendingAtStartup = new Set(deps.forwarder.pendingCommands.map(({ requestId }) => requestId));
   }
 
   /** The reserve that this kiosk can sell from while offline, or null if it has none. Only the newest reserve qualifies. */
@@ -107,31 +100,21 @@ export class OfflineHandler {
     }
   }
 
-  /** Tracks a client's command. Returns true if it is deferred or served offline, and so must not be passed to the replica. */
+  /** Returns true if a client's command is deferred or served offline, and so must not be passed to the replica. */
   intercept(command: Command): boolean {
     if ('offline' in command) return false;
     if (this.mustWaitForOtherScan(command) || (this.ledger.length > 0 && this.dependsOnLedger(command))) {
       this.deferred.push(command);
       return true;
     }
-    if ((command.op !== 'buy' && !isOfflineCommand(command)) || this.proposed.has(command.requestId)) return false;
+    if (this.requests.get(command.requestId)?.isProposed) return false;
     if (this.serveIfStalled(command)) return true;
-    this.proposed.set(command.requestId, command);
+    this.requests.onProposed(command);
     return false;
   }
 
   onWithdrawn(id: RequestId): void {
-    this.proposed.delete(id);
     this.deferred = this.deferred.filter(({ requestId }) => requestId !== id);
-  }
-
-  onResult(id: RequestId): void {
-    this.proposed.delete(id);
-  }
-
-  /** Forgets the commands whose results are in the installed snapshot. */
-  onSnapshotInstalled(): void {
-    for (const [id, command] of this.proposed) if (this.deps.tickets().findKnownResult(command) !== null) this.proposed.delete(id);
   }
 
   /** Retries the deferred commands, and serves commands offline if the log is stalled. It runs after every step. */
@@ -143,8 +126,9 @@ export class OfflineHandler {
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
     for (const command of this.deferred.splice(0)) if (!this.retryDeferred(command)) this.deferred.push(command);
-    if (this.proposed.size === 0 || !progress.isStalled) return;
-    for (const [id, command] of this.proposed) if (this.serveIfStalled(command)) this.proposed.delete(id);
+    if (!progress.isStalled) return;
+    for (const { command, isProposed } of this.requests.all())
+      if (isProposed && this.serveIfStalled(command)) this.requests.onWithdrawn(command.requestId);
   }
 
   /** This kiosk's best estimate of the site's time, in ms since 1970. */
@@ -166,12 +150,13 @@ export class OfflineHandler {
   private mustWaitForOtherScan(scan: Command): boolean {
     if (scan.op !== 'admit') return false;
     const { tickets } = this.deps;
-    const isOtherScan = (command: Command) =>
+    const isOtherScan = ({ command, isProposed }: PendingRequest) =>
+      isProposed &&
       command.op === 'admit' &&
       command.requestId !== scan.requestId &&
       deriveSubject(command) === deriveSubject(scan) &&
       tickets().findKnownResult(command) === null;
-    return [...this.proposed.values()].some(isOtherScan);
+    return [...this.requests.all()].some(isOtherScan);
   }
 
   /** Reports whether a command must wait until related offline work has been reported to the log. */
@@ -204,9 +189,9 @@ export class OfflineHandler {
   }
 
   /** Serves a command offline if the log is stalled and offline work is allowed. Returns false if the command must wait for the log. */
-  private serveIfStalled(command: BuyCommand | OfflineCommand): boolean {
+  private serveIfStalled(command: Command): boolean {
     const { tickets, progress } = this.deps;
-    if (!progress.isStalled || !this.guard.maySellOffline) return false;
+    if (!progress.isStalled || !this.guard.maySellOffline || (command.op !== 'buy' && !isOfflineCommand(command))) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
@@ -218,14 +203,15 @@ export class OfflineHandler {
   private sell(command: BuyCommand): boolean {
     const { requestId } = command;
     const { reserve } = this;
-    if (reserve === null || this.requestsPendingAtStartup.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
+    const request = this.requests.get(requestId);
+    if (reserve === null || request?.isRestored || this.requests.isBeingCancelled(requestId)) return false;
     const record = this.ledger.planSale(command, reserve, this.siteTime);
     if ('ok' in record) return false;
     // If the request was already sent to the leader, it may still produce a second sale in the log. Setting `gaveUp` makes the log cancel
     // that sale when this offline sale is reported.
     const sale: ReserveSale = {
       ...record.sale,
-      ...(this.recalls.isInFlight(requestId) ? { gaveUp: true } : {}),
+      ...(request?.isInFlight || request?.sent ? { gaveUp: true } : {}),
       ...(doClocksAgree(this.deps.config.clock(), record.sale.at) ? {} : { wrongClock: true }),
     };
     this.finish(command, { ...record, sale });
@@ -252,7 +238,7 @@ export class OfflineHandler {
     const isUndecided = (other: Command) =>
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().findKnownResult(other) === null;
     // A command in flight counts as applied, because the log may have chosen it without this kiosk's knowledge.
-    const inFlight = deps.forwarder.pendingCommands.filter((other) => other.requestId !== command.requestId && isUndecided(other));
+    const inFlight = this.requests.listJournaled().filter((other) => other.requestId !== command.requestId && isUndecided(other));
     const request = command.op === 'print' ? this.withOwnerIncarnation(command, command.sale) : command;
     this.finish(command, ledger.planCommand(request, this.siteTime, inFlight));
   }

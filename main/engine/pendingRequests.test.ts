@@ -120,7 +120,7 @@ describe('an answer', () => {
     const outcomes = [start(buy('r1'), 5_000), start(buy('r1'), 5_000)];
     apply(buy('r1'), SALE_RESULT, 2);
     expect(await Promise.all(outcomes)).toMatchObject([{ own: true }, { own: false }]);
-    requests.restore([buy('r2')]);
+    requests.restore(buy('r2'));
     const retry = start(buy('r2'), 5_000);
     apply(buy('r2'), SALE_RESULT, 3);
     expect(await retry).toMatchObject({ kind: 'applied', own: false });
@@ -238,7 +238,7 @@ describe('a cancel', () => {
     expect(await outcome).toEqual({ kind: 'timeout' });
     expect(requests.isBeingCancelled('r1')).toBe(true);
     const restarted = makeRequests().requests;
-    restarted.restore([cancel]);
+    restarted.restore(cancel);
     expect(restarted.isBeingCancelled('r1')).toBe(true);
     apply(cancel, { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 }, 3);
     expect(requests.isBeingCancelled('r1')).toBe(false);
@@ -248,7 +248,7 @@ describe('a cancel', () => {
     const { fakeEngine, requests, start } = makeRequests();
     const outcomes = [start(buy('r2'), 5_000), start(cancel, 5_000)];
     requests.onInFlight('r2');
-    requests.restore([buy('r3')]);
+    requests.restore(buy('r3'));
     fakeEngine.known.set('r2', SALE_RESULT);
     fakeEngine.known.set('x1', { ok: true, op: 'cancel', target: 'r1', sale: null, items: [], slot: 3 });
     requests.onSnapshotInstalled();

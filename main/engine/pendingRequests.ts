@@ -4,7 +4,10 @@ import type { ChangeCommand } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import type { AppliedEntry } from '../log/appliedEntry';
+import type { JournalRecord } from '../log/journal';
 import type { Millis } from '../paxos';
+import { findCancelTarget, type RecallingCommand } from '../tickets';
+import { isAutomatic } from './automatic';
 import { isSameAttempt } from './batcher';
 import type { EngineDeps, Outcome, RequestEvent } from './effects';
 
@@ -13,7 +16,38 @@ export const NO_MAJORITY_MS = 900;
 /** While the log is stalled, any other request ends after this long, so that the clerk knows within 1.5 s where it stands. */
 const STALLED_REQUEST_MS = 1_300;
 
-interface PendingRequest {
+/** Everything that this kiosk knows about a request without an outcome. */
+export interface PendingRequest {
+  /** The latest attempt's command. While it is proposed, later attempts with the same id only wait for it. */
+  command: Command;
+  /** Several clients may wait for the same id, or none. */
+  clients: readonly Client[];
+  /** Whether the command is on its way to the log. If the log stalls, it is served offline instead. */
+  isProposed: boolean;
+  /**
+   * Whether the command has been sent to another kiosk or written to the journal or ledger. It may then take effect at any time, so it must
+   * not be reported as refused, even after its clients have stopped waiting.
+   */
+  isInFlight: boolean;
+  /** The command that went out and is not committed yet. */
+  sent: Command | null;
+  /** The state of the journal record that keeps `sent` across a restart. A leader needs none, because its log has the command. */
+  journal: 'none' | 'writing' | 'saved';
+  /** Whether it was pending at startup. It may have been answered before the restart, so it is never sold offline. */
+  isRestored: boolean;
+  /** Set once the log has refused the command for now, because its tickets are in reserves; see `Recalls`. */
+  recall: Recall | null;
+}
+
+export interface Recall {
+  /** The command as it was last proposed. */
+  command: RecallingCommand;
+  startedAt: Millis;
+  /** The reserves that the command is waiting for, and when the wait began. Null while a retry is in flight. */
+  awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
+}
+
+interface Client {
   readonly handle: number;
   readonly command: Command;
   /** True if no earlier request with this id is waiting or in flight at this kiosk. */
@@ -36,48 +70,66 @@ export interface ResultLookup {
 }
 
 /**
- * Tracks the requests that this kiosk's clients are waiting for. Each request ends in one of three ways:
- * - with its result;
+ * Owns this kiosk's requests, from the window and the command line alike: it has one record for each, keeps the record in the journal, and
+ * answers the clients. `Forwarder`, `OfflineHandler` and `Recalls` are the steps that move a request on. A client is answered:
+ * - with the result;
  * - with `no_majority` or `faulty`, if its command never left this kiosk;
  * - with `timeout`, if the outcome is unknown.
  */
 export class PendingRequests {
-  /** The waiting requests, by request id. Each id has a list, because several clients may wait for the same id. */
-  private readonly byId = new Map<RequestId, readonly PendingRequest[]>();
-  /** The requests whose membership change is chosen but not yet in force. */
-  private readonly chosenChanges = new Set<PendingRequest>();
-  /**
-   * The commands that have been sent to another kiosk or written to the journal or ledger, but have no result yet. They may take effect at
-   * any time, so they must not be reported as refused. A command stays here even after its client has stopped waiting.
-   */
-  private readonly inFlight = new Map<RequestId, Command>();
+  private readonly byId = new Map<RequestId, PendingRequest>();
+  /** The clients whose membership change is chosen but not yet in force. */
+  private readonly chosenChanges = new Set<Client>();
   /** When the log was last seen to be stalled. */
   private stalledAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(
-    private readonly deps: Pick<EngineDeps, 'now' | 'submit' | 'emit'>,
+    private readonly deps: Pick<EngineDeps, 'now' | 'tickets' | 'submit' | 'enqueueInput' | 'emit'>,
     private readonly results: ResultLookup,
   ) {}
 
-  /** Adds the commands that were in flight when the previous run ended. */
-  restore(commands: readonly Command[]): void {
-    for (const command of commands) this.inFlight.set(command.requestId, command);
+  get(id: RequestId): PendingRequest | undefined {
+    return this.byId.get(id);
+  }
+
+  /** Returns the requests, oldest first. */
+  all(): Iterable<PendingRequest> {
+    return this.byId.values();
+  }
+
+  /** Returns the command with this id if it has gone out and the journal keeps it, and otherwise null. */
+  findJournaled(id: RequestId): Command | null {
+    const request = this.byId.get(id);
+    return request === undefined || request.journal === 'none' ? null : request.sent;
+  }
+
+  /** Returns the commands that the journal keeps. They may take effect, also if they are no longer sent. */
+  listJournaled(): readonly Command[] {
+    return [...this.byId.keys()].flatMap((id) => this.findJournaled(id) ?? []);
+  }
+
+  /** Returns the clients' commands that are in the journal or wait for reserves, unless they were served offline. */
+  listUndecided(): readonly Command[] {
+    const commands = [...this.byId].flatMap(([id, { recall }]) => recall?.command ?? this.findJournaled(id) ?? []);
+    return commands.filter((command) => !isAutomatic(command) && !this.results.wasServedOffline(command.requestId));
   }
 
   /** Returns the `issued` slot of an in-flight command, or null if it is not in flight. A retry must carry the same value. */
   findIssuedSlot(id: RequestId): Slot | null {
-    return this.inFlight.get(id)?.issued ?? null;
+    const request = this.byId.get(id);
+    return request?.isInFlight ? request.command.issued : null;
   }
 
   /** Returns the slot in which a membership change was chosen; null if it is not chosen yet. */
-  findChosenSlot(command: ChangeCommand): Slot | null {
-    for (const { chosenChange } of this.byId.get(command.requestId) ?? []) if (chosenChange !== null) return chosenChange.slot;
+  findChosenSlot({ requestId }: ChangeCommand): Slot | null {
+    for (const { chosenChange } of this.byId.get(requestId)?.clients ?? []) if (chosenChange !== null) return chosenChange.slot;
     return null;
   }
 
   /** Reports whether a `cancel` command for this request is in flight from this kiosk. */
   isBeingCancelled(id: RequestId): boolean {
-    for (const command of this.inFlight.values()) if (command.op === 'cancel' && command.target === id) return true;
+    for (const { command, isInFlight, sent } of this.all())
+      if (isInFlight && (findCancelTarget(command) === id || (sent !== null && findCancelTarget(sent) === id))) return true;
     return false;
   }
 
@@ -86,41 +138,102 @@ export class PendingRequests {
     return this.chosenChanges.size > 0;
   }
 
+  /** Adds a command that was in flight when the previous run ended. */
+  restore(command: Command): void {
+    Object.assign(this.open(command), { sent: command, journal: 'saved', isInFlight: true, isRestored: true });
+  }
+
   /** Responds at once if the log already has the result, and otherwise proposes the command. */
   start({ handle, command, timeoutMs }: RequestEvent): void {
-    const { requestId } = command;
     const result = this.results.findResult(command);
     if (result !== null && !(command.op === 'change' && result.ok)) {
       this.deps.emit({ type: 'response', handle, outcome: { kind: 'applied', result, slot: null, own: false } });
       return;
     }
     const startedAt = this.deps.now();
-    const others = this.byId.get(requestId) ?? [];
-    const isFirstAttempt = others.length === 0 && !this.inFlight.has(requestId);
-    this.byId.set(requestId, [
-      ...others,
-      { handle, command, isFirstAttempt, startedAt, deadlineAt: startedAt + timeoutMs, chosenChange: null },
-    ]);
+    const request = this.open(command);
+    const isFirstAttempt = request.clients.length === 0 && !request.isInFlight;
+    const client = { handle, command, isFirstAttempt, startedAt, deadlineAt: startedAt + timeoutMs, chosenChange: null };
+    request.clients = [...request.clients, client];
+    if (!request.isProposed) request.command = command;
     // A cancel is written to the journal at once, even without a leader.
-    if (command.op === 'cancel') this.inFlight.set(requestId, command);
+    if (command.op === 'cancel') request.isInFlight = true;
     this.deps.submit({ type: 'propose', command });
+  }
+
+  /** Records that a command is on its way to the log. */
+  onProposed(command: Command): void {
+    Object.assign(this.open(command), { command, isProposed: true });
+  }
+
+  /** Records that a command is no longer on its way to the log. The request is forgotten unless it is in flight or a client waits. */
+  onWithdrawn(id: RequestId): void {
+    this.update(id, { isProposed: false });
   }
 
   /** Records that a command has left this kiosk, or has entered its journal or ledger. */
   onInFlight(id: RequestId): void {
-    for (const { command } of this.byId.get(id) ?? []) this.inFlight.set(id, command);
+    const request = this.byId.get(id);
+    if (request !== undefined && (request.isProposed || request.clients.length > 0)) request.isInFlight = true;
+  }
+
+  /** Records that one of this kiosk's own commands has entered its log while it leads. */
+  onLogged(command: Command): void {
+    const request = this.open(command);
+    if (request.journal === 'none') request.sent = command;
+  }
+
+  /**
+   * Journals a command as pending, so that its client can be told after a restart that it may have taken effect. A crash may lose a
+   * deferred record, but if the command was chosen, its result can still be found in the log by its id.
+   */
+  journal(command: Command, isDeferred: boolean): void {
+    const request = this.open(command);
+    if (request.journal !== 'none') return;
+    request.sent = command;
+    request.journal = 'writing';
+    this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred });
+  }
+
+  onAppended(records: readonly JournalRecord[]): void {
+    for (const record of records) {
+      const request = record.t === 'pending' ? this.byId.get(record.command.requestId) : undefined;
+      if (request?.journal === 'writing') request.journal = 'saved';
+    }
+  }
+
+  /** Drops a request from the journal, because it is committed or settled. It stays in flight until its result is applied. */
+  onCommitted(id: RequestId): void {
+    this.update(id, { sent: null, journal: 'none' });
+  }
+
+  /** Writes the journaled commands again, because the older journal records are about to be deleted. */
+  onCheckpoint(): void {
+    for (const command of this.listJournaled()) {
+      if (this.isSettled(command)) this.onCommitted(command.requestId);
+      else this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred: false });
+    }
+    // A request that was given up, and never chosen, expires in the end.
+    for (const [id, { command, clients, sent }] of this.byId)
+      if (clients.length === 0 && sent === null && this.deps.tickets().findKnownResult(command) !== null) this.byId.delete(id);
+  }
+
+  /** Reports whether a command needs no journal record, because it has a result or the kiosk will issue it again by itself. */
+  isSettled(command: Command): boolean {
+    return isAutomatic(command) || this.deps.tickets().findKnownResult(command) !== null;
   }
 
   /** Responds to a request that was served offline. It is called once the ledger records behind the result are durable. */
   onLedgerResult(command: Command, result: CommandResult): void {
-    this.inFlight.delete(command.requestId);
-    for (const request of this.byId.get(command.requestId) ?? []) {
-      if (request.command === command)
-        this.respond(request, { kind: 'applied', result, slot: null, own: !result.ok || 'unreported' in result, fromLedger: true });
+    const id = command.requestId;
+    this.update(id, { isInFlight: false });
+    for (const client of this.byId.get(id)?.clients ?? []) {
+      if (client.command === command)
+        this.respond(client, { kind: 'applied', result, slot: null, own: !result.ok || 'unreported' in result, fromLedger: true });
       else {
         // Another client used the same request id, perhaps for a different command, so that client's command needs its own result.
-        this.inFlight.set(command.requestId, request.command);
-        this.deps.submit({ type: 'propose', command: request.command });
+        this.onInFlight(id);
+        this.deps.submit({ type: 'propose', command: client.command });
       }
     }
   }
@@ -153,7 +266,7 @@ export class PendingRequests {
 
   /** Responds to the requests whose results are in a newly installed snapshot. */
   onSnapshotInstalled(): void {
-    const commands = [...this.inFlight.values(), ...[...this.all()].map(({ command }) => command)];
+    const commands = [...this.all(), ...this.listClients()].map(({ command }) => command);
     for (const command of commands) if (this.results.findResult(command) !== null) this.complete(command.requestId, null, null, false);
   }
 
@@ -163,10 +276,10 @@ export class PendingRequests {
    * @param leader the current leader
    */
   onMembershipStatus(inForce: boolean, leader: KioskId | null): void {
-    for (const request of this.chosenChanges) {
-      const { slot, leader: targetLeader } = request.chosenChange!;
+    for (const client of this.chosenChanges) {
+      const { slot, leader: targetLeader } = client.chosenChange!;
       const isDone = targetLeader === null ? inForce : targetLeader === leader;
-      if (isDone) this.respond(request, { kind: 'applied', result: { ok: true, op: 'change', slot }, slot, own: true });
+      if (isDone) this.respond(client, { kind: 'applied', result: { ok: true, op: 'change', slot }, slot, own: true });
     }
   }
 
@@ -175,8 +288,8 @@ export class PendingRequests {
     const now = this.deps.now();
     if (isStalled) this.stalledAt = now;
     const isBlocked = hasProblem || isStalled;
-    for (const request of this.all()) {
-      const { command, startedAt, deadlineAt } = request;
+    for (const client of this.listClients()) {
+      const { command, startedAt, deadlineAt } = client;
       const isLate = now >= deadlineAt;
       // A request that has sat through a stall is late already, even if the log moves again. No customer waits for a membership change.
       const hasStalled = this.stalledAt >= startedAt && command.op !== 'change';
@@ -185,18 +298,18 @@ export class PendingRequests {
       // Do not refuse a request to add a kiosk: the leader may be holding it until the new kiosk has caught up.
       if (this.mayRefuse(command) && (isBlocked || !isAddMember(command))) {
         if (isLate || waitedMs >= (!isBlocked || (isElecting && !hasProblem) ? STALLED_REQUEST_MS : NO_MAJORITY_MS))
-          this.giveUp(request, { kind: 'no_majority' });
+          this.giveUp(client, { kind: 'no_majority' });
         continue;
       }
       // A request that the ledger has served waits only for this kiosk's own disk.
       const endsEarly = hasStalled && !this.results.wasServedOffline(command.requestId);
-      if (isLate || (endsEarly && waitedMs >= STALLED_REQUEST_MS)) this.giveUp(request, { kind: 'timeout' });
+      if (isLate || (endsEarly && waitedMs >= STALLED_REQUEST_MS)) this.giveUp(client, { kind: 'timeout' });
     }
   }
 
   /** Ends all requests, because the kiosk has halted. */
   fail(): void {
-    for (const request of this.all()) this.respond(request, { kind: this.mayRefuse(request.command) ? 'faulty' : 'timeout' });
+    for (const client of this.listClients()) this.respond(client, { kind: this.mayRefuse(client.command) ? 'faulty' : 'timeout' });
   }
 
   /**
@@ -210,25 +323,25 @@ export class PendingRequests {
     isConfiguration: boolean,
     finalResult?: CommandResult,
   ): void {
-    this.inFlight.delete(id);
-    for (const request of this.byId.get(id) ?? []) {
-      const { command } = request;
-      const isOwn = appliedCommand !== null && request.isFirstAttempt && isSameAttempt(command, appliedCommand);
+    this.update(id, { isProposed: false, isInFlight: false, recall: null });
+    for (const client of this.byId.get(id)?.clients ?? []) {
+      const { command } = client;
+      const isOwn = appliedCommand !== null && client.isFirstAttempt && isSameAttempt(command, appliedCommand);
       // Two requests may use the same id for different commands, so each request gets the log's result for its own command.
       const hasFinalResult =
         isOwn && finalResult !== undefined && finalResult.duplicate === undefined && !this.results.wasServedOffline(id);
       const result = hasFinalResult ? finalResult : this.results.findResult(command);
       if (result === null) {
-        if (this.results.wasServedOffline(id)) this.inFlight.set(id, command);
+        if (this.results.wasServedOffline(id)) this.onInFlight(id);
         continue;
       }
       const leader = command.op === 'change' && command.change.kind === 'leader' ? command.change.kiosk : null;
       // A retried membership change may be in the log twice. Its first entry determines when it comes into force.
       const isRepeat = result.ok && result.op === 'change' && (slot === null || result.slot < slot);
       if (result.ok && result.op === 'change' && (isConfiguration || isRepeat || leader !== null)) {
-        request.chosenChange ??= { slot: result.slot, leader };
-        this.chosenChanges.add(request);
-      } else this.respond(request, { kind: 'applied', result, slot, own: isOwn });
+        client.chosenChange ??= { slot: result.slot, leader };
+        this.chosenChanges.add(client);
+      } else this.respond(client, { kind: 'applied', result, slot, own: isOwn });
     }
   }
 
@@ -237,32 +350,57 @@ export class PendingRequests {
    * a result. For example, a membership change has a result once it is chosen, although it takes effect later.
    */
   private mayRefuse(command: Command): boolean {
-    return !this.inFlight.has(command.requestId) && this.results.findResult(command) === null;
+    return !this.byId.get(command.requestId)?.isInFlight && this.results.findResult(command) === null;
   }
 
   /**
    * Ends a request without a result. A `cancel` or an attempt to add a kiosk continues in the background. Any other command is no longer
    * sent to the leader, but may still take effect if it is in flight.
    */
-  private giveUp(request: PendingRequest, outcome: Outcome): void {
-    const { command } = request;
+  private giveUp(client: Client, outcome: Outcome): void {
+    const { command } = client;
     const continues = command.op === 'cancel' || (isAddMember(command) && outcome.kind === 'timeout');
-    const othersWait = (this.byId.get(command.requestId)?.length ?? 0) > 1;
+    const othersWait = this.byId.get(command.requestId)!.clients.length > 1;
     if (!continues && !othersWait) this.deps.submit({ type: 'withdraw', requestId: command.requestId });
-    this.respond(request, outcome);
+    this.respond(client, outcome);
   }
 
-  private *all(): Generator<PendingRequest> {
-    for (const requests of this.byId.values()) yield* requests;
+  private listClients(): readonly Client[] {
+    return [...this.all()].flatMap(({ clients }) => clients);
   }
 
-  private respond(request: PendingRequest, outcome: Outcome): void {
-    const { requestId } = request.command;
-    const others = this.byId.get(requestId)?.filter((other) => other !== request) ?? [];
-    if (others.length === 0) this.byId.delete(requestId);
-    else this.byId.set(requestId, others);
-    this.chosenChanges.delete(request);
-    this.deps.emit({ type: 'response', handle: request.handle, outcome });
+  private respond(client: Client, outcome: Outcome): void {
+    const { requestId } = client.command;
+    this.update(requestId, { clients: this.byId.get(requestId)!.clients.filter((other) => other !== client) });
+    this.chosenChanges.delete(client);
+    this.deps.emit({ type: 'response', handle: client.handle, outcome });
+  }
+
+  /** Returns the record for a command's id, which is created if necessary. */
+  private open(command: Command): PendingRequest {
+    let request = this.byId.get(command.requestId);
+    if (request === undefined) {
+      request = {
+        command,
+        clients: [],
+        isProposed: false,
+        isInFlight: false,
+        sent: null,
+        journal: 'none',
+        isRestored: false,
+        recall: null,
+      };
+      this.byId.set(command.requestId, request);
+    }
+    return request;
+  }
+
+  /** Changes a record, if there is one, and deletes it once nobody waits for it and it can't take effect any more. */
+  private update(id: RequestId, change: Partial<PendingRequest>): void {
+    const request = this.byId.get(id);
+    if (request === undefined) return;
+    const { clients, isProposed, isInFlight, sent } = Object.assign(request, change);
+    if (clients.length === 0 && !isProposed && !isInFlight && sent === null) this.byId.delete(id);
   }
 }
 

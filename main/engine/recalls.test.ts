@@ -15,10 +15,10 @@ function startRecall(): EscrowRig {
 
 it('keeps a request in flight, also after its client has left, and tries again when the reserve is back', () => {
   const rig = startRecall();
-  expect([rig.inFlight, rig.effects]).toEqual([['a'], []]);
+  expect([rig.requests.get('a')?.isInFlight, rig.effects]).toEqual([true, []]);
   expect(rig.propose(buyCommand('a'))).toBe(true);
   rig.step({ type: 'withdraw', requestId: 'a' });
-  expect(rig.escrow.pendingCommands([])).toEqual([buyCommand('a')]);
+  expect(rig.requests.listUndecided()).toEqual([buyCommand('a')]);
   rig.office.settle();
   rig.connect();
   expect(retries(rig)).toMatchObject([{ requestId: 'a', at: 1, without: [] }]);

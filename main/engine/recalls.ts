@@ -2,95 +2,55 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve } from '../../shared/domain/reserves';
-import type { Millis } from '../paxos';
 import type { Ledger, RecallingCommand } from '../tickets';
 import type { EngineDeps } from './effects';
-import type { PendingRequests } from './pendingRequests';
+import type { PendingRequests, Recall } from './pendingRequests';
 
 /** How long a command waits for an unreachable kiosk to return its reserve, before it is retried without that reserve. */
 const RECALL_WAIT_MS = 1_000;
 /** The longest wait for a kiosk that is reachable but does not return its reserve, for example because its disk hangs. */
 const SETTLE_TIMEOUT_MS = 10_000;
 
-interface Recall {
-  /** The command as it was last proposed. */
-  command: RecallingCommand;
-  startedAt: Millis;
-  /** The reserves that the command is waiting for, and when the wait began. Null while a retry is in flight. */
-  awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
-}
-
 /**
  * Retries commands that the log has refused with the reason `lent`, until they have a final result. That reason means that the command
  * needs tickets from the kiosks' offline reserves, and that those kiosks have been asked to return them.
  */
 export class Recalls {
-  /** The pending commands that could trigger a recall of reserves, by request id. `inFlight` is set once a command may take effect. */
-  private readonly tracked = new Map<RequestId, { readonly command: RecallingCommand; inFlight: boolean }>();
-  private readonly recalls = new Map<RequestId, Recall>();
   /** Reserves that were not returned within SETTLE_TIMEOUT_MS. They count as unreachable, so that later buys do not wait for them again. */
   private readonly stuckReserves = new Set<string>();
 
   constructor(
     private readonly deps: EngineDeps,
     private readonly ledger: Ledger,
-    private readonly requests: Pick<PendingRequests, 'onInFlight'>,
-  ) {
-    for (const command of deps.forwarder.pendingCommands) {
-      this.intercept(command);
-      this.onInFlight(command.requestId);
-    }
-  }
+    private readonly requests: PendingRequests,
+  ) {}
 
-  get pending(): readonly Command[] {
-    return [...this.recalls.values()].map(({ command }) => command);
-  }
-
-  /** Tracks a client's command. Returns true if it is already being retried, and so must not be passed to the replica. */
-  intercept(command: Command): boolean {
-    if (mayTriggerRecall(command) && !this.tracked.has(command.requestId))
-      this.tracked.set(command.requestId, { command, inFlight: false });
-    return this.recalls.has(command.requestId);
-  }
-
-  isInFlight(id: RequestId): boolean {
-    return this.tracked.get(id)?.inFlight === true;
-  }
-
-  onInFlight(id: RequestId): void {
-    const entry = this.tracked.get(id);
-    if (entry !== undefined) entry.inFlight = true;
-  }
-
-  /**
-   * Handles a withdrawn command. If a recall is under way for it, the command waits to be retried. Otherwise it is forgotten, unless it is
-   * in flight, because its client was then told that it may still take effect.
-   */
+  /** If a recall is under way for a withdrawn command, the command waits to be retried, because it is in flight. */
   onWithdrawn(id: RequestId): void {
-    const recall = this.recalls.get(id);
-    if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.deps.now() };
-    else if (this.tracked.get(id)?.inFlight === false) this.tracked.delete(id);
+    const recall = this.requests.get(id)?.recall;
+    if (recall) recall.awaited ??= { reserves: [], since: this.deps.now() };
   }
 
   onApplied({ requestId }: Command, result: CommandResult): void {
     if (!result.ok && result.reason === 'lent') this.waitFor(requestId, result.reserves ?? []);
-    else this.forget(requestId);
   }
 
-  /** Rechecks all tracked commands, because the installed snapshot may have skipped their results. */
+  /** Retries the commands that are in flight, because the installed snapshot may have skipped their refusals. */
   onSnapshotInstalled(): void {
-    const tickets = this.deps.tickets();
-    for (const [id, { command, inFlight }] of this.tracked) {
-      if (tickets.findKnownResult(command) !== null) this.forget(id);
-      else if (inFlight && tickets.reserves.state() !== null && this.deps.forwarder.isSending(id)) this.waitFor(id, []);
-    }
+    const { tickets, forwarder } = this.deps;
+    if (tickets().reserves.state() === null) return;
+    for (const { command, isInFlight } of this.requests.all())
+      if (isInFlight && forwarder.isSending(command.requestId)) this.waitFor(command.requestId, []);
   }
 
   tick(): void {
     const { tickets, replica } = this.deps;
-    for (const [id, recall] of this.recalls) {
-      // Stop retrying if the command has meanwhile been cancelled, or sold from this kiosk's own reserve.
-      if (tickets().findKnownResult(recall.command) !== null || this.ledger.findByRequest(id) !== undefined) this.forget(id);
+    for (const request of this.requests.all()) {
+      const { recall, command } = request;
+      if (recall === null) continue;
+      // Stop retrying if the command has meanwhile expired, or been sold from this kiosk's own reserve.
+      if (tickets().findKnownResult(recall.command) !== null || this.ledger.findByRequest(command.requestId) !== undefined)
+        request.recall = null;
       else if (replica.canPropose) this.retryIfDue(recall);
       // Restart the timeout while there is no leader, because reserves can't be returned without one.
       else recall.startedAt = this.deps.now();
@@ -111,14 +71,13 @@ export class Recalls {
   }
 
   private waitFor(id: RequestId, reserves: readonly string[]): void {
-    const command = this.tracked.get(id)?.command;
-    if (command === undefined) return;
+    const request = this.requests.get(id);
+    if (request === undefined || !(request.isProposed || request.isInFlight) || !mayTriggerRecall(request.command)) return;
     const now = this.deps.now();
     // The command will be retried and may take effect, so mark it as in flight. It is not necessarily marked already, because the `lent`
     // result could come from another kiosk's attempt with the same request id.
-    this.onInFlight(id);
-    this.requests.onInFlight(id);
-    this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });
+    request.isInFlight = true;
+    request.recall = { command: request.command, startedAt: now, ...request.recall, awaited: { reserves, since: now } };
   }
 
   private retryIfDue(recall: Recall): void {
@@ -139,11 +98,6 @@ export class Recalls {
     recall.awaited = null;
     enqueueInput({ type: 'withdraw', requestId: command.requestId });
     enqueueInput({ type: 'propose', command: recall.command });
-  }
-
-  private forget(id: RequestId): void {
-    this.tracked.delete(id);
-    this.recalls.delete(id);
   }
 }
 

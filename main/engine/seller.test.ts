@@ -37,7 +37,7 @@ describe('an offline kiosk', () => {
   });
 
   it.each<[string, (rig: EscrowRig) => unknown]>([
-    ['is being cancelled', ({ pending }) => pending.push(command('x', { op: 'cancel', target: 'a' }))],
+    ['is being cancelled', ({ requests }) => requests.restore(command('x', { op: 'cancel', target: 'a' }))],
     ['the log has cancelled', (rig) => rig.apply(command('x', { op: 'cancel', target: 'a' }))],
     ['its client has given up', (rig) => rig.step({ type: 'withdraw', requestId: 'a' })],
   ])('does not sell a request that %s', (_, arrange) => {
@@ -71,7 +71,7 @@ describe('an offline kiosk', () => {
   it('records whether the request was already in flight', () => {
     const rig = new EscrowRig();
     rig.propose(buyCommand('a'));
-    rig.escrow.onInFlight('a');
+    rig.requests.onInFlight('a');
     rig.sell('b');
     expect(rig.escrow.ledger.unreportedSales().map(({ gaveUp }) => gaveUp)).toEqual([true, undefined]);
   });

@@ -1,5 +1,6 @@
 import type { Command } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
+import { Tickets } from '../../tickets';
 import type { Outcome } from '../effects';
 import { PendingRequests } from '../pendingRequests';
 
@@ -10,6 +11,8 @@ export function makeRequests({ soldOffline = false } = {}) {
   const requests = new PendingRequests(
     {
       now: () => fakeEngine.now,
+      tickets: () => new Tickets(null),
+      enqueueInput: () => {},
       submit: (input) =>
         input.type === 'propose' ? fakeEngine.proposed.push(input.command.requestId) : fakeEngine.withdrawn.push(input.requestId),
       emit: (effect) => effect.type === 'response' && resolvers[effect.handle]!(effect.outcome),

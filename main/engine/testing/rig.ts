@@ -1,11 +1,11 @@
 import { type Command, commandSchema } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { LedgerRecord } from '../../log/ledger';
-import { findCancelTarget } from '../../tickets';
 import { batch, buy } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, EngineDeps, Event } from '../effects';
 import { Escrow } from '../escrow';
+import { PendingRequests } from '../pendingRequests';
 
 export const BEGUN_RECORD: LedgerRecord = { t: 'begun', uid: 'uid00000' };
 
@@ -43,44 +43,38 @@ export class EscrowRig {
   };
   readonly guard = { maySellOffline: true };
   readonly fences = { isFenced: false };
-  /** The request ids that the escrow has reported as in flight, and the results that it has sent to clients. */
-  readonly inFlight: string[] = [];
+  /** The results that the escrow has sent to clients. */
   readonly results: CommandResult[] = [];
   readonly inputs: Parameters<EngineDeps['enqueueInput']>[0][] = [];
   readonly effects: Effect[] = [];
+  readonly requests: PendingRequests;
   readonly escrow: Escrow;
   private now = 0;
 
   /** @param pending the unanswered commands in the journal */
-  constructor(
-    ledger: readonly LedgerRecord[] = [BEGUN_RECORD],
-    readonly pending: Command[] = [],
-  ) {
-    this.escrow = new Escrow(
-      {
-        config: this.config as unknown as EngineConfig,
-        replica: this.replica as unknown as EngineDeps['replica'],
-        progress: this.replica as unknown as EngineDeps['progress'],
-        forwarder: {
-          pendingCommands: pending,
-          isSending: (id) => this.proposed.some(({ requestId }) => requestId === id),
-          listAdditions: () => [],
-        },
-        tickets: () => this.office.tickets,
-        now: () => this.now,
-        enqueueInput: (input) => this.inputs.push(input),
-        submit: (input) => this.inputs.push(input),
-        emit: (effect) => this.effects.push(effect),
-      },
-      ledger,
-      {
-        onInFlight: (id) => this.inFlight.push(id),
-        onLedgerResult: (_command, result) => this.results.push(result),
-        isBeingCancelled: (id) => this.pending.some((candidate) => findCancelTarget(candidate) === id),
-      },
-      this.guard,
-      this.fences,
-    );
+  constructor(ledger: readonly LedgerRecord[] = [BEGUN_RECORD], pending: readonly Command[] = []) {
+    const deps: EngineDeps = {
+      config: this.config as unknown as EngineConfig,
+      replica: this.replica as unknown as EngineDeps['replica'],
+      progress: this.replica as unknown as EngineDeps['progress'],
+      forwarder: { isSending: (id) => this.proposed.some(({ requestId }) => requestId === id), listAdditions: () => [] },
+      tickets: () => this.office.tickets,
+      now: () => this.now,
+      enqueueInput: (input) => this.inputs.push(input),
+      submit: (input) => this.inputs.push(input),
+      emit: (effect) => this.effects.push(effect),
+    };
+    this.requests = new PendingRequests(deps, {
+      findResult: (command) => this.office.tickets.findKnownResult(command),
+      wasServedOffline: (id) => this.escrow.ledger.has(id),
+    });
+    for (const command of pending) this.requests.restore(command);
+    const { onLedgerResult } = this.requests;
+    this.requests.onLedgerResult = (command, result) => {
+      this.results.push(result);
+      onLedgerResult.call(this.requests, command, result);
+    };
+    this.escrow = new Escrow(deps, ledger, this.requests, this.guard, this.fences);
     this.wait(0);
   }
 
@@ -131,7 +125,9 @@ export class EscrowRig {
 
   /** Applies a command in the next slot; by default the last one that the escrow proposed. */
   apply(command = this.proposed.at(-1)!): void {
-    this.escrow.onApplied(command, this.office.apply(batch(command))!);
+    const result = this.office.apply(batch(command))!;
+    this.escrow.onApplied(command, result);
+    this.requests.onBatch([command], [result], this.office.tickets.applied);
     this.escrow.tick();
   }
 

@@ -48,7 +48,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'says "nothing was sold" for a request in flight',
-    patches: [patch('main/engine/pendingRequests.ts', '!this.inFlight.has(command.requestId) &&', '')],
+    patches: [patch('main/engine/pendingRequests.ts', '!this.byId.get(command.requestId)?.isInFlight &&', '')],
     caughtBy: /nothing was done/,
   },
   {
