@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmitCommand } from '../../shared/commands/admit';
+import type { Response } from '../../shared/api/responses';
+import type { AdmitCommand, AdmitRequest } from '../../shared/commands/admit';
 import type { TicketCode } from '../../shared/domain/codes';
 import { member } from '../paxos/fixtures';
 import { searchSales } from '../reports/search';
@@ -10,9 +11,8 @@ import { Ledger, Tickets } from '../tickets';
 import { batch, buy, fakeEnrolment, recovery } from '../tickets/fixtures';
 import { RESERVE_ID, TestBoxOffice } from '../tickets/testing/office';
 import { readCode } from './codes';
-import { handleAdmit, handleVerify } from './handlers/admit';
-import type { HandlerDeps } from './handlers/handler';
-import type { Submitter } from './outbox';
+import { addRefusalDetails, buildAdmit, handleVerify } from './handlers/admit';
+import type { CommandBase, HandlerDeps } from './handlers/handler';
 
 const uid = 'uid00000';
 const KEYS = new Map([1, 2, 3, 4, 99].map((kiosk) => [kiosk, generateKeys()]));
@@ -87,21 +87,25 @@ function openGate({ before, after }: Site, mode: (typeof MODES)[number], saved: 
   keyring.markVouched({ kiosk: 99, unpinnedChain: [enrol(99)] });
   const feed = { view: { connection: mode === 'offline' ? 'no_majority' : 'selling' } };
   const deps = { files: { keyring }, feed, engine: { tickets, escrow: { ledger }, siteTime: 0 } } as unknown as HandlerDeps;
-  const submitter = {
-    submit(command: AdmitCommand) {
-      if (mode !== 'offline') return log.apply(log.applied + 1, batch(command))[0];
-      const record = ledger.planCommand(command, 0, []);
-      if ('ok' in record) return record;
-      ledger.add(record);
-      return record.result;
-    },
-  } as unknown as Submitter;
+  const submit = (command: AdmitCommand) => {
+    if (mode !== 'offline') return log.apply(log.applied + 1, batch(command))[0];
+    const record = ledger.planCommand(command, 0, []);
+    if ('ok' in record) return record;
+    ledger.add(record);
+    return record.result;
+  };
+  const admit = async (request: AdmitRequest, base: CommandBase) => {
+    const command = await buildAdmit(request, base, deps);
+    if ('ok' in command) return command;
+    const response = submit(command) as Response;
+    return response.ok ? response : addRefusalDetails(response, command, deps);
+  };
   let count = 0;
   return {
     /** Returns "admitted", or the code or the reason of the refusal. */
     async scan(code: string) {
       const base = { requestId: `scan${count++}`, kiosk: 2, clerk: 'ann', issued: tickets.applied, at: 0 };
-      const response = await handleAdmit({ op: 'admit', code, gate: 'match' }, base, submitter, deps);
+      const response = await admit({ op: 'admit', code, gate: 'match' }, base);
       return response.ok ? 'admitted' : response.said!.code;
     },
     verify: (code: string) => handleVerify({ op: 'verify', code, gate: 'match' }, deps),

@@ -30,7 +30,7 @@ function start(...retryResponses: Response[]) {
   const actions = new Outbox(file, resubmit, () => undefined);
   actions.restore();
   const run = (command: Command, send: () => Response | Promise<Response>) =>
-    actions.run(command.requestId, command, async () => (await actions.save(command)) ?? send());
+    actions.run(command.requestId, command, async () => ({ command, send: async () => send(), explain: (refusal) => refusal }));
   /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
   const startInFlight = (command: Command) =>
     new Promise<(response: Response) => Promise<Response>>((onSent) => {
@@ -157,8 +157,8 @@ it('shows a cancellation only once it is on disk', async () => {
   await startInFlight(BUY);
   vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   const pendingSend = startInFlight(CANCEL);
-  await Promise.resolve();
-  expect(actions.findPendingCommand('c')).toBe(CANCEL);
+  // Only microtasks run here, so the write can't have finished.
+  while (actions.findPendingCommand('c') !== CANCEL) await Promise.resolve();
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: false }]);
   await pendingSend;
   expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true }]);

@@ -13,14 +13,7 @@ import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { CommandResult } from '../../shared/commands/results';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
-import {
-  describeError,
-  type LocalizedMessage,
-  localized,
-  messageFields,
-  type RefusalPhrase,
-  toMessageFields,
-} from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { NO_MAJORITY_MS, type Outcome } from '../engine';
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
@@ -35,8 +28,17 @@ const STARTUP_POLL_MS = 100;
 /** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
 const LOCAL_REFUSAL_REASONS: ReadonlySet<RefusalReason> = new Set(['timeout', 'no_majority', 'faulty']);
 
-/** Makes the first attempt at an action. It must call `Outbox.save` before it sends a command. */
-type Attempt = (onProgress: ProgressListener) => Promise<Response>;
+/** A request that has been checked and turned into a command, but not sent yet. */
+export interface Submission {
+  readonly command: Command;
+  /** Makes the first attempt. */
+  send(onProgress?: ProgressListener): Promise<Response>;
+  /** Adds the details that every refusal of this command gets. */
+  explain(refusal: Refusal): Refusal;
+}
+
+/** Checks a request. Resolves with its response if there is no command to send. */
+type Prepare = () => Promise<Submission | Response>;
 
 /** Submits a saved command again. `restored` means that an earlier process saved it. */
 export type Resubmit = (command: Command, restored: boolean, onProgress: ProgressListener) => Promise<Response>;
@@ -86,28 +88,10 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   }
 
   /** Runs a request and resolves with its final response, however long that takes. A repeated id gets the first request's response. */
-  async run(id: RequestId, request: Pick<Action, 'clerk' | 'op'>, attempt: Attempt): Promise<Response> {
-    const action = this.byId.get(id) ?? this.add(id, request, attempt);
+  async run(id: RequestId, request: Pick<Action, 'clerk' | 'op'>, prepare: Prepare): Promise<Response> {
+    const action = this.byId.get(id) ?? this.add(id, request, prepare);
     if (action.clerk === request.clerk && action.op === request.op) return action.outcome;
     return refusalFactory(request.op, id)('id_reused', messageFields('id_reused', id));
-  }
-
-  /**
-   * Makes the command of a running action durable. Does nothing for other commands, such as those of the command-line client.
-   * @returns a refusal if the command must not be sent
-   */
-  async save(command: Command): Promise<Refusal | null> {
-    const action = this.byId.get(command.requestId);
-    if (action?.command !== null) return null;
-    const refuse = refusalFactory(action.op, command.requestId);
-    if (this.duplicatesPendingAction(command)) return refuse('no_majority', messageFields('still_checking'));
-    Object.assign(action, { command, mustPersist: true, isUnsaved: true });
-    setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { isListed: true }), DELAY_THRESHOLD_MS).unref();
-    const errorCode = await this.write();
-    if (errorCode !== null) action.mustPersist = false;
-    else action.isUnsaved = false;
-    if (command.op === 'cancel') this.notify();
-    return errorCode === null ? null : refuse('faulty', messageFields('action_unsaved', errorCode));
   }
 
   /** Returns the command of an action whose outcome is still unknown, or null. */
@@ -132,11 +116,11 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     return { version: this.version, actions };
   }
 
-  /** Registers an action and starts it. `attempt` is null for an action restored from disk. */
-  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Attempt | null): Action {
+  /** Registers an action and starts it. `prepare` is null for an action restored from disk. */
+  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, prepare: Prepare | null): Action {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressResponse) => this.update(action, { progress, isListed: true });
-      const firstResponse = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
+      const firstResponse = prepare === null ? null : await this.tryOnce(id, action, () => this.start(action, prepare, onProgress));
       const response = await this.retryUntilFinal(action, firstResponse, onProgress);
       if (action.command === null || op === 'cancel') this.forget(id, action);
       else this.update(action, { response });
@@ -145,6 +129,22 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const action: Action = { clerk, op, command: null, mustPersist: false, isListed: false, progress: null, response: null, outcome };
     this.byId.set(id, action);
     return action;
+  }
+
+  /** Makes the first attempt at an action. Its command is sent only once it is durable. */
+  private async start(action: Action, prepare: Prepare, onProgress: ProgressListener): Promise<Response> {
+    const submission = await prepare();
+    if ('ok' in submission) return submission;
+    const { command, send, explain } = submission;
+    const refuse = refusalFactory(action.op, command.requestId);
+    if (this.duplicatesPendingAction(command)) return explain(refuse('no_majority', messageFields('still_checking')));
+    Object.assign(action, { command, mustPersist: true, isUnsaved: true });
+    setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { isListed: true }), DELAY_THRESHOLD_MS).unref();
+    const errorCode = await this.write();
+    if (errorCode !== null) action.mustPersist = false;
+    else action.isUnsaved = false;
+    if (command.op === 'cancel') this.notify();
+    return errorCode === null ? send(onProgress) : explain(refuse('faulty', messageFields('action_unsaved', errorCode)));
   }
 
   /** Retries until the response is final, and returns it. `firstResponse` is null for an action restored from disk. */
@@ -252,10 +252,7 @@ export class Submitter {
   private readonly runId = randomBytes(RUN_ID_BYTES).toString('hex');
   private requestCount = 0;
 
-  constructor(
-    private readonly deps: HandlerDeps,
-    private readonly outbox: Pick<Outbox, 'save'>,
-  ) {}
+  constructor(private readonly deps: HandlerDeps) {}
 
   newRequestId(): string {
     this.requestCount += 1;
@@ -284,18 +281,20 @@ export class Submitter {
     return openShift === null ? {} : { shift: openShift.shift };
   }
 
-  async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
+  /** Returns a refusal if a command must not be sent now. It comes before the outbox's write, which a broken disk would hold up. */
+  async check(command: Command): Promise<Refusal | null> {
     const { op, requestId } = command;
-    const outcome = (await this.checkReady(op, requestId)) ?? (await this.submitForOutcome(command, timeoutMs));
-    return 'ok' in outcome ? outcome : resultToResponse(op, requestId, outcome.result);
+    const { tickets } = this.deps.engine;
+    // A theft is reported even by a kiosk that must not sell, and a kiosk may ask to be added before it has a log.
+    const refusal = op === 'stolen' || op === 'change' ? null : await this.checkReady(op, requestId);
+    if (refusal !== null || !tickets.requiresNewerVersion(command) || tickets.findKnownResult(command) !== null) return refusal;
+    // The command needs a newer log version than this kiosk has applied. This kiosk may just be behind, and the request may already be in
+    // the log. So refuse with `no_majority`, which is not final.
+    return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
   }
 
   /** Returns a refusal if the kiosk can't submit commands. It first waits briefly in case the kiosk is still reading its log at startup. */
-  async checkReady(
-    op: Command['op'],
-    requestId: string,
-    refusalPhrase: RefusalPhrase = findLoggedDefinition(op).refusalPhrase,
-  ): Promise<Refusal | null> {
+  async checkReady(op: Command['op'], requestId: string): Promise<Refusal | null> {
     const { deps } = this;
     const refuse = refusalFactory(op, requestId);
     const problem = deps.engine.problem;
@@ -303,21 +302,23 @@ export class Submitter {
     const deadline = performance.now() + NO_MAJORITY_MS;
     while (deps.engine.tickets.applied === 0 && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, STARTUP_POLL_MS));
-    return deps.engine.tickets.applied > 0 ? null : refuse('no_majority', explainNotSent(refusalPhrase, deps));
+    if (deps.engine.tickets.applied > 0) return null;
+    return refuse('no_majority', explainNotSent(op === 'cancel' ? 'known_cancelled' : findLoggedDefinition(op).refusalPhrase, deps));
   }
 
-  /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
-  async submitForOutcome(
-    command: Command,
-    timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS,
-  ): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
+  /** Checks and sends a command that is one of several steps of a request. */
+  async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
+    return (await this.check(command)) ?? this.send(command, timeoutMs);
+  }
+
+  async send(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
+    const outcome = await this.sendForOutcome(command, timeoutMs);
+    return 'ok' in outcome ? outcome : resultToResponse(command.op, command.requestId, outcome.result);
+  }
+
+  /** Resolves with a command's result, or with a refusal that says why there is none. */
+  async sendForOutcome(command: Command, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
-    // The command needs a newer log version than this kiosk has applied. This kiosk may just be behind, and the request may already be in
-    // the log. So refuse with `no_majority`, which is not final.
-    if (this.deps.engine.tickets.requiresNewerVersion(command) && this.deps.engine.tickets.findKnownResult(command) === null)
-      return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
-    const saveRefusal = await this.outbox.save(command);
-    if (saveRefusal !== null) return saveRefusal;
     const outcome = await this.deps.driver.request(command, timeoutMs);
     if (outcome.kind === 'applied') return outcome;
     return refusalFactory(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).refusalPhrase, this.deps));

@@ -8,7 +8,6 @@ import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { GateQuery } from '../../shared/commands/admit';
 import type { BuyCommand, BuyRequest } from '../../shared/commands/buy';
-import type { CancelRequest } from '../../shared/commands/cancel';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { HoldRequest } from '../../shared/commands/hold';
@@ -28,19 +27,19 @@ import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
-import { handleAdmit, handleVerify, listGateTickets, submitAdmit } from './handlers/admit';
+import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { createInviter, handleInvite } from './handlers/invite';
 import { MembershipHandler } from './handlers/membership';
 import { handleRecover } from './handlers/recover';
 import { handleRefunds } from './handlers/refunds';
 import { Reprinter } from './handlers/reprint';
-import { handleImport, handleWriteOff } from './handlers/reserves';
-import { handleStolen } from './handlers/roster';
+import { buildWriteOff, handleImport } from './handlers/reserves';
+import { lockOutStolen, sendStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
 import { OldLedgers } from './oldLedgers';
-import { Outbox, resultToResponse, Submitter } from './outbox';
+import { Outbox, resultToResponse, type Submission, Submitter } from './outbox';
 import type { PinGuard } from './pinGuard';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
@@ -89,8 +88,8 @@ export class Requests implements KioskService {
       pins: deps.pins,
       requests: this,
     });
-    this.submitter = new Submitter(deps, this.outbox);
-    this.membership = new MembershipHandler(deps, this.outbox);
+    this.submitter = new Submitter(deps);
+    this.membership = new MembershipHandler(deps);
     this.oldLedgers = new OldLedgers(deps, this.submitter);
     this.reprinter = new Reprinter(deps);
     this.inviter = createInviter(deps);
@@ -98,16 +97,16 @@ export class Requests implements KioskService {
 
   async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
-    if (clerk === undefined || !isMutating(request)) return this.authorizeAndExecute(request, actor, onProgress);
+    if (clerk === undefined || !isMutating(request)) {
+      const submission = await this.prepare(request, actor, onProgress);
+      return 'ok' in submission ? submission : submission.send();
+    }
     const { op, id = this.submitter.newRequestId() } = request;
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
     let drawerDeadline = 0;
-    const response = await this.outbox.run(id, { op, clerk }, (reportProgress) => {
+    const response = await this.outbox.run(id, { op, clerk }, () => {
       if (!this.hasResult(id)) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
-      return this.authorizeAndExecute({ ...request, id }, actor, (progress) => {
-        reportProgress(progress);
-        onProgress?.(progress);
-      });
+      return this.prepare({ ...request, id }, actor, onProgress);
     });
     const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
     if (
@@ -127,13 +126,28 @@ export class Requests implements KioskService {
     return engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
   }
 
-  private async authorizeAndExecute(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
-    const authorization = actor.kind === 'operator' ? { request } : await this.session.authorize(request, actor.approval);
+  /** Checks a request and turns it into a command. A request that needs none, or is refused here, gets its response instead. */
+  private async prepare(input: Request, actor: Actor, onProgress?: ProgressListener): Promise<Submission | Response> {
+    const authorization = actor.kind === 'operator' ? { request: input } : await this.session.authorize(input, actor.approval);
     if ('ok' in authorization) return authorization;
+    const { request, approver } = authorization;
     const startedAt = performance.now();
-    const response = await this.execute(authorization.request, authorization.approver, onProgress);
-    this.metrics.record(response, performance.now() - startedAt);
-    return response;
+    const measure = (response: Response) => {
+      this.metrics.record(response, performance.now() - startedAt);
+      return response;
+    };
+    if (!isMutating(request)) return measure(await this.execute(request, approver));
+    const command = await this.buildCommand(request, this.submitter.buildBaseFields(request, approver));
+    if ('ok' in command) return measure(command);
+    const explain = (refusal: Refusal) => this.explain(command, refusal);
+    const refusal = await this.submitter.check(command);
+    if (refusal !== null) return measure(explain(refusal));
+    const send = (onOutboxProgress?: ProgressListener) =>
+      this.send(command, request, (progress) => {
+        onOutboxProgress?.(progress);
+        onProgress?.(progress);
+      }).then(measure);
+    return { command, send, explain };
   }
 
   /**
@@ -178,9 +192,8 @@ export class Requests implements KioskService {
     return listGateTickets(query, this.deps);
   }
 
-  /** Dispatches an authorized request to its handler. `approver` is the manager who authorized it, if any. */
-  private async execute(request: Request, approver?: string, onProgress: ProgressListener = () => {}): Promise<Response> {
-    if (isMutating(request)) return this.executeMutating(request, this.submitter.buildBaseFields(request, approver), onProgress);
+  /** Executes a request that does not change the log. `approver` is the manager who authorized it, if any. */
+  private async execute(request: Exclude<Request, MutatingRequest>, approver?: string): Promise<Response> {
     const { deps } = this;
     switch (request.op) {
       case 'verify':
@@ -215,14 +228,15 @@ export class Requests implements KioskService {
     }
   }
 
-  /** Dispatches a request that changes the state of the site. `base` has the fields that all commands share. */
-  private async executeMutating(request: MutatingRequest, base: CommandBase, onProgress: ProgressListener): Promise<Response> {
+  /** Turns a request into its command. `base` has the fields that all commands share. `reprint` and `import` have no single command. */
+  private async buildCommand(request: MutatingRequest, base: CommandBase): Promise<Command | Response> {
     const { deps, submitter } = this;
     switch (request.op) {
       case 'buy':
         return this.buy(request, base);
       case 'cancel':
-        return this.cancel(request, base);
+        if (request.target !== base.requestId) return { op: 'cancel', ...base, target: request.target };
+        return refusalFactory('cancel', base.requestId)('bad_request', messageFields('cancels_itself'));
       case 'print':
         return this.print(request, base);
       case 'void':
@@ -238,43 +252,63 @@ export class Requests implements KioskService {
       case 'reprint':
         return this.reprinter.reprint(request, base.requestId);
       case 'admit':
-        return handleAdmit(request, base, submitter, deps);
+        return buildAdmit(request, base, deps);
       case 'import':
         return handleImport(request, base, submitter, deps);
       case 'write-off':
-        return handleWriteOff(request, base, submitter, deps);
+        return buildWriteOff(request, base, deps);
       case 'stolen':
-        return handleStolen({ op: 'stolen', ...base, kiosks: request.kiosks }, submitter, deps, request.timeoutMs);
+        return lockOutStolen({ op: 'stolen', ...base, kiosks: request.kiosks }, deps);
       case 'add_kiosk':
       case 'change':
-        return this.membership.change(request, base, onProgress);
+        return this.membership.buildCommand(request, base);
       default: {
         // All other requests become commands unchanged.
-        const { id: _, timeoutMs, ...fields } = request;
-        return submitter.submit({ ...fields, ...base }, timeoutMs);
+        const { id: _, timeoutMs: __, ...fields } = request;
+        return { ...fields, ...base };
       }
     }
   }
 
-  /** Submits the command of an earlier attempt again, unchanged. */
-  private resubmit(command: Command, restored: boolean, onProgress: ProgressListener): Promise<Response> {
-    switch (command.op) {
-      case 'buy':
-        return this.resubmitBuy(command, restored);
-      case 'admit':
-        return submitAdmit(command, this.submitter, this.deps);
-      case 'replace':
-        return this.submitReplace(command);
-      case 'stolen':
-        return handleStolen(command, this.submitter, this.deps);
-      case 'change':
-        return this.membership.resubmit(command, onProgress);
-      default:
-        return this.submitter.submit(command);
-    }
+  /** Makes one attempt to get a command into the log, and turns its outcome into a response. `request` is null for a retry. */
+  private async send(command: Command, request: MutatingRequest | null, onProgress: ProgressListener): Promise<Response> {
+    const { deps, submitter } = this;
+    const timeoutMs = request?.timeoutMs;
+    if (command.op === 'change')
+      return this.membership.send(request?.op === 'add_kiosk' ? request.op : 'change', command, onProgress, timeoutMs);
+    let response: Response;
+    if (command.op === 'buy') response = await this.sendBuy(command, timeoutMs);
+    else if (command.op === 'stolen') response = await sendStolen(command, submitter, deps, timeoutMs);
+    else response = await submitter.send(command, timeoutMs);
+    if (!response.ok) return this.explain(command, response);
+    return response.op === 'replace' ? this.reprinter.printReplacements(response) : response;
   }
 
-  private async buy(request: BuyRequest, base: CommandBase): Promise<Response> {
+  /** Adds to a refusal what this kiosk knows about the command. */
+  private explain(command: Command, refusal: Refusal): Refusal {
+    const { reason } = refusal;
+    if (command.op === 'admit') return addRefusalDetails(refusal, command, this.deps);
+    // A cancellation is journaled at once, and takes effect when it is committed.
+    if (command.op === 'cancel' && reason === 'timeout') return { ...refusal, ...messageFields('cancelling', command.target) };
+    // Say why the offline reserve couldn't make the sale. Keep the reason, because the outbox would treat the reserve's reason as final.
+    if (command.op === 'buy' && reason === 'no_majority') return { ...refusal, ...this.deps.engine.escrow.findRefusal(command), reason };
+    return refusal;
+  }
+
+  /** Sends a saved command again, unchanged. `restored` means that an earlier process saved it. */
+  private async resubmit(command: Command, restored: boolean, onProgress: ProgressListener): Promise<Response> {
+    if (command.op === 'change') return this.membership.resubmit(command, onProgress);
+    const { engine, driver } = this.deps;
+    const { op, requestId } = command;
+    const refusal = await this.submitter.check(command);
+    if (refusal !== null) return refusal;
+    // A sale may have been committed before the restart. Catch up first, or it could be made a second time from the offline reserve.
+    if (op === 'buy' && restored && !engine.wasServedOffline(requestId) && !(await driver.confirm()))
+      return refusalFactory(op, requestId)('timeout', messageFields('unknown_yet', requestId));
+    return this.send(command, null, onProgress);
+  }
+
+  private async buy(request: BuyRequest, base: CommandBase): Promise<BuyCommand | Refusal> {
     const { engine } = this.deps;
     const { requestId } = base;
     const refusal = await this.submitter.checkReady('buy', requestId);
@@ -293,7 +327,7 @@ export class Requests implements KioskService {
     const payment = request.payment ?? pendingBuy?.payment;
     const expects = request.expects ?? pendingBuy?.expects;
     const hold = request.hold ?? pendingBuy?.hold;
-    const command: BuyCommand = {
+    return {
       op: 'buy',
       ...base,
       items: [...resolution.items],
@@ -303,31 +337,14 @@ export class Requests implements KioskService {
       secret: randomInt(1, SECRET_LIMIT),
       ...this.submitter.buildShiftField(base.clerk),
     };
-    return this.submitBuy(command, request.timeoutMs);
   }
 
-  /** Submits a saved buy again. `restored` means that an earlier process saved it. */
-  private async resubmitBuy(command: BuyCommand, restored: boolean): Promise<Response> {
-    const { engine, driver } = this.deps;
-    const { requestId } = command;
-    const refusal = await this.submitter.checkReady('buy', requestId);
-    if (refusal !== null) return refusal;
-    // The sale may have been committed before the restart. Catch up first, or it could be made a second time from the offline reserve.
-    if (restored && !engine.wasServedOffline(requestId) && !(await driver.confirm()))
-      return refusalFactory('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
-    return this.submitBuy(command);
-  }
-
-  private async submitBuy(command: BuyCommand, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS): Promise<Response> {
+  private async sendBuy(command: BuyCommand, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS): Promise<Response> {
     const { engine, driver } = this.deps;
     const { requestId } = command;
     const startedAt = performance.now();
-    const outcome = await this.submitter.submitForOutcome(command, timeoutMs);
-    if ('ok' in outcome) {
-      // Also explain why the offline reserve couldn't make the sale. Keep `no_majority` as the reason, because the outbox would treat the
-      // reserve's reason as final.
-      return outcome.reason === 'no_majority' ? { ...outcome, ...engine.escrow.findRefusal(command), reason: outcome.reason } : outcome;
-    }
+    const outcome = await this.submitter.sendForOutcome(command, timeoutMs);
+    if ('ok' in outcome) return outcome;
     if (outcome.own || !outcome.result.ok) return resultToResponse('buy', requestId, outcome.result);
     // The sale was made by an earlier attempt. It may have been cancelled or voided since, in a part of the log that this kiosk does not
     // have yet, so first confirm with a majority that this kiosk is up to date.
@@ -338,17 +355,8 @@ export class Requests implements KioskService {
     return resultToResponse('buy', requestId, result);
   }
 
-  /** Cancels a request. The cancellation is saved at once, and takes effect when it is committed. */
-  private async cancel({ target, timeoutMs }: CancelRequest, base: CommandBase): Promise<Response> {
-    const refuse = refusalFactory('cancel', base.requestId);
-    if (target === base.requestId) return refuse('bad_request', messageFields('cancels_itself'));
-    const refusal = await this.submitter.checkReady('cancel', base.requestId, 'known_cancelled');
-    const response = refusal ?? (await this.submitter.submit({ op: 'cancel', ...base, target }, timeoutMs));
-    return !response.ok && response.reason === 'timeout' ? refuse('timeout', messageFields('cancelling', target)) : response;
-  }
-
   /** Claims tickets for printing. Nothing is printed without a claim, so no ticket is printed twice by accident. */
-  private async print({ id: _, timeoutMs, ...fields }: PrintRequest, base: CommandBase): Promise<Response> {
+  private print({ id: _, timeoutMs: __, ...fields }: PrintRequest, base: CommandBase): Command | Refusal {
     const { tickets, requests, escrow } = this.deps.engine;
     const command = { ...fields, ...base };
     const sale = tickets.sale(command.sale);
@@ -358,27 +366,22 @@ export class Requests implements KioskService {
     // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
     if (isBeingCancelled && tickets.findKnownResult(command) === null)
       return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
-    return this.submitter.submit(command, timeoutMs);
+    return command;
   }
 
   /** Voids a sale or some of its tickets. The refund is booked to the clerk's open shift. */
-  private async voidSale(request: VoidRequest, base: CommandBase): Promise<Response> {
-    const { id: _, timeoutMs, tickets: __, ...fields } = request;
+  private voidSale(request: VoidRequest, base: CommandBase): Command | Refusal {
+    const { id: _, timeoutMs: __, tickets: ___, ...fields } = request;
     const tickets = this.resolveTickets(request, base);
     if ('ok' in tickets) return tickets;
-    return this.submitter.submit({ ...fields, ...base, ...this.submitter.buildShiftField(base.clerk), ...tickets }, timeoutMs);
+    return { ...fields, ...base, ...this.submitter.buildShiftField(base.clerk), ...tickets };
   }
 
-  private async replace(request: ReplaceRequest, base: CommandBase): Promise<Response> {
+  private replace(request: ReplaceRequest, base: CommandBase): Command | Refusal {
     const tickets = this.resolveTickets(request, base);
     if ('ok' in tickets) return tickets;
     const seed = randomBytes(SEED_BYTES).toString('hex');
-    return this.submitReplace({ op: 'replace', sale: request.sale, ...base, ...tickets, seed }, request.timeoutMs);
-  }
-
-  private async submitReplace(command: ReplaceCommand, timeoutMs?: number): Promise<Response> {
-    const response = await this.submitter.submit(command, timeoutMs);
-    return response.ok && response.op === 'replace' ? this.reprinter.printReplacements(response) : response;
+    return { op: 'replace', sale: request.sale, ...base, ...tickets, seed };
   }
 
   /** Returns a command's `tickets` field, or a refusal. If only a ticket's number is given, the event is looked up in the sale. */
@@ -400,14 +403,14 @@ export class Requests implements KioskService {
   }
 
   /** Makes or releases a hold. For a new hold, it fills in the default event, and expands an `until` such as 18:30 to a full date. */
-  private async hold({ action, timeoutMs }: HoldRequest, base: CommandBase): Promise<Response> {
-    const { deps, submitter } = this;
-    if (action.kind === 'release') return submitter.submit({ op: 'hold', ...base, action }, timeoutMs);
+  private hold({ action }: HoldRequest, base: CommandBase): Command | Refusal {
+    const { deps } = this;
+    if (action.kind === 'release') return { op: 'hold', ...base, action };
     const { n, event = this.findHoldEvent(base.requestId), until } = action;
     const resolution = deps.engine.tickets.resolveItems([{ n, event }], base.at);
     if (!resolution.ok) return refusalFactory('hold', base.requestId)('bad_request', resolution.refusal);
     const time = until.includes('T') ? until : findNextTimeOfDay(until, base.at, getVenueSettings(deps).timeZone);
-    return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } }, timeoutMs);
+    return { op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } };
   }
 
   /** Returns the event that an earlier attempt of this hold request used, so that a retry uses the same one. */
@@ -420,12 +423,11 @@ export class Requests implements KioskService {
   }
 
   /** Adds or changes a clerk. The PIN is hashed first, so that it never enters the log. */
-  private async changeClerk({ action, timeoutMs }: ClerkRequest, base: CommandBase): Promise<Response> {
-    if (action.kind === 'add')
-      return this.submitter.submit({ op: 'clerk', ...base, action: { ...action, pin: await hashPin(action.pin) } }, timeoutMs);
+  private async changeClerk({ action }: ClerkRequest, base: CommandBase): Promise<Command> {
+    if (action.kind === 'add') return { op: 'clerk', ...base, action: { ...action, pin: await hashPin(action.pin) } };
     const { pin, ...rest } = action;
     const pinField = pin === undefined ? {} : { pin: await hashPin(pin) };
-    return this.submitter.submit({ op: 'clerk', ...base, action: { ...rest, ...pinField } }, timeoutMs);
+    return { op: 'clerk', ...base, action: { ...rest, ...pinField } };
   }
 
   private async listShifts({ shift }: ShiftsRequest): Promise<Response> {
@@ -437,10 +439,10 @@ export class Requests implements KioskService {
   }
 
   /** Opens, closes or updates a shift. If the request names no shift, it applies to the clerk's open shift at this kiosk. */
-  private async changeShift({ action, timeoutMs }: ShiftRequest, base: CommandBase): Promise<Response> {
-    if (action.kind === 'open') return this.submitter.submit({ op: 'shift', ...base, action }, timeoutMs);
+  private changeShift({ action }: ShiftRequest, base: CommandBase): Command | Refusal {
+    if (action.kind === 'open') return { op: 'shift', ...base, action };
     const shift = action.shift ?? this.submitter.buildShiftField(base.clerk).shift;
     if (shift === undefined) return refusalFactory('shift', base.requestId)('no_shift', messageFields('no_own_shift', base.clerk));
-    return this.submitter.submit({ op: 'shift', ...base, action: { ...action, shift } }, timeoutMs);
+    return { op: 'shift', ...base, action: { ...action, shift } };
   }
 }

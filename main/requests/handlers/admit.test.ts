@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { requestSchema } from '../../../shared/api/requests';
+import type { Response } from '../../../shared/api/responses';
 import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
 import { formatResponse } from '../../client/format';
 import { buy, event } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
-import type { Submitter } from '../outbox';
-import { handleAdmit, listGateTickets } from './admit';
-import type { HandlerDeps } from './handler';
+import { addRefusalDetails, buildAdmit, listGateTickets } from './admit';
+import type { CommandBase, HandlerDeps } from './handler';
 
 /** Opens a gate for `match`. Sale 4.1 has the adult's ticket 11 and the child's ticket 12, and children must show an ID. */
 function openGate(mode: 'online' | 'offline') {
@@ -16,17 +16,21 @@ function openGate(mode: 'online' | 'offline') {
   const deps = () => ({ engine: { tickets: office.tickets, escrow: office, siteTime: 0 } }) as unknown as HandlerDeps;
   let count = 0;
   const base = () => ({ requestId: `scan${count++}`, kiosk: 1, clerk: 'ann', issued: office.tickets.applied, at: 0 });
-  const submitter = {
-    submit(command: AdmitCommand) {
-      if (mode === 'online') return office.execute(command);
-      const record = office.ledger.planCommand(command, 0, []);
-      if ('ok' in record) return record;
-      office.ledger.add(record);
-      return record.result;
-    },
-  } as unknown as Submitter;
+  const submit = (command: AdmitCommand) => {
+    if (mode === 'online') return office.execute(command);
+    const record = office.ledger.planCommand(command, 0, []);
+    if ('ok' in record) return record;
+    office.ledger.add(record);
+    return record.result;
+  };
+  const admit = async (request: AdmitRequest, base: CommandBase, deps: HandlerDeps) => {
+    const command = await buildAdmit(request, base, deps);
+    if ('ok' in command) return command;
+    const response = submit(command) as Response;
+    return response.ok ? response : addRefusalDetails(response, command, deps);
+  };
   const enter = (ticket: AdmitRequest['ticket'], fields: Partial<AdmitRequest> = {}) =>
-    handleAdmit({ op: 'admit', ticket, gate: 'match', ...fields }, base(), submitter, deps());
+    admit({ op: 'admit', ticket, gate: 'match', ...fields }, base(), deps());
   const list = (ticket: NonNullable<AdmitRequest['ticket']>) => listGateTickets({ ticket, action: 'in', gate: 'match' }, deps());
   return { office, enter, list };
 }

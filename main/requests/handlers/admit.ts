@@ -1,4 +1,4 @@
-import type { Refusal, Response } from '../../../shared/api/responses';
+import type { Refusal } from '../../../shared/api/responses';
 import type { GateTicket } from '../../../shared/api/service';
 import type { AdmitCommand, AdmitRequest, GateQuery } from '../../../shared/commands/admit';
 import { formatStart } from '../../../shared/commands/event';
@@ -11,26 +11,18 @@ import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { getVenueSettings } from '../../status/status';
 import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
 import { readCode } from '../codes';
-import type { Submitter } from '../outbox';
 import { findByNumber, resolveTicketNumber, type TicketLookupDeps } from '../ticketNumbers';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
-/**
- * Admits a ticket holder. The replicated log decides whether the ticket was already used. An offline kiosk checks its own ledger instead.
- */
-export async function handleAdmit(request: AdmitRequest, base: CommandBase, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
+/** Reads the ticket of a guest. The log then decides whether it was already used. An offline kiosk checks its own ledger instead. */
+export async function buildAdmit(request: AdmitRequest, base: CommandBase, deps: HandlerDeps): Promise<AdmitCommand | Refusal> {
   const code = await readTicket(request, deps);
   if (!code.ok) return refusalFactory('admit', base.requestId)(reasonIfNotFound(request), toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
-  const { action = 'in', manager, timeoutMs } = request;
+  const { action = 'in', manager } = request;
   const gate = resolveGate(request, deps);
   const flags = { ...(manager && { manager }), ...(request.ticket && { manual: true as const }) };
-  return submitAdmit({ op: 'admit', ...base, ...ticket, gate, action, ...flags }, submitter, deps, timeoutMs);
-}
-
-export async function submitAdmit(command: AdmitCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
-  const response = await submitter.submit(command, timeoutMs);
-  return response.ok ? response : addRefusalDetails(response, command, deps);
+  return { op: 'admit', ...base, ...ticket, gate, action, ...flags };
 }
 
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
@@ -97,7 +89,7 @@ function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: Han
  * Adds the ticket and an explanation to a refusal. For a used, refunded or replaced ticket, the message says when and where that happened.
  * For a ticket to another event, it says when that event starts.
  */
-function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
+export function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
   const refusal = { ...plainRefusal, ticket: { sale, event, number } };
   const { tickets } = deps.engine;
   const { timeZone } = getVenueSettings(deps);

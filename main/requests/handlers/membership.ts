@@ -1,24 +1,19 @@
-import type { ProgressListener, ProgressResponse, Response } from '../../../shared/api/responses';
+import type { ProgressListener, ProgressResponse, Refusal, Response } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
 import type { AddKioskRequest, ChangeCommand, ChangeRequest, ChangeResponse, MembershipChangeSpec } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
-import type { Outbox } from '../outbox';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
 
 const PROGRESS_INTERVAL_MS = 100;
 
 /** Executes membership requests (add, remove, readmit, change an address, transfer the leadership) and reports their progress. */
 export class MembershipHandler {
-  constructor(
-    private readonly deps: HandlerDeps,
-    private readonly outbox: Pick<Outbox, 'save'>,
-  ) {}
+  constructor(private readonly deps: HandlerDeps) {}
 
-  /** Resolves once the change is in force or refused. */
-  async change(request: ChangeRequest | AddKioskRequest, base: CommandBase, onProgress: ProgressListener): Promise<Response> {
+  async buildCommand(request: ChangeRequest | AddKioskRequest, base: CommandBase): Promise<ChangeCommand | Refusal> {
     const { engine, files, links } = this.deps;
     const { op, kiosk, host, port } = request;
     const refuse = refusalFactory(op, base.requestId);
@@ -40,8 +35,7 @@ export class MembershipHandler {
       if (host === undefined || port === undefined) return refuse('bad_request', messageFields('say_where', kiosk));
       change = { kind, kiosk, host, port };
     } else change = { kind, kiosk };
-    const command: ChangeCommand = { op: 'change', ...base, change };
-    return (await this.outbox.save(command)) ?? this.submit(op, command, onProgress, request.timeoutMs);
+    return { op: 'change', ...base, change };
   }
 
   /** Submits a saved change again, unless the log already has it. */
@@ -50,14 +44,15 @@ export class MembershipHandler {
     const refuse = refusalFactory('change', requestId);
     const { problem } = this.deps.engine;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
-    if (!this.deps.engine.tickets.findKnownResult(command)?.ok) return this.submit('change', command, onProgress);
+    if (!this.deps.engine.tickets.findKnownResult(command)?.ok) return this.send('change', command, onProgress);
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
     if (!this.deps.driver.view().areMembersEffective) return refuse('timeout', messageFields('unknown_yet', requestId));
     return this.buildResponse('change', requestId, change.kiosk, null);
   }
 
-  private async submit(
+  /** Resolves once the change is in force or refused. */
+  async send(
     op: ChangeResponse['op'],
     command: ChangeCommand,
     onProgress: ProgressListener,

@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Refusal, Response } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
 import type { ImportCommand, ImportRequest } from '../../../shared/commands/import';
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import type { WriteOffRequest } from '../../../shared/commands/writeOff';
@@ -16,17 +17,11 @@ import type { Submitter } from '../outbox';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
 /** Writes off a kiosk's offline ticket reserve. This is refused while that kiosk is reachable, unless it is reported stolen. */
-export async function handleWriteOff(
-  request: WriteOffRequest,
-  base: CommandBase,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): Promise<Response> {
-  const { op, reserve: id, soldUpTo, timeoutMs } = request;
+export function buildWriteOff({ op, reserve: id, soldUpTo }: WriteOffRequest, base: CommandBase, deps: HandlerDeps): Command | Refusal {
   const reserve = deps.engine.tickets.reserves.get(id);
   if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.isHolderReachable(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
-  return submitter.submit({ op, ...base, reserve: id, soldUpTo }, timeoutMs);
+  return { op, ...base, reserve: id, soldUpTo };
 }
 
 /**

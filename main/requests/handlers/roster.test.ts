@@ -9,7 +9,7 @@ import { batch, fakeEnrolment } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import { Submitter } from '../outbox';
 import type { HandlerDeps } from './handler';
-import { enrolKiosk, handleStolen } from './roster';
+import { enrolKiosk, lockOutStolen, sendStolen } from './roster';
 
 const UID = 'uid00000';
 const KEYS = [1, 2, 3, 4].map(() => generateKeys());
@@ -48,9 +48,14 @@ function openKiosk() {
     links: { addresses: new AddressBook(site as never, 1) },
     feed: { view: { reserve: null, notSellingCause: null } },
   } as unknown as HandlerDeps;
-  const submitter = new Submitter(deps, { save: async () => null });
-  const steal = (...kiosks: number[]) =>
-    handleStolen({ op: 'stolen', requestId: kiosks.join('-'), kiosk: 1, clerk: 'ann', issued: 0, at: 0, kiosks }, submitter, deps);
+  const submitter = new Submitter(deps);
+  const steal = async (...kiosks: number[]) => {
+    const command = await lockOutStolen(
+      { op: 'stolen', requestId: kiosks.join('-'), kiosk: 1, clerk: 'ann', issued: 0, at: 0, kiosks },
+      deps,
+    );
+    return 'ok' in command ? command : sendStolen(command, submitter, deps);
+  };
   const enrol = (keys = generateKeys()) =>
     enrolKiosk({ ...derivePublicKeys(keys), name: 'Gate', host: 'gate', port: 1, clerk: 'ann' }, deps);
   return { office, keyring, network, apply, enrol, steal };

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Response } from '../../../shared/api/responses';
+import type { Refusal, Response } from '../../../shared/api/responses';
 import type { KioskId } from '../../../shared/ballot';
 import type { EnrolCommand } from '../../../shared/commands/enrol';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
@@ -90,11 +90,8 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
   });
 }
 
-/**
- * Handles a report that kiosks were stolen. It first locks them out locally, and then records the theft in the log. If the second step
- * fails, the reconciler retries it later.
- */
-export async function handleStolen(command: StolenCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
+/** Locks out the kiosks that are reported as stolen, at this kiosk. Returns the command that records the theft in the log. */
+export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): Promise<StolenCommand | Refusal> {
   const { op, requestId, kiosks } = command;
   const { self, files, engine, links } = deps;
   const refuse = refusalFactory(op, requestId);
@@ -105,7 +102,15 @@ export async function handleStolen(command: StolenCommand, submitter: Submitter,
   if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
 
   await files.updateKeyring((keyring) => keyring.reportStolen(kiosks));
-  const outcome = await submitter.submitForOutcome(command, timeoutMs);
+  return command;
+}
+
+/** Records a theft in the log. If that fails, the reconciler retries it later. */
+export async function sendStolen(command: StolenCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
+  const { op, requestId, kiosks } = command;
+  const { self, files, links } = deps;
+  const refuse = refusalFactory(op, requestId);
+  const outcome = await submitter.sendForOutcome(command, timeoutMs);
   if ('ok' in outcome)
     return outcome.reason === 'no_majority' ? refuse(outcome.reason, messageFields('stolen_only_here', kiosks.join(', '))) : outcome;
   if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
