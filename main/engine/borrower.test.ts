@@ -93,7 +93,7 @@ it.each<[string, (rig: EscrowRig) => unknown]>([
   rig.connect();
   rig.sync();
   rig.apply();
-  expect([ops(rig), rig.escrow.hasReturnedReserves]).toEqual([['settle'], true]);
+  expect([ops(rig), rig.escrow.borrower.hasReturnedReserves]).toEqual([['settle'], true]);
 });
 
 it('closes a reserve that was lent after its ledger had ended', () => {

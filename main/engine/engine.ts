@@ -192,11 +192,6 @@ export class Engine {
     return this.escrow.ledger.has(id);
   }
 
-  /** Returns the command with this id if it is in flight from this kiosk, and otherwise null. */
-  findPending(id: RequestId): Command | null {
-    return this.requests.findJournaled(id);
-  }
-
   /** The time that the site agrees on, in ms since 1970. */
   get siteTime(): number {
     return this.replica.clusterTime;
@@ -243,7 +238,7 @@ export class Engine {
   /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */
   private handle(event: Event): void {
     if (event.type === 'request') this.peers.onRequest(event.command);
-    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.withLedgerFields(event.command) });
+    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.offlineHandler.withLedgerFields(event.command) });
     else if (event.type === 'read') this.reads.start(event);
     else if (event.type === 'halt') this.halt(event.failure);
     else if (!this.stopped && !this.escrow.intercept(event)) this.dispatch(event);

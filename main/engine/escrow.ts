@@ -1,10 +1,9 @@
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { BuyCommand } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { LocalReserveView, Reserve } from '../../shared/domain/reserves';
 import type { LedgerRecord } from '../log/ledger';
-import { Ledger, type Refused } from '../tickets';
+import { Ledger } from '../tickets';
 import { Borrower } from './borrower';
 import type { EngineDeps, Event } from './effects';
 import type { Fences } from './fences';
@@ -33,10 +32,10 @@ const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
 /** Coordinates this kiosk's offline work (docs/reserves.md). It sees every event before the replica does, and every applied command. */
 export class Escrow {
   readonly ledger: Ledger;
+  readonly offlineHandler: OfflineHandler;
+  readonly borrower: Borrower;
+  readonly recalls: Recalls;
   private readonly writer: LedgerWriter;
-  private readonly offlineHandler: OfflineHandler;
-  private readonly borrower: Borrower;
-  private readonly recalls: Recalls;
   /** Whether `borrower` and `recalls` must run in the next `tick`. A successful sale does not set this flag, which keeps sales fast. */
   private isUpkeepDue = false;
   /** The slot of this kiosk's latest sale since the last tick, or 0 if there was none. */
@@ -58,10 +57,6 @@ export class Escrow {
     this.borrower = new Borrower(deps, this.writer);
   }
 
-  get isSellingOffline(): boolean {
-    return this.offlineHandler.isSellingOffline;
-  }
-
   /**
    * Whether the ledger has been lost. A kiosk always writes a first ledger record before it borrows a reserve, so if it holds a reserve and
    * its ledger is empty, the ledger was lost.
@@ -78,44 +73,20 @@ export class Escrow {
 
   /** Returns the state of offline sales for display, or null if this kiosk has never borrowed a reserve or worked offline. */
   view(): LocalReserveView | null {
-    const { ledger, isSellingOffline } = this;
+    const { ledger, offlineHandler } = this;
     if (ledger.length === 0) return null;
     const unreported = ledger.unreportedSales().map(({ sale }) => sale);
     const scans = ledger.unreportedCommands().filter((command) => command.op === 'admit');
     const inside = new Map<string, number>();
     for (const { event, action } of scans) inside.set(event, (inside.get(event) ?? 0) + (action === 'in' ? 1 : -1));
     return {
-      alone: isSellingOffline,
-      left: this.offlineHandler.remainingByEvent,
+      alone: offlineHandler.isSellingOffline,
+      left: offlineHandler.remainingByEvent,
       unreported,
       scans: scans.length,
       inside: [...inside].map(([event, n]) => ({ event, n })),
       reported: this.borrower.lastReport,
     };
-  }
-
-  findRefusal(command: BuyCommand): Refused | null {
-    return this.offlineHandler.findRefusal(command);
-  }
-
-  /**
-   * Fills in the fields of a client's command that depend on the ledger. For example, a `buy` gets the flag `own`, which allows this kiosk
-   * to print the sale offline.
-   */
-  withLedgerFields(command: Command): Command {
-    return this.offlineHandler.withLedgerFields(command);
-  }
-
-  ownsSale(sale: string): boolean {
-    return this.offlineHandler.ownsSale(sale);
-  }
-
-  get hasReturnedReserves(): boolean {
-    return this.borrower.hasReturnedReserves;
-  }
-
-  isHolderReachable(reserve: Reserve): boolean {
-    return this.recalls.isHolderReachable(reserve);
   }
 
   /**

@@ -52,9 +52,9 @@ it('gives up the reserve of a running kiosk only after ten seconds with a leader
 it('does not count the holder of a reserve as running once it was removed', () => {
   const rig = new EscrowRig();
   const reserve = rig.office.tickets.reserves.get(RESERVE_ID)!;
-  expect(rig.escrow.isHolderReachable(reserve)).toBe(true);
+  expect(rig.escrow.recalls.isHolderReachable(reserve)).toBe(true);
   rig.removeFromMembers();
-  expect(rig.escrow.isHolderReachable(reserve)).toBe(false);
+  expect(rig.escrow.recalls.isHolderReachable(reserve)).toBe(false);
 });
 
 it.each([
@@ -63,5 +63,5 @@ it.each([
 ])('counts a linked kiosk with %s as the holder: %s', (incarnation, isHolder) => {
   const { replica, escrow, office } = new EscrowRig();
   Object.assign(replica, { view: () => ({ peers: [{ node: 2, incarnation, isReachable: true }] }) });
-  expect(escrow.isHolderReachable({ ...office.tickets.reserves.get(RESERVE_ID)!, kiosk: 2 })).toBe(isHolder);
+  expect(escrow.recalls.isHolderReachable({ ...office.tickets.reserves.get(RESERVE_ID)!, kiosk: 2 })).toBe(isHolder);
 });

@@ -33,7 +33,7 @@ describe('an offline kiosk', () => {
     arrange(rig);
     rig.sell('a');
     expect(rig.records).toEqual([]);
-    expect(rig.escrow.isSellingOffline).toBe(false);
+    expect(rig.escrow.offlineHandler.isSellingOffline).toBe(false);
   });
 
   it.each<[string, (rig: EscrowRig) => unknown]>([

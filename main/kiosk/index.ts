@@ -1,9 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskId } from '../../shared/ballot';
-import type { InvitationView } from '../../shared/commands/invite';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { SeenMark } from '../../shared/domain/incidents';
@@ -19,7 +17,6 @@ import { RetiredKiosksNote } from '../operator/retiredKiosks';
 import { Reports } from '../reports/reports';
 import { readCode, signCode } from '../requests/codes';
 import { listAddresses } from '../requests/handlers/invite';
-import type { EnqueueReprint } from '../requests/handlers/reprint';
 import { syncKeyringWithLog } from '../requests/handlers/roster';
 import type { Outbox } from '../requests/outbox';
 import { type BackOffFile, openBackOffFile, PinGuard } from '../requests/pinGuard';
@@ -27,7 +24,7 @@ import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
-import { type Result, toFailure } from '../site/load';
+import { type Failure, toFailure } from '../site/load';
 import { buildRecoverySheet } from '../site/recoverySheet';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
 import { type IncidentFile, Incidents, openIncidentFile } from '../status/incidents';
@@ -71,10 +68,8 @@ export interface KioskOptions {
 
 export type RunningKiosk = Kiosk;
 
-export type KioskStartResult = { readonly ok: true; readonly kiosk: RunningKiosk } | Extract<Result<never>, { ok: false }>;
-
 /** Starts one kiosk. On failure, the result contains a one-sentence explanation for the operator. */
-export async function startKiosk(options: KioskOptions): Promise<KioskStartResult> {
+export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: true; readonly kiosk: RunningKiosk } | Failure> {
   const { kiosk: id, sitePath, rejoin, log } = options;
   const files = await readSiteFiles(sitePath, id);
   if (!files.ok) return files;
@@ -112,6 +107,7 @@ class Kiosk implements DriverListener {
   readonly unprintedSales: UnprintedSales;
   readonly links: Links;
   readonly backups: AutomaticBackups;
+  readonly status: Status;
   private readonly pins: PinGuard;
   private readonly incidents: Incidents;
   private readonly self: KioskSpec;
@@ -120,7 +116,6 @@ class Kiosk implements DriverListener {
   private readonly history: History;
   private readonly engine: Engine;
   private readonly driver: Driver;
-  private readonly status: Status;
   private readonly feed = new ViewFeed(() => this.status.view());
   private endpoint: Endpoint | null = null;
   private metrics: MetricsServer | null = null;
@@ -233,10 +228,6 @@ class Kiosk implements DriverListener {
     return { uid: this.files.site.uid, ...getVenueSettings({ engine: this.engine, files: this.files }) };
   }
 
-  get invitation(): InvitationView {
-    return this.service.inviter.view();
-  }
-
   /** The addresses at which this kiosk listens, as host:port. */
   get addresses(): readonly string[] {
     return listAddresses({ self: this.self, files: this.files, links: this.links });
@@ -260,20 +251,6 @@ class Kiosk implements DriverListener {
     return signCode(ticket, this.options.kiosk, this.files, this.engine);
   }
 
-  setReprintHandler(enqueue: EnqueueReprint): void {
-    this.service.reprinter.enqueue = enqueue;
-  }
-
-  /** Sets the callback that opens the cash drawer. It is called whenever the clerk takes in or pays out cash at this kiosk. */
-  setDrawerHandler(openDrawer: () => void): void {
-    this.service.openDrawer = openDrawer;
-  }
-
-  /** Records the printer that is selected in the window, along with its state, and tells the other kiosks. */
-  setPrinter(printer: PrinterSummary): void {
-    this.status.setPrinter(printer);
-  }
-
   /** Call this when somebody uses the window. The kiosk leaves its idle mode, so that the next request is fast. */
   onActivity(): void {
     if (this.driver.isIdle) this.driver.dispatch({ type: 'activity' });
@@ -291,7 +268,7 @@ class Kiosk implements DriverListener {
 
   /** Reports whether this kiosk owns a sale, and so can print it without the network. */
   ownsSale(sale: string): boolean {
-    return this.engine.escrow.ownsSale(sale);
+    return this.engine.escrow.offlineHandler.ownsSale(sale);
   }
 
   /** Reports whether a sale belongs to another kiosk, or to an earlier incarnation of this one. This kiosk then prints only copies. */
@@ -474,7 +451,7 @@ class Kiosk implements DriverListener {
       while (!this.hasFailed && isBusy() && performance.now() < deadline) await sleep(STOP_POLL_MS);
     };
     driver.dispatch({ type: 'stopping' });
-    await waitWhile(() => engine.canPropose && !engine.escrow.hasReturnedReserves, RESERVE_RETURN_TIMEOUT_MS);
+    await waitWhile(() => engine.canPropose && !engine.escrow.borrower.hasReturnedReserves, RESERVE_RETURN_TIMEOUT_MS);
     driver.dispatch({ type: 'leave' });
     await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_TIMEOUT_MS);
     clearInterval(this.housekeepingTimer);

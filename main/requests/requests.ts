@@ -71,7 +71,7 @@ export class Requests implements KioskService {
   readonly inviter: Inviter;
   readonly oldLedgers: OldLedgers;
   readonly metrics = new MetricsCollector(Date.now());
-  /** Opens the cash drawer. It does nothing if the kiosk runs without a window. */
+  /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
   openDrawer = () => {};
   private readonly submitter: Submitter;
   private readonly membership: MembershipHandler;
@@ -156,7 +156,7 @@ export class Requests implements KioskService {
    */
   findPendingCommand(id: string): Command | null {
     const { engine } = this.deps;
-    const command = this.outbox.findPendingCommand(id) ?? engine.findPending(id);
+    const command = this.outbox.findPendingCommand(id) ?? engine.requests.findJournaled(id);
     if (command === null || engine.wasServedOffline(id)) return null;
     const sale = engine.tickets.findSaleByRequest(id);
     return sale !== null && sale.slot <= command.issued ? null : command;
@@ -291,7 +291,8 @@ export class Requests implements KioskService {
     // A cancellation is journaled at once, and takes effect when it is committed.
     if (command.op === 'cancel' && reason === 'timeout') return { ...refusal, ...messageFields('cancelling', command.target) };
     // Say why the offline reserve couldn't make the sale. Keep the reason, because the outbox would treat the reserve's reason as final.
-    if (command.op === 'buy' && reason === 'no_majority') return { ...refusal, ...this.deps.engine.escrow.findRefusal(command), reason };
+    if (command.op === 'buy' && reason === 'no_majority')
+      return { ...refusal, ...this.deps.engine.escrow.offlineHandler.findRefusal(command), reason };
     return refusal;
   }
 
@@ -314,7 +315,7 @@ export class Requests implements KioskService {
     const refusal = await this.submitter.checkReady('buy', requestId);
     if (refusal !== null) return refusal;
     // If this is a retry of a pending request or of a completed sale, look up the items of the earlier attempt.
-    const pending = engine.findPending(requestId);
+    const pending = engine.requests.findJournaled(requestId);
     const pendingBuy = pending?.op === 'buy' ? pending : null;
     const offlineSale = engine.escrow.ledger.findByRequest(requestId);
     const previousItems = offlineSale === undefined ? (pendingBuy?.items ?? engine.tickets.findItems(requestId)) : toBuyItems(offlineSale);
@@ -416,7 +417,7 @@ export class Requests implements KioskService {
   /** Returns the event that an earlier attempt of this hold request used, so that a retry uses the same one. */
   private findHoldEvent(id: string): string | undefined {
     const { engine } = this.deps;
-    const pending = engine.findPending(id);
+    const pending = engine.requests.findJournaled(id);
     if (pending?.op === 'hold' && pending.action.kind === 'make') return pending.action.event;
     const result = engine.tickets.findStoredResult(id)?.result;
     return result?.ok && result.op === 'hold' ? result.event : undefined;

@@ -277,7 +277,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
     /** Returns the state of the invitation that the `invite` command created. The page is not notified when it expires, and must poll. */
-    invitation: route(['kiosks'], noArgument, () => kiosk.invitation),
+    invitation: route(['kiosks'], noArgument, () => service.inviter.view()),
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),

@@ -86,7 +86,7 @@ export class Status {
   onStep(): void {
     const { engine, feed } = this.deps;
     if (engine.canPropose) this.startingUntil = 0;
-    const mode = engine.isOnline ? 'online' : engine.escrow.isSellingOffline ? 'offline' : 'waiting';
+    const mode = engine.isOnline ? 'online' : engine.escrow.offlineHandler.isSellingOffline ? 'offline' : 'waiting';
     if (mode === this.mode) feed.scheduleUpdate();
     else {
       this.announce();

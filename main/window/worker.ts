@@ -182,12 +182,12 @@ function setupServices(
   const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
   const openDrawer = () => receiptSpooler.openDrawer(queue.choice.printer);
-  kiosk.setDrawerHandler(openDrawer);
-  kiosk.setReprintHandler((order) => {
+  kiosk.service.openDrawer = openDrawer;
+  kiosk.service.reprinter.enqueue = (order) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ ...order, clerk, ...queue.choice });
-  });
-  queue.subscribe((view) => kiosk.setPrinter(toPrinterSummary(view)));
+  };
+  queue.subscribe((view) => kiosk.status.setPrinter(toPrinterSummary(view)));
   publishQueue(queue);
   const unsubscribe = queue.subscribe(({ choice }) => {
     if (!isReceiptPrinter(choice.printer)) return;

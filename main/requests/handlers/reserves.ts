@@ -19,7 +19,7 @@ import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 /** Writes off a kiosk's offline ticket reserve. This is refused while that kiosk is reachable, unless it is reported stolen. */
 export function buildWriteOff({ op, reserve: id, soldUpTo }: WriteOffRequest, base: CommandBase, deps: HandlerDeps): Command | Refusal {
   const reserve = deps.engine.tickets.reserves.get(id);
-  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.isHolderReachable(reserve))
+  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.recalls.isHolderReachable(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return { op, ...base, reserve: id, soldUpTo };
 }
