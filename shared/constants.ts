@@ -1,5 +1,10 @@
 // The page loads this file at start-up, so it must not import schemas.
 
+export const SECOND_MS = 1_000;
+export const MINUTE_MS = 60 * SECOND_MS;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
+
 export const KIOSK_ID_MAX = 255;
 
 /** Checks a kiosk id without zod, for code that runs before the schemas are loaded. */

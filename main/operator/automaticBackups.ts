@@ -2,6 +2,7 @@ import path from 'node:path';
 import type { Drive } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
 import type { BackupState } from '../../shared/commands/backups';
+import { DAY_MS, MINUTE_MS } from '../../shared/constants';
 import { AppError, appError, describeError, type LocalizedMessage, type MessageCode, toEnglish } from '../../shared/i18n/messages';
 import { runCommand } from '../childProcess';
 import { SerialQueue } from '../serialQueue';
@@ -11,8 +12,6 @@ import { TimeoutError } from '../timeout';
 import type { BackupJobs } from './backupJobs';
 import { type BackupRecord, backupRecordFile, readBackupRecord } from './backupRecord';
 
-const MINUTE_MS = 60_000;
-const DAY_MS = 24 * 60 * MINUTE_MS;
 /** How long a kiosk waits after starting before it makes a backup. This gives it time to catch up with the others. */
 export const START_DELAY_MS = MINUTE_MS / 2;
 /** The time limit for writing and verifying a backup. */

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
+import { DAY_MS } from '../../shared/constants';
 import { tryParseJson } from '../json';
 import { keysFolder } from '../site/keyFiles';
 
-const DAY_MS = 24 * 60 * 60 * 1_000;
 /**
  * The retention policy. It keeps all backups for `KEEP_ALL_DAYS` days, then one per day until they are `KEEP_DAILY_DAYS` days old, and then
  * one per week. Days without a backup are not counted, so recent backups survive a long break or a clock that jumps ahead.

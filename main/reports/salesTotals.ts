@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
+import { MINUTE_MS } from '../../shared/constants';
 import { toWallClock } from '../../shared/domain/day';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import type { VenueSettings } from '../../shared/domain/site';
@@ -10,7 +11,6 @@ import type { Reversal, SaleReportFields, Tickets } from '../tickets';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
-const MINUTE_MS = 60_000;
 /** All UTC offsets and daylight saving shifts are multiples of 15 minutes, so a UTC quarter hour never spans two local hours. */
 const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 

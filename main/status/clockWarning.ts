@@ -1,10 +1,9 @@
 import type { KioskId } from '../../shared/ballot';
 import { isClearlyAfter, isPossibleTime } from '../../shared/clocks';
+import { MINUTE_MS } from '../../shared/constants';
 import { formatClockTime } from '../../shared/domain/day';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { EngineView } from '../engine';
-
-const MINUTE_MS = 60_000;
 
 export interface ClockFacts extends Pick<EngineView, 'clockDispute' | 'clockOffMs' | 'canPropose'> {
   readonly self: KioskId;

@@ -1,9 +1,9 @@
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import { SECOND_MS } from '../../shared/constants';
 
 /** The upper bounds of the histogram buckets for sale latency, in seconds. */
 const LATENCY_BUCKETS_SECONDS = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5] as const;
-const MS_PER_SECOND = 1_000;
 
 /** One line of a metric. `labels` is a text such as `peer="2"`. `suffix`, such as `_sum`, is appended to the name of a histogram. */
 type Sample = readonly [labels: string, value: number, suffix?: string];
@@ -25,7 +25,7 @@ export class MetricsCollector {
     const outcome = response.ok ? 'ok' : response.reason;
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     if (response.op !== 'buy' || !response.ok) return;
-    const seconds = ms / MS_PER_SECOND;
+    const seconds = ms / SECOND_MS;
     for (let index = LATENCY_BUCKETS_SECONDS.length - 1; index >= 0 && seconds <= LATENCY_BUCKETS_SECONDS[index]!; index -= 1)
       this.saleLatency.buckets[index]! += 1;
     this.saleLatency.sum += seconds;
@@ -65,7 +65,7 @@ export class MetricsCollector {
         ['', count, '_count'],
       ]),
       gauge('resident_memory_bytes', 'Memory that the process holds.', memoryBytes),
-      gauge('start_time_seconds', 'Start time of the process since 1970.', this.startedAt / MS_PER_SECOND),
+      gauge('start_time_seconds', 'Start time of the process since 1970.', this.startedAt / SECOND_MS),
     ].join('');
   }
 }

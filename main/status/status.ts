@@ -1,6 +1,7 @@
 import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import { MINUTE_MS } from '../../shared/constants';
 import type { Failure, Fault } from '../../shared/domain/faults';
 import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../shared/domain/site';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
@@ -25,7 +26,6 @@ const STARTUP_GRACE_MS = 1_000;
 const WRITE_STALLED_MS = 5_000;
 /** How long a link must be down before the kiosk shows a warning. */
 const UNLINKED_WARNING_MS = 10_000;
-const MINUTE_MS = 60_000;
 const DISK_FAILURES: Readonly<Record<string, Failure>> = {
   ENOSPC: 'disk_full',
   EDQUOT: 'disk_full',

@@ -1,5 +1,6 @@
 import type { ConnectionState, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
 import { formatBallot, type KioskId } from '../../shared/ballot';
+import { MINUTE_MS, SECOND_MS } from '../../shared/constants';
 import type { Fault } from '../../shared/domain/faults';
 import type { KioskSpec } from '../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
@@ -12,9 +13,6 @@ import type { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
 
 const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
-
-const SECOND_MS = 1_000;
-const MINUTE_MS = 60_000;
 
 export interface ViewSources {
   readonly replica: EngineView;

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { matchesWords } from '../../shared/calendar/games';
 import type { EventAction } from '../../shared/commands/event';
+import { MINUTE_MS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { type EventPhase, getEventPhase, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
@@ -21,7 +22,6 @@ import { EmptyState, PageHeader } from '../ui/layout';
 import { EventDialog } from './EventDialog';
 import { ImportDialog } from './ImportDialog';
 
-const MS_PER_MINUTE = 60_000;
 /** The search field is shown only if there are more events than this. */
 const SEARCH_BOX_THRESHOLD = 6;
 
@@ -32,7 +32,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
   const [query, setQuery] = useState('');
   const eventAction = useAction();
   const texts = messages.events;
-  const now = useNow(MS_PER_MINUTE);
+  const now = useNow(MINUTE_MS);
   const run = async (action: EventAction, successText: string) => {
     const response = await eventAction.run({ op: 'event', action });
     if (response !== null) toast(response.ok ? successText : refusalError(response));

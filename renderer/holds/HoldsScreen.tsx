@@ -1,7 +1,7 @@
 import { BookmarkPlus, X } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { CUSTOMER_NAME_LENGTH_MAX, HOUR_MS, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
@@ -233,15 +233,13 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   );
 }
 
-const MS_PER_HOUR = 60 * 60 * 1_000;
-
 /**
  * Returns a hold's default expiry in ISO 8601 format. A hold expires half an hour before the event starts or, if the start time is still to
  * be announced, when sales end. It lasts at least an hour from `now` (ms since 1970), unless sales end sooner.
  */
 export function getDefaultHoldExpiry(event: EventTimes, now: number): string {
-  const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
+  const beforeStart = event.starts === undefined ? 0 : parseTime(event.starts) - HOUR_MS / 2;
   const salesEnd = getSalesEndTime(event) ?? 0;
-  const end = Math.max(event.allDay ? salesEnd : beforeStart, now + MS_PER_HOUR);
+  const end = Math.max(event.allDay ? salesEnd : beforeStart, now + HOUR_MS);
   return new Date(salesEnd > now ? Math.min(end, salesEnd) : end).toISOString();
 }

@@ -1,6 +1,7 @@
 import { Crown, Link2, Link2Off, OctagonAlert, Plus, Printer, ScrollText, Snail } from 'lucide-react';
 import { isPrinterUsable, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
+import { SECOND_MS } from '../../shared/constants';
 import { isFailure } from '../../shared/domain/faults';
 import { isMember, isOnline } from '../../shared/readiness/members';
 import { notify } from '../api/call';
@@ -9,8 +10,6 @@ import { toast } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import type { ChangeRequest } from './useMembershipChange';
-
-const MS_PER_SECOND = 1_000;
 
 interface KioskCardProps {
   readonly kiosk: KioskSummary;
@@ -127,7 +126,7 @@ function MainAction({ kiosk: { id, membership, isLeader, isConnected, stolen }, 
 function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'successor'>) {
   const online = isOnline(kiosk);
   const LinkIcon = online ? Link2 : Link2Off;
-  const lastSeenText = kiosk.msSinceHeard === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.msSinceHeard / MS_PER_SECOND))}`;
+  const lastSeenText = kiosk.msSinceHeard === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.msSinceHeard / SECOND_MS))}`;
   return (
     <ul className="kiosk-card-facts cluster note">
       {kiosk.isSelf ? (

@@ -1,9 +1,8 @@
 import type { SalesFigures } from '../../shared/api/reports';
+import { HOUR_MS, SECOND_MS } from '../../shared/constants';
 import { getDayRange } from '../../shared/domain/day';
 import { getDateFormat } from '../../shared/i18n/formatters';
 
-const MS_PER_HOUR = 3_600_000;
-const MS_PER_SECOND = 1_000;
 /** If the sales span more hours than this, the chart shows one bar per day instead of one per hour. */
 const HOURLY_BARS_MAX = 96;
 
@@ -25,11 +24,11 @@ type HourFigures = SalesFigures & { readonly from: number };
 
 /** Converts hourly figures to chart data. Refunds are subtracted, and hours or days without sales are filled in with empty bars. */
 export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
-  const spanHours = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
+  const spanHours = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / HOUR_MS;
   const unit = spanHours > HOURLY_BARS_MAX ? 'day' : 'hour';
   // Use `getDayRange` for days, because a day has 23 or 25 hours when the clocks change.
   const barStart = (at: number) => (unit === 'hour' ? at : getDayRange(at, timeZone, 0).from);
-  const nextStart = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : getDayRange(at, timeZone, 0).to);
+  const nextStart = (at: number) => (unit === 'hour' ? at + HOUR_MS : getDayRange(at, timeZone, 0).to);
   const bars: Bar[] = [];
   for (const { from, tickets, refundedTickets, cents, refundedCents } of hours) {
     const at = barStart(from);
@@ -42,7 +41,7 @@ export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {
   }
   return {
     unit,
-    from: bars.map(({ at }) => at / MS_PER_SECOND),
+    from: bars.map(({ at }) => at / SECOND_MS),
     tickets: bars.map((bar) => bar.tickets),
     cents: bars.map((bar) => bar.cents),
   };
@@ -59,12 +58,12 @@ function emptyBar(at: number): Bar {
 export function formatTickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
   const dayFormat = getDateFormat(locale, { timeZone, day: 'numeric', month: 'short' });
   const hourFormat = getDateFormat(locale, { timeZone, hour: 'numeric' });
-  const dates = ticks.map((tick) => dayFormat.format(tick * MS_PER_SECOND));
+  const dates = ticks.map((tick) => dayFormat.format(tick * SECOND_MS));
   const spansSeveralDays = new Set(dates).size > 1;
   return ticks.map((tick, index) => {
     const date = dates[index]!;
     if (unit === 'day') return date === dates[index - 1] ? '' : date;
-    const text = hourFormat.format(tick * MS_PER_SECOND);
+    const text = hourFormat.format(tick * SECOND_MS);
     return spansSeveralDays && date !== dates[index - 1] ? `${text}\n${date}` : text;
   });
 }

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { CheckoutState } from '../../shared/api/checkout';
 import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
+import { MINUTE_MS } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
@@ -11,15 +12,14 @@ import { type Cart, getLineQuantity, withLine } from './cart';
 import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
-const MS_PER_MINUTE = 60_000;
 /** After a sale, the selection returns to the default event if that event starts within this period. */
-const PRESELECT_WINDOW_MS = 24 * 60 * MS_PER_MINUTE;
+const PRESELECT_WINDOW_MS = 24 * 60 * MINUTE_MS;
 
 export type OrderEditor = ReturnType<typeof useOrder>;
 
 /** Manages the cart, the selected event and the payment method. The main process keeps a copy of the cart, so it survives a page reload. */
 export function useOrder(allEvents: readonly EventState[]) {
-  const now = useNow(MS_PER_MINUTE);
+  const now = useNow(MINUTE_MS);
   const events = listEventsOnSale(allEvents, now);
   const [cart, setCart] = useState<Cart>(() => getSavedCheckout().cart);
   const [holdId, setHoldId] = useState(() => getSavedCheckout().hold);

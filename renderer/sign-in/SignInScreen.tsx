@@ -2,7 +2,7 @@ import { CircleAlert, Lock } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { SignInResult } from '../../shared/api/session';
-import { DEMO_CLERK } from '../../shared/constants';
+import { DEMO_CLERK, SECOND_MS } from '../../shared/constants';
 import { useCall } from '../api/queries';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
@@ -12,8 +12,6 @@ import { ErrorLine, ErrorText } from '../ui/errors';
 import { Initials } from '../ui/Initials';
 import { StatusLine } from '../ui/layout';
 import { ExitButton } from './ExitButton';
-
-const MS_PER_SECOND = 1_000;
 
 type Failure = Extract<SignInResult, { ok: false }>;
 
@@ -82,12 +80,12 @@ function FailureLine({ failure }: { failure: Failure | null }) {
   useEffect(() => {
     if (failure?.waitMs === undefined) return undefined;
     const deadline = performance.now() + failure.waitMs;
-    const tick = () => setCountdown({ of: failure, seconds: Math.ceil((deadline - performance.now()) / MS_PER_SECOND) });
-    const timer = setInterval(tick, MS_PER_SECOND);
+    const tick = () => setCountdown({ of: failure, seconds: Math.ceil((deadline - performance.now()) / SECOND_MS) });
+    const timer = setInterval(tick, SECOND_MS);
     return () => clearInterval(timer);
   }, [failure]);
   if (failure === null) return null;
-  const secondsLeft = countdown?.of === failure ? countdown.seconds : Math.ceil((failure.waitMs ?? 0) / MS_PER_SECOND);
+  const secondsLeft = countdown?.of === failure ? countdown.seconds : Math.ceil((failure.waitMs ?? 0) / SECOND_MS);
   if (failure.waitMs !== undefined && secondsLeft <= 0)
     return (
       <p className="note" role="status" data-testid="sign-in-failure">

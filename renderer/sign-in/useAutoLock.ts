@@ -1,7 +1,7 @@
+import { MINUTE_MS } from '../../shared/constants';
 import { notify } from '../api/call';
 import { useEffect } from '../ui/effects';
 
-const MS_PER_MINUTE = 60_000;
 /** How often the idle time is checked. A single long timeout would not work, because timers stop while the machine sleeps. */
 const POLL_MS = 1_000;
 const INPUT_EVENTS = ['pointerdown', 'keydown', 'wheel'] as const;
@@ -13,7 +13,7 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
     let lastInput = now();
     /** Locks the screen if the idle time is up, and returns true in that case. */
     const lockIfIdle = () => {
-      const isIdle = getElapsedMs(lastInput, now()) >= minutes * MS_PER_MINUTE;
+      const isIdle = getElapsedMs(lastInput, now()) >= minutes * MINUTE_MS;
       if (isIdle) notify('lock');
       return isIdle;
     };

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../../shared/constants';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { formatPlainAmount, getCentsPerCurrencyUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
 import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
@@ -49,14 +50,12 @@ export function formatNumber(value: number): string {
   return numberFormat({}).format(value);
 }
 
-const MS_PER_HOUR = 3_600_000;
-
 /** Formats the date and hour of `from`. Adds the time zone if that hour occurs twice because daylight saving time ends. */
 export function formatHour(from: number, timeZone: string): string {
   const options = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
   const formatter = dateFormat(options);
   const text = formatter.format(from);
-  const isAmbiguous = [from - MS_PER_HOUR, from + MS_PER_HOUR].some((other) => formatter.format(other) === text);
+  const isAmbiguous = [from - HOUR_MS, from + HOUR_MS].some((other) => formatter.format(other) === text);
   return isAmbiguous ? dateFormat({ ...options, timeZoneName: 'short' }).format(from) : text;
 }
 

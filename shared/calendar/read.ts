@@ -1,11 +1,10 @@
 import ICAL from 'ical.js';
-import { EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
+import { DAY_MS, EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
 import { fromWallClock, toLocalIso, toWallClock } from '../domain/day';
 import { appError } from '../i18n/messages';
 import { CALENDAR_BYTES_MAX, CALENDAR_MEGABYTES_MAX, type Calendar, type CalendarEntry, formatGeneratedUidPrefix } from './entry';
 import { findTimeZone } from './timeZones';
 
-const DAY_MS = 86_400_000;
 const ENTRIES_MAX = 5_000;
 /** How far into the future a recurring event without an end is expanded. */
 const RECURRENCE_HORIZON_MS = 366 * DAY_MS;

@@ -1,6 +1,5 @@
+import { DAY_MS } from '../constants';
 import { getDateFormat } from '../i18n/formatters';
-
-const MS_PER_DAY = 86_400_000;
 
 const WALL_CLOCK_FORMAT = {
   hourCycle: 'h23',
@@ -54,12 +53,12 @@ export interface DayRange {
 
 /** Returns the day that begins at `midnight`, which is a wall-clock time as returned by `toWallClock`. */
 function toDayRange(midnight: number, timeZone: string): DayRange {
-  return { from: fromWallClock(midnight, timeZone), to: fromWallClock(midnight + MS_PER_DAY, timeZone) };
+  return { from: fromWallClock(midnight, timeZone), to: fromWallClock(midnight + DAY_MS, timeZone) };
 }
 
 /** Returns the calendar day, in the given time zone, that lies `daysAgo` days before `now`. */
 export function getDayRange(now: number, timeZone: string, daysAgo: number): DayRange {
-  return toDayRange(Math.floor(toWallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
+  return toDayRange(Math.floor(toWallClock(now, timeZone) / DAY_MS) * DAY_MS - daysAgo * DAY_MS, timeZone);
 }
 
 /** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */

@@ -1,8 +1,8 @@
+import { HOUR_MS } from '../constants';
 import type { DayRange } from './day';
 
 // The page loads this file at start-up, so it must not import schemas.
 
-const HOUR_MS = 60 * 60 * 1_000;
 const DEFAULT_DURATION_MS = 3 * HOUR_MS;
 /** The duration of an all-day event. It is 25 hours, so that it also covers the day on which the clocks go back. */
 const ALL_DAY_MS = 25 * HOUR_MS;

@@ -5,6 +5,7 @@ import { BACKUP_STALE_MS } from '../api/backups';
 import type { KioskReport } from '../api/kioskReport';
 import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
+import { SECOND_MS } from '../constants';
 import { isFailure } from '../domain/faults';
 import type { Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
@@ -30,7 +31,6 @@ const MB_PER_GB = 1_000;
 /** Thresholds for clock skew. A wrong clock affects the times in reports, and the time at which an offline kiosk stops selling an event. */
 const SKEW_WARNING_MS = 5_000;
 export const SKEW_CRITICAL_MS = 300_000;
-const MS_PER_SECOND = 1_000;
 
 /** The checks for each kiosk, in display order. A check returns null if the kiosk has not reported the necessary data. */
 export const KIOSK_CHECKS = {
@@ -180,7 +180,7 @@ function formatIds(kiosks: readonly KioskSummary[]): string {
 }
 
 function formatDuration(ms: number): string {
-  return formatAge(Math.round(Math.abs(ms) / MS_PER_SECOND));
+  return formatAge(Math.round(Math.abs(ms) / SECOND_MS));
 }
 
 function goodFinding(what: string): Finding {

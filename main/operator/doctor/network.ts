@@ -4,6 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import os from 'node:os';
 import type { StatusResponse } from '../../../shared/commands/status';
+import { SECOND_MS } from '../../../shared/constants';
 import type { Check } from '../../../shared/domain/findings';
 import type { KioskSpec, SiteFile } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
@@ -21,7 +22,6 @@ import { badCheck, goodCheck, warningCheck } from './checks';
 
 const LOCAL_HOST = '127.0.0.1';
 const PEER_TIMEOUT_MS = 3_000;
-const MS_PER_SECOND = 1_000;
 
 type Keys = Pick<LoadedSiteFiles, 'keys' | 'keyring'>;
 
@@ -133,7 +133,7 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Pr
     return [badCheck(name, `at ${address}: ${result.why}`, `if the address is wrong, correct it: change address ${peer.id} HOST:PORT`)];
   const check = goodCheck(name, `answers at ${address} in ${elapsedMs} ms`);
   // The Date header is truncated to whole seconds, so add half a second.
-  return Number.isNaN(result.date) ? [check] : [check, result.date + MS_PER_SECOND / 2 - (startedAt + elapsedMs / 2)];
+  return Number.isNaN(result.date) ? [check] : [check, result.date + SECOND_MS / 2 - (startedAt + elapsedMs / 2)];
 }
 
 function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { OpenInvitation } from '../../../shared/commands/invite';
+import { SECOND_MS } from '../../../shared/constants';
 import { isMember } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
 import { useNow } from '../../api/clock';
@@ -17,7 +18,6 @@ import { describeKiosk, findInheritedName, findInvitedKiosk, findJoinProgress, f
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
-const MS_PER_SECOND = 1_000;
 
 /** Shows an invitation code, and then the progress of the machine that joins with it. `old` is the kiosk being replaced, if any. */
 export function AddFlow({ old }: { old?: KioskSummary }) {
@@ -87,8 +87,8 @@ const sendInOrder: typeof send = (...request) => {
 function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
   // `expiresAt` is based on this machine's clock, so convert the site's time to that clock.
-  const now = useNow(MS_PER_SECOND) + useFlow().view.clockOffMs;
-  const seconds = Math.max(0, Math.floor((expiresAt - now) / MS_PER_SECOND));
+  const now = useNow(SECOND_MS) + useFlow().view.clockOffMs;
+  const seconds = Math.max(0, Math.floor((expiresAt - now) / SECOND_MS));
   return (
     <>
       <p>{add.enter}</p>
