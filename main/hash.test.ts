@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonicalJson, hashText } from './hash';
+import { canonicalJson, sha256 } from './hash';
 
 function reverseKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(reverseKeys);
@@ -32,12 +32,12 @@ describe('canonicalJson', () => {
   });
 });
 
-describe('hashText', () => {
+describe('sha256', () => {
   it('is SHA-256 of the text in UTF-8', () => {
-    expect(hashText('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
+    expect(sha256('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
-        expect(hashText(text)).toBe(createHash('sha256').update(text, 'utf8').digest('hex'));
+        expect(sha256(text)).toBe(createHash('sha256').update(text, 'utf8').digest('hex'));
       }),
     );
   });

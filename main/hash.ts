@@ -18,12 +18,7 @@ function sortKeys(value: unknown): unknown {
   return sorted;
 }
 
-/** Returns the SHA-256 hash of a string in hexadecimal. */
-export function hashText(text: string): string {
-  return hash('sha256', text);
-}
-
-/** Returns the SHA-256 hash of bytes in hexadecimal. */
-export function hashBytes(bytes: Uint8Array): string {
-  return hash('sha256', bytes);
+/** Returns the SHA-256 hash of a string or of bytes in hexadecimal. */
+export function sha256(data: string | Uint8Array): string {
+  return hash('sha256', data);
 }

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
-import { startKiosk } from '../kiosk';
+import { type KioskArguments, startKiosk } from '../kiosk';
 import { armShutdownWatchdog, attachLogFile, flushLog, installFailStop, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { FAILURE_STATUS, print, printError, UsageError, unwrap } from './command';
-import { addKioskOptions, findJoinedKiosk, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
+import { addKioskOptions, findJoinedKiosk, type KioskOptions, resolveKioskOptions } from './kioskArguments';
 
 /**
  * Defines the `kiosk` subcommand, which runs a kiosk without a window. `npm run kiosk` uses this subcommand if it is given `--headless`,

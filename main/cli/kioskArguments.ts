@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
+import type { KioskArguments } from '../kiosk';
 import type { JoinArguments } from '../pairing/unattended';
 import { defaultSiteFile, readJoinedKiosk } from '../site/folders';
 import type { Result } from '../site/load';
@@ -7,17 +8,6 @@ import { toolCommand } from '../site/remedies';
 import { type MetricsAddress, parseMetricsAddress } from '../status/metricsAddress';
 import { createProgram, describeUsageError, UsageError } from './command';
 import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
-
-export interface KioskArguments {
-  readonly kiosk: KioskId;
-  readonly sitePath: string;
-  /** The kiosk's data folder, or null to use the default. */
-  readonly dataPath: string | null;
-  /** Whether to quarantine the existing data and join the site as a new incarnation. */
-  readonly rejoin: boolean;
-  /** The address at which metrics are served, or null to serve none. */
-  readonly metrics: MetricsAddress | null;
-}
 
 /** The arguments of a command line without a kiosk id. Such a command runs this machine's own kiosk, or joins a site as a new kiosk. */
 export interface ArgumentsWithoutId {

@@ -1,7 +1,7 @@
 import { lstat, mkdir, readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { hashText } from '../hash';
+import { sha256 } from '../hash';
 import { FOLDER_MODE, isAccessibleToOthers, writeDurably } from '../storage/files';
 
 /** The maximum length of a local socket's path. The operating system silently truncates longer paths. */
@@ -12,7 +12,7 @@ const ADDRESS_FILE = 'endpoint';
 const HASH_DIGITS = 24;
 
 function hashFolder(folder: string): string {
-  return hashText(path.resolve(folder)).slice(0, HASH_DIGITS);
+  return sha256(path.resolve(folder)).slice(0, HASH_DIGITS);
 }
 
 function fitsSocketPath(file: string): boolean {

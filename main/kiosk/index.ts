@@ -48,7 +48,8 @@ import {
   STOP_TIMEOUT_MS,
 } from './timing';
 
-export interface KioskOptions {
+/** What the command line or the installation says about the kiosk to run. */
+export interface KioskArguments {
   readonly kiosk: KioskId;
   /** Path of site.json. The kiosk's keys are beside it. */
   readonly sitePath: string;
@@ -56,9 +57,12 @@ export interface KioskOptions {
   readonly dataPath: string | null;
   /** Whether to quarantine the existing data and join the site as a new incarnation. */
   readonly rejoin: boolean;
-  readonly log: (line: string) => void;
   /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
+}
+
+export interface KioskOptions extends KioskArguments {
+  readonly log: (line: string) => void;
   /** Called once the data folder is locked and it is safe to open files in it. If the callback returns a promise, startup waits for it. */
   readonly onFolderLocked: (folder: string) => unknown;
   /** Called as soon as the window can show the kiosk. At that point the kiosk has no links yet, and may still fail to start. */

@@ -8,7 +8,7 @@ import type { Enrolment } from '../../shared/domain/enrolment';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
-import { canonicalJson, hashText } from '../hash';
+import { canonicalJson, sha256 } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
@@ -319,7 +319,7 @@ describe('the last line of a backup', () => {
     const lines = await readExportLines();
     const file = tempPath('said.export');
     const findProblems = async (change: { uid?: string; slots?: number; hash?: string }) => {
-      const digest = hashText(`${lines.slice(0, -1).join('\n')}\n`);
+      const digest = sha256(`${lines.slice(0, -1).join('\n')}\n`);
       const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: tickets.hash, ...change };
       const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.signing);
       const trailer = JSON.stringify({ slots, hash, digest, signature: signature.toString('base64') });

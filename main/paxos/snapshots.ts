@@ -1,5 +1,5 @@
 import type { NodeId, Slot } from '../../shared/ballot';
-import { hashBytes, hashText } from '../hash';
+import { sha256 } from '../hash';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Heartbeats, Neighbour } from './heartbeats';
@@ -177,8 +177,8 @@ const digests = new WeakMap<Snapshot | Uint8Array, string>();
 
 function computeDigest(snapshot: Snapshot): string {
   const cached = (key: Snapshot | Uint8Array, compute: () => string) => digests.get(key) ?? digests.set(key, compute()).get(key)!;
-  const describe = ({ kind, bytes }: SnapshotPart) => [kind, cached(bytes, () => hashBytes(bytes))];
-  return cached(snapshot, () => hashText(JSON.stringify([snapshot.slot, snapshot.hash, snapshot.parts.map(describe)])));
+  const describe = ({ kind, bytes }: SnapshotPart) => [kind, cached(bytes, () => sha256(bytes))];
+  return cached(snapshot, () => sha256(JSON.stringify([snapshot.slot, snapshot.hash, snapshot.parts.map(describe)])));
 }
 
 function totalLength(pieces: readonly Uint8Array[]): number {

@@ -1,5 +1,5 @@
 import { isClaimed, type PrintJob, type PrintReason } from '../../shared/api/printing';
-import type { Refusal } from '../../shared/api/responses';
+import { isFinal } from '../../shared/api/responses';
 import { SerialQueue } from '../serialQueue';
 import { mustWaitForNetwork, type QueueDeps } from './deps';
 import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
@@ -60,7 +60,7 @@ export class Confirmations {
         ...(job.kind === 'receipt' ? { receipt: true } : {}),
         missing: unprintedCopies,
       });
-      if (!response.ok && isRetryable(response)) return;
+      if (!isFinal(response)) return;
       await this.jobs.update(job, { copy: null, tickets: job.tickets.map((ticket) => ({ ...ticket, copy: null })) });
     }
   }
@@ -104,7 +104,7 @@ export class Confirmations {
       tickets: tickets.map(toTicketRef),
     });
     if (response.ok) return true;
-    if (isRetryable(response)) return false;
+    if (!isFinal(response)) return false;
     this.deps.log(`tickets of sale ${saleId} could not be confirmed as printed: ${response.message}`);
     return true;
   }
@@ -112,8 +112,4 @@ export class Confirmations {
 
 function hasUnusedClaim(job: PrintJob): boolean {
   return job.state === 'failed' && UNPRINTED_REASONS.has(job.reason) && isClaimed(job);
-}
-
-function isRetryable({ reason }: Refusal): boolean {
-  return reason === 'timeout' || reason === 'no_majority' || reason === 'faulty';
 }

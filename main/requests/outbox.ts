@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type ActionsView, DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import { toCommandView } from '../../shared/api/log';
-import type { ProgressListener, ProgressResponse, Refusal, RefusalReason, Response } from '../../shared/api/responses';
+import { isFinal, type ProgressListener, type ProgressResponse, type Refusal, type Response } from '../../shared/api/responses';
 import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
@@ -24,9 +24,6 @@ export const RETRY_MS = 500;
 const RUN_ID_BYTES = 6;
 /** The polling interval for a request that arrives during startup and waits for the kiosk to read its log. */
 const STARTUP_POLL_MS = 100;
-
-/** Refusals that come from this kiosk rather than from the log. They are not final, because an earlier attempt may still succeed. */
-const LOCAL_REFUSAL_REASONS: ReadonlySet<RefusalReason> = new Set(['timeout', 'no_majority', 'faulty']);
 
 /** A request that has been checked and turned into a command, but not sent yet. */
 export interface Submission {
@@ -360,9 +357,4 @@ function hasQuarantinedActions(file: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** Reports whether a response is the log's, so that a retry would get the same one. */
-export function isFinal(response: Response): boolean {
-  return response.ok || !LOCAL_REFUSAL_REASONS.has(response.reason);
 }

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { activeClerk, hasAccess, hasManagerPermission, MANAGER_PERMISSIONS } from '../../shared/api/access';
 import { isMutating, type Operation, type Request } from '../../shared/api/requests';
-import type { Refusal, Response } from '../../shared/api/responses';
+import { isFinal, type Refusal, type Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
 import type { Approval, SessionView, SignInResult } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
@@ -15,7 +15,6 @@ import type { Driver } from '../driver/driver';
 import type { Engine } from '../engine';
 import type { ViewFeed } from '../status/viewFeed';
 import { refusalFactory } from './handlers/handler';
-import { isFinal } from './outbox';
 import type { PinGuard } from './pinGuard';
 
 const DEMO_RETRY_MS = 250;

@@ -3,7 +3,7 @@ import { realpath, rm } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
-import { hashText } from '../hash';
+import { sha256 } from '../hash';
 import { StorageError } from './errors';
 
 export interface Lock {
@@ -36,7 +36,7 @@ export async function lockFolder(folder: string): Promise<Lock> {
 async function acquireLock(key: string, description: string): Promise<net.Server> {
   const lockedError = () =>
     new StorageError('locked', `another process already uses ${description}; end it first, or give this kiosk a folder of its own`);
-  const address = lockAddress(`quorum-kiosk-${hashText(key).slice(0, 32)}`);
+  const address = lockAddress(`quorum-kiosk-${sha256(key).slice(0, 32)}`);
   if (address.startsWith('/')) {
     if (await isListening(address)) throw lockedError();
     await rm(address, { force: true });

@@ -1,14 +1,14 @@
 import type { Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
-import { canonicalJson, hashText } from '../hash';
+import { canonicalJson, sha256 } from '../hash';
 import type { Value } from '../log/values';
 
 /** The state hash before slot 1. */
-export const INITIAL_HASH = hashText('quorum-kiosk');
+export const INITIAL_HASH = sha256('quorum-kiosk');
 
 /** Computes the state hash of a slot from the previous hash, the entry and its results. Ballots and local times are not included. */
 export function chainHash(previousHash: string, slot: Slot, value: Value, results: readonly CommandResult[]): string {
-  return hashText(`${previousHash} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
+  return sha256(`${previousHash} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
 }
 
 /** Removes the message from a result before hashing, so that app versions with different wording compute the same hash. */

@@ -12,7 +12,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { VenueSettings } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { canonicalJson, hashText } from '../hash';
+import { canonicalJson, sha256 } from '../hash';
 import { mayStartEpoch } from '../log/epochs';
 import {
   type EpochRecord,
@@ -109,7 +109,7 @@ interface RequestedItem {
 
 /** In hexadecimal digits. Every hello carries all epochs, so their hashes are cut to 128 bits. */
 const EPOCH_HASH_LENGTH = 32;
-const digestForEpoch = (value: unknown) => hashText(canonicalJson(value)).slice(0, EPOCH_HASH_LENGTH);
+const digestForEpoch = (value: unknown) => sha256(canonicalJson(value)).slice(0, EPOCH_HASH_LENGTH);
 
 export type ResolvedItems =
   { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };

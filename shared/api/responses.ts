@@ -1,10 +1,10 @@
 import type { KioskId } from '../ballot';
 import type { OkResponse } from '../commands';
-import type { AppliedRefusalReason } from '../commands/results';
+import type { AppliedRefusalReason, RefusalDetails } from '../commands/results';
 import type { ShowSummary } from '../commands/show';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
-import type { Admission, AuditStamp } from '../domain/sales';
+import type { AuditStamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { LogEntryView } from './log';
 
@@ -37,7 +37,7 @@ export interface ProgressResponse {
 /** A callback that is called whenever a membership change makes progress. */
 export type ProgressListener = (progress: ProgressResponse) => void;
 
-export interface Refusal {
+export interface Refusal extends RefusalDetails {
   readonly ok: false;
   /** The operation, or the first word of a line that can't be parsed. */
   readonly op: string;
@@ -49,23 +49,18 @@ export interface Refusal {
   readonly said?: LocalizedMessage;
   /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;
-  /** For `sold_out` and `not_enough`: the number of tickets available for the event. Omitted if a quota caused the refusal. */
-  readonly remaining?: number;
   /** For a refusal at the gate: the ticket, if its code or number could be read. */
   readonly ticket?: { readonly sale: string; readonly event: string; readonly number: number };
-  /** For `already_used`: the earlier admission. */
-  readonly first?: Admission;
-  /** For `wrong_event`: the event on the ticket. */
-  readonly event?: string;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
   readonly undone?: AuditStamp;
-  /** For `replaced`: when, where and by whom the scanned code was replaced. */
-  readonly replaced?: AuditStamp;
-  /** Set if the kiosk decided offline, from its ledger rather than the log. */
-  readonly offline?: true;
 }
 
 export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal;
+
+/** Reports whether a retry would get the same response. It may not after these refusals, which come from the kiosk and not the log. */
+export function isFinal(response: Response): boolean {
+  return response.ok || !['timeout', 'no_majority', 'faulty'].includes(response.reason);
+}
 
 /** Returns the client's exit status for a response. An interactive session exits with the highest status of its responses. */
 export function getExitStatus(response: Response): 0 | 1 | 2 | 3 | 4 {

@@ -40,27 +40,31 @@ export type AppliedRefusalReason =
   | 'replaced'
   | 'unknown_clerk';
 
+/** What a refusal by the log or the ledger says besides its reason. The response passes it on. */
+export interface RefusalDetails {
+  /** For `sold_out` and `not_enough`: how many tickets are available for the event. Omitted if a quota caused the refusal. */
+  readonly remaining?: number;
+  /** For `already_used`: the earlier admission. */
+  readonly first?: Admission;
+  /** For `replaced`: when, where and by whom the scanned code was replaced. */
+  readonly replaced?: AuditStamp;
+  /** For `wrong_event`: the event on the ticket. */
+  readonly event?: string;
+  /** Set if the kiosk was offline and based the refusal on its own ledger. The command is then not in the log. */
+  readonly offline?: true;
+}
+
 /** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
 export type CommandResult =
   | Parameters<AnyLoggedCommandDefinition['logView']['result']>[0]
-  | {
+  | (RefusalDetails & {
       readonly ok: false;
       readonly op: Command['op'];
       readonly reason: AppliedRefusalReason;
       readonly message: string;
       /** The same message as a code with values, so that the user interface can translate it. */
       readonly said: LocalizedMessage;
-      /** For `sold_out` and `not_enough`: how many tickets are available for the event. Omitted if a quota caused the refusal. */
-      readonly remaining?: number;
       /** For `lent`: the ids of the reserves that are being recalled. */
       readonly reserves?: readonly string[];
-      /** For `already_used`: the earlier admission. */
-      readonly first?: Admission;
-      /** For `replaced`: when, where and by whom the scanned code was replaced. */
-      readonly replaced?: AuditStamp;
-      /** For `wrong_event`: the event on the ticket. */
-      readonly event?: string;
       readonly duplicate?: true;
-      /** Set if the kiosk was offline and based the refusal on its own ledger. The command is then not in the log. */
-      readonly offline?: true;
-    };
+    });

@@ -1,5 +1,5 @@
 import type { ReplaceCommand } from '../../../shared/commands/replace';
-import { hashText } from '../../hash';
+import { sha256 } from '../../hash';
 import { refuse } from '../refusals';
 import { selectTickets, toSoldItems } from '../sales';
 import type { CommandHandler } from './handler';
@@ -34,5 +34,5 @@ export const replace: CommandHandler<ReplaceCommand> = {
 
 /** Returns a ticket's new secret, from 1 to 2^32 - 1. It reveals nothing about the other secrets from the same seed. */
 export function deriveSecret(seed: string, event: string, number: number): number {
-  return Number.parseInt(hashText(`${seed} ${event} ${number}`).slice(0, 8), 16) || 1;
+  return Number.parseInt(sha256(`${seed} ${event} ${number}`).slice(0, 8), 16) || 1;
 }

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { describeError } from '../../../shared/i18n/messages';
-import type { ArgumentsWithoutId, KioskArguments } from '../../cli/kioskArguments';
+import type { ArgumentsWithoutId } from '../../cli/kioskArguments';
+import type { KioskArguments } from '../../kiosk';
 import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
 import { appHomeFolder, dataFolder } from '../../site/folders';
