@@ -237,7 +237,7 @@ test('the leader is changed, and a kiosk is removed after a confirmation and say
   await goToScreen(page, 'Kiosks');
   await new KeyboardUser(page).activate(`Make kiosk ${nextLeader} the leader`);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${nextLeader} is now the leader`);
-  await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip-leader')).toHaveText('Leader');
+  await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip-accent')).toHaveText('Leader');
   const confirmDialog = await openFlow(page, leader, 'Retire', null);
   await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(confirmDialog).toBeHidden();

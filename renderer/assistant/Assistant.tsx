@@ -28,7 +28,7 @@ export function Assistant() {
   if (finished !== null) return <RecoverySheetStep {...finished} />;
   if (flow !== null) return <flow.Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
   return (
-    <main className="assistant flex-column">
+    <main className="assistant stack-wide">
       <header className="assistant-head cluster">
         <div>
           <h1>{texts.title}</h1>

@@ -57,14 +57,14 @@ export function Step({ title, progress, onBack, onNext, nextLabel, canContinue =
     onNext?.();
   };
   return (
-    <main className="assistant flex-column">
+    <main className="assistant stack-wide">
       <header className="assistant-head cluster">
         <h1 ref={heading} tabIndex={-1}>
           {title}
         </h1>
         <p className="hint">{progress}</p>
       </header>
-      <form className="assistant-step flex-column" onSubmit={submit}>
+      <form className="assistant-step stack-wide" onSubmit={submit}>
         <div className="form card">{children}</div>
         <ErrorLine error={error} />
         <div className="assistant-actions strip">

@@ -121,7 +121,7 @@ export function EventDialog({ event, view, onCancelEvent, onClose }: EventDialog
           </div>
           <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
           {event !== null && event.cancelled !== true && (
-            <Button icon={CalendarX} className="event-cancel" onClick={() => onCancelEvent(event)}>
+            <Button icon={CalendarX} className="event-cancel self-start" onClick={() => onCancelEvent(event)}>
               {texts.cancelEvent}
             </Button>
           )}

@@ -89,7 +89,7 @@ export function TicketFields({ form, currency, event, onChange }: TicketFieldsPr
           </div>
         ))}
         {form.categories.length < CATEGORIES_MAX && (
-          <Button className="category-add" icon={Plus} onClick={addCategory}>
+          <Button className="self-start" icon={Plus} onClick={addCategory}>
             {texts.addCategory}
           </Button>
         )}

@@ -148,7 +148,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
         </span>
         {problem !== null && <ErrorText error={problem} />}
         {error !== null && (
-          <span className="open-warning" role="alert">
+          <span className="text-warn semibold" role="alert">
             <ErrorText error={error} />
           </span>
         )}

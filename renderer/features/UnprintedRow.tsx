@@ -31,8 +31,8 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
         <span>
           {formatSale(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>
-        {isKioskUnreachable && <span className="open-warning">{messages.print.kioskUnreachable}</span>}
-        {hasPrintClaims && <span className="open-warning">{warning}</span>}
+        {isKioskUnreachable && <span className="text-warn semibold">{messages.print.kioskUnreachable}</span>}
+        {hasPrintClaims && <span className="text-warn semibold">{warning}</span>}
         <span className="quiet">
           {formatTimestamp(sale.at, view.site.timeZone)} · {findName(view.session.clerks, sale.clerk)} · {messages.common.kiosk(sale.kiosk)}
         </span>

@@ -103,7 +103,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
     <Dialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
-      <div className="refund-summary flex-column" data-ready={isValid}>
+      <div className="refund-summary stack" data-ready={isValid}>
         <RefundDue refund={{ cash, card }} currency={view.site.currency} isPlanned />
         <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
         {unscannedReplacements.length > 0 && (

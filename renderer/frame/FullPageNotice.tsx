@@ -22,7 +22,7 @@ interface FullPageNoticeProps {
 export function FullPageNotice({ kind, title, text = '', children }: FullPageNoticeProps) {
   const Icon = ICONS[kind];
   return (
-    <main className={`notice flex-column notice-${kind}`}>
+    <main className={`notice stack-wide notice-${kind}`}>
       <Icon className="notice-icon" />
       <div role={kind === 'problem' ? 'alert' : 'status'}>
         <h1>{title}</h1>

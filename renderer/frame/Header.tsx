@@ -125,7 +125,7 @@ function ConnectionStatus({ view, offlineText }: Pick<HeaderProps, 'view' | 'off
     <div className={`majority flex-row majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
       <Icon className="majority-icon" />
       <div>
-        <strong className="majority-title flex-row">
+        <strong className="flex-row strip">
           {status === 'offline' ? offlineText : messages.majority[status]}
           {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>

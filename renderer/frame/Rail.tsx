@@ -66,7 +66,7 @@ export function NavRail({ kiosk, screens, screen, onNavigate, children }: RailPr
       },
     }) as const;
   return (
-    <div className="rail flex-column">
+    <div className="rail stack-wide">
       <span className="rail-number numeric" aria-hidden="true">
         {messages.common.kiosk(kiosk)}
       </span>

@@ -27,7 +27,7 @@ export function GateEvents({ view, events }: { readonly view: KioskView; readonl
             <strong className="gate-inside numeric">{messages.gate.inside(formatNumber(countGuestsInside(view, event)))}</strong>
           </li>
         ))}
-        {events.length === 0 && <li className="gate-none">{messages.gate.none}</li>}
+        {events.length === 0 && <li className="text-warn">{messages.gate.none}</li>}
       </ul>
     </ScrollRegion>
   );

@@ -90,11 +90,11 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
           {findName(view.events, event)} · {messages.result.sale(sale)}
         </span>
         {replacement !== undefined && (
-          <strong className="gate-ticket-mark">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
+          <strong className="text-warn">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
         )}
-        {refusal !== null && <strong className="gate-ticket-refused">{findRefusalTitle(refusal) ?? messages.gate.refused}</strong>}
-        {needsId && <strong className="gate-ticket-mark">{messages.events.checkId}</strong>}
-        {refusal === null && replacement === undefined && !needsId && <strong className="gate-ticket-valid">{messages.gate.valid}</strong>}
+        {refusal !== null && <strong className="text-bad">{findRefusalTitle(refusal) ?? messages.gate.refused}</strong>}
+        {needsId && <strong className="text-warn">{messages.events.checkId}</strong>}
+        {refusal === null && replacement === undefined && !needsId && <strong className="text-good">{messages.gate.valid}</strong>}
       </div>
       {refusal === null ? (
         <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ ticket }, mode))}>

@@ -165,7 +165,7 @@ function HoldRow({ hold, isReleased, isLost, timeZone, now, error, onRelease, on
           {isReleased ? (
             texts.released
           ) : (
-            <span className={isLost || until - now < EXPIRES_SOON_MS ? 'open-warning' : undefined}>
+            <span className={isLost || until - now < EXPIRES_SOON_MS ? 'text-warn semibold' : undefined}>
               {isLost ? texts.lost : texts.until(formatShortDateTime(until, timeZone, now))}
             </span>
           )}

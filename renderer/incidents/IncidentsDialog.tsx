@@ -52,7 +52,7 @@ function IncidentItem({ incident, view }: { incident: IncidentView; view: KioskV
   const { title, detail } = describeIncident(incident, texts, (id) => findName(view.session.clerks, id));
   const place = at.map((kiosk) => view.kiosks.find(({ id }) => id === kiosk)?.name ?? messages.common.kiosk(kiosk)).join(', ');
   return (
-    <li className="incident flex-column" data-testid="incident">
+    <li className="incident text-row flex-column" data-testid="incident">
       <div className="incident-head">
         <strong>{title}</strong>
         {unseen > 0 && <span className={needsAttention ? 'chip chip-low' : 'chip'}>{texts.unseen(formatNumber(unseen))}</span>}

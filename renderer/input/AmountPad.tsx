@@ -65,7 +65,7 @@ export function NumberField({ label, typed, value, valueText, className, onTyped
 /** Shows the typed text as an amount of money. Decimal places that have not been typed are lighter. Invalid text is shown as typed. */
 export function TypedAmount({ typed, currency }: { readonly typed: string; readonly currency: string }) {
   const cents = parseTypedAmount(typed, currency);
-  if (cents === null) return <span className="amount-invalid truncate">{typed}</span>;
+  if (cents === null) return <span className="text-bad truncate">{typed}</span>;
   const decimals = findTypedDecimals(typed, cents, currency);
   return (
     <span className={typed === '' ? 'amount-untyped' : undefined}>

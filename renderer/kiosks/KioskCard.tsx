@@ -37,7 +37,7 @@ export function KioskCard(props: KioskCardProps) {
       <strong className="kiosk-card-id" aria-hidden="true" data-online={!isNonMember && isOnline(kiosk)}>
         {kiosk.id}
       </strong>
-      <div className="kiosk-card-head flex-row">
+      <div className="kiosk-card-head flex-row strip">
         <h3 className="truncate">
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
@@ -45,7 +45,7 @@ export function KioskCard(props: KioskCardProps) {
         {kiosk.stolen !== null ? (
           <span className="chip chip-lost">{messages.kiosks.stolen}</span>
         ) : kiosk.isLeader ? (
-          <span className="chip chip-leader">
+          <span className="chip chip-accent">
             <Crown aria-hidden="true" />
             {messages.kiosks.leader}
           </span>
@@ -132,32 +132,32 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
       {kiosk.isSelf ? (
         <li>{messages.kiosks.self}</li>
       ) : (
-        <li className={online || kiosk.membership === 'none' ? '' : 'kiosk-card-warning'}>
+        <li className={online || kiosk.membership === 'none' ? '' : 'text-warn'}>
           <LinkIcon aria-hidden="true" />
           {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
         </li>
       )}
       {online && kiosk.lag !== null && kiosk.membership !== 'removed' && (
-        <li className={kiosk.lag > 0 ? 'kiosk-card-warning' : ''}>
+        <li className={kiosk.lag > 0 ? 'text-warn' : ''}>
           <ScrollText aria-hidden="true" />
           {messages.kiosks.lag(kiosk.lag)}
         </li>
       )}
       {(kiosk.fault === 'disk' || kiosk.fault === 'link' || kiosk.fault === 'processor') && (
-        <li className="kiosk-card-warning">
+        <li className="text-warn">
           <Snail aria-hidden="true" />
           {messages.ready.slow[kiosk.fault].what}
         </li>
       )}
       {isFailure(kiosk.fault) && (
-        <li className="kiosk-card-warning">
+        <li className="text-warn">
           <OctagonAlert aria-hidden="true" />
           {messages.ready.failed[kiosk.fault].what}
         </li>
       )}
       <PrinterStatus kiosk={kiosk} />
       <li className="kiosk-card-address">{kiosk.address}</li>
-      {successor !== null && isMember(kiosk) && <li className="kiosk-card-warning">{messages.flows.replace.unfinished(successor)}</li>}
+      {successor !== null && isMember(kiosk) && <li className="text-warn">{messages.flows.replace.unfinished(successor)}</li>}
     </ul>
   );
 }
@@ -167,7 +167,7 @@ function PrinterStatus({ kiosk: { report, isConnected } }: { kiosk: KioskSummary
   const printer = report?.printer ?? null;
   const isHealthy = printer === null || isPrinterUsable(printer.state);
   return (
-    <li className={isHealthy ? '' : 'kiosk-card-warning'} data-testid="kiosk-printer" data-state={printer?.state}>
+    <li className={isHealthy ? '' : 'text-warn'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />
       <span>{printer !== null ? describePrinter(printer) : report ? messages.kiosks.needsNoPrinter : messages.kiosks.noPrinter}</span>
     </li>

@@ -135,7 +135,7 @@ function MembershipHistory({ view }: { view: KioskView }) {
       {isPending && <p className="empty">{messages.common.wait}</p>}
       <ol>
         {changes?.map((change) => (
-          <li key={change.slot} className="history-row history-change">
+          <li key={change.slot} className="text-row history-change">
             <span>{describeChange(change)}</span>
             <span className="quiet">{messages.membership.members(change.members.map(messages.common.kiosk).join(', '))}</span>
             <span className="quiet">
@@ -173,7 +173,7 @@ function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'o
       <h3>{messages.reserve.title}</h3>
       <ul>
         {reserves.map(({ id, kiosk, since, state, items }) => (
-          <li key={id} className="history-row flex-column">
+          <li key={id} className="text-row flex-column">
             <span>
               <strong>{messages.reserve.holds(kiosk, items.flatMap(({ tickets }) => tickets).length)}</strong>{' '}
               {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
@@ -188,7 +188,7 @@ function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'o
             </span>
             <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
             {canWriteOff(view, { id, state }) && (
-              <Button className="history-action" onClick={() => onFlowChange({ kind: 'writeOff', reserve: id })}>
+              <Button className="self-start" onClick={() => onFlowChange({ kind: 'writeOff', reserve: id })}>
                 {state === 'written_off' ? messages.flows.writeOff.correct : messages.flows.writeOff.open}
               </Button>
             )}

@@ -84,7 +84,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
         <span>
           {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : describeOutcome(action, view.site.currency)}
         </span>
-        <ErrorLine error={cancelAction.error} className="open-warning" />
+        <ErrorLine error={cancelAction.error} className="text-warn semibold" />
         <span className="quiet">
           {formatTimestamp(command.at, view.site.timeZone)} · {findName(clerks, command.clerk)}
         </span>

@@ -81,7 +81,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
         <div className="open-text">
           <strong>{formatPrinterName(printer)}</strong>
           <span className="printer-state flex-row">
-            <StateIcon aria-hidden="true" />
+            <StateIcon className="icon-small" aria-hidden="true" />
             {messages.print.printerStates[state]}
           </span>
         </div>
@@ -117,7 +117,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
           />
         )
       ) : (
-        <div className="printer-actions">
+        <div className="printer-actions cluster">
           <Button disabled={test.isPending || !isUsable} onClick={() => test.mutate({ name: receipt.name, language })}>
             {texts.test}
           </Button>

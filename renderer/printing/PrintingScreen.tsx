@@ -38,7 +38,7 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
         <Section title={messages.print.needsAttention}>{renderRows(blockedJobs, queue.awaitingDecisionCount)}</Section>
       )}
       <Printers queue={queue} session={view.session} />
-      <div className="print-lists flex-column">
+      <div className="print-lists stack-wide">
         {blockedJobs.length + activeJobs.length + otherUnprintedSales.length + remoteSales.length === 0 && (
           <Section title={messages.print.queue}>
             <li className="print-row" data-progress="printed">

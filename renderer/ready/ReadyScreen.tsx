@@ -52,8 +52,8 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
   const PowerIcon = canSwitchOff ? Power : Hand;
   const advice = switchOff.kind === 'unreachable' ? texts.maybeOff : texts.keepOn;
   return (
-    <li className="card ready-kiosk flex-column" data-testid={`ready-${kiosk.id}`} data-state={state}>
-      <div className="ready-kiosk-head flex-row">
+    <li className="card ready-kiosk stack" data-testid={`ready-${kiosk.id}`} data-state={state}>
+      <div className="ready-kiosk-head flex-row strip">
         <strong className="ready-number numeric" aria-hidden="true">
           {kiosk.id}
         </strong>

@@ -52,7 +52,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       <ErrorLine error={error} />
       {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
       {report !== null && (
-        <ScrollRegion className="reports-body flex-column printable" aria-label={messages.nav.reports} data-testid="report">
+        <ScrollRegion className="reports-body stack-wide printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title">
             <h2>
               {texts.heading}: {query.from === undefined ? texts.allTime : formatDate(query.from, timeZone)}

@@ -35,7 +35,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
     [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
-    <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
+    <article className="details-card stack-wide" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head flex-row">
         <div>
           <h3>{messages.result.sale(sale.sale)}</h3>
@@ -158,7 +158,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   // Leave refunded tickets out of the main list, because their numbers may have been resold. They get a separate label below.
   const kept = tickets.filter((_, index) => states[index] !== 'void');
   const labels = [
-    ['scanned', 'chip-scanned', tickets.filter(isScanned)],
+    ['scanned', 'chip-accent', tickets.filter(isScanned)],
     ['used', 'chip-closed', tickets.filter((_, index) => states[index] === 'used').filter((number) => !item.manual?.includes(number))],
     ['manual', 'chip-closed', item.manual ?? []],
     ['replaced', 'chip-low', tickets.filter(isReplaced)],

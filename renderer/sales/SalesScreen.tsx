@@ -241,7 +241,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
           {status === 'live' && refundedCount > 0 && <span className="chip chip-low">{messages.sales.refundedCount(refundedCount)}</span>}
           {status === 'live' && <span>{messages.payment.kinds[sale.payment.kind]}</span>}
         </span>
-        {sale.unreported && <span className="open-warning">{messages.reserve.unreported}</span>}
+        {sale.unreported && <span className="text-warn semibold">{messages.reserve.unreported}</span>}
       </button>
     </li>
   );

@@ -117,7 +117,7 @@ function CashDifference({ closed, currency }: { readonly closed: NonNullable<Shi
   const amount = formatMoney(Math.abs(cents), currency);
   return (
     <>
-      {cents === 0 ? messages.shift.balanced : <span className="shift-off">{messages.shift[cents < 0 ? 'short' : 'over'](amount)}</span>}
+      {cents === 0 ? messages.shift.balanced : <span className="text-bad">{messages.shift[cents < 0 ? 'short' : 'over'](amount)}</span>}
       {sumCashSinceClosing(closed) !== 0 && <span className="quiet">{messages.reserve.corrected}</span>}
     </>
   );

@@ -52,7 +52,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
             </button>
           ))}
         </div>
-        <ExitButton view={view} className="button sign-in-leave" />
+        <ExitButton view={view} className="button sign-in-leave self-start" />
       </section>
       <form className="card sign-in-pin stack-wide scroll" onSubmit={submit}>
         <fieldset disabled={clerk === null}>
