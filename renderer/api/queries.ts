@@ -41,6 +41,13 @@ export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N
   return useQuery(routeQuery(route, ...argument));
 }
 
+const DEVICE_POLL_MS = 2_000;
+
+/** Polls a route that searches drives or printers, so that a device shows up soon after it is plugged in. */
+export function useDeviceRoute<N extends RouteName>(route: N, ...argument: Arguments<N>) {
+  return useQuery({ ...routeQuery(route, ...argument), refetchInterval: DEVICE_POLL_MS });
+}
+
 /**
  * Returns a sale and keeps it up to date. Returns null while the sale is loading, if the id is null or unknown, or if `isWanted` returns
  * false.

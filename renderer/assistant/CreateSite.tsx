@@ -11,7 +11,7 @@ import { DEFAULT_TIME, stepTime } from '../input/keyboard/DateKeys';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { inputError } from '../ui/errors';
-import { TextField } from '../ui/fields';
+import { NameField, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { SearchableSelect } from './SearchableSelect';
@@ -120,13 +120,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
           onNext={submitEventForm}
         >
           <div className="form-row">
-            <TextField
-              label={messages.common.name}
-              autoCapitalize="words"
-              maxLength={120}
-              value={event.name}
-              onValue={(name) => updateEvent({ name })}
-            />
+            <NameField maxLength={120} value={event.name} onValue={(name) => updateEvent({ name })} />
             <TextField
               label={messages.events.capacity}
               inputMode="numeric"

@@ -1,11 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import { Plus, Printer } from 'lucide-react';
 import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
 import { isPrinterUsable, type PrinterView } from '../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import { chooseSheetSize, type SheetFormat } from '../../shared/domain/paper';
-import { routeQuery, useCall } from '../api/queries';
+import { useCall, useDeviceRoute } from '../api/queries';
 import { listPaperOptions } from '../features/paperOptions';
 import { ReceiptPrinterDialog } from '../features/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
@@ -14,7 +13,6 @@ import { Checkbox, SegmentedControl } from '../ui/fields';
 import { StatusLine } from '../ui/layout';
 import { Step, type StepProps } from './Step';
 
-const POLL_MS = 2_000;
 const CHECKBOX_SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const;
 
 interface MachineSetup {
@@ -32,7 +30,7 @@ interface MachineSetup {
  */
 export function useMachineSetup(template: SiteTemplate | null, site: { readonly timeZone: string } | null = template): MachineSetup {
   const language = useLanguage();
-  const { data: printers = [], refetch } = useQuery({ ...routeQuery('listPrintersForSetup'), refetchInterval: POLL_MS });
+  const { data: printers = [], refetch } = useDeviceRoute('listPrintersForSetup');
   const [changes, setChanges] = useState<Partial<MachineChoices>>({});
   const { kioskMode = true, printsAtOnce = true, startAtLogin = true } = template?.counter ?? {};
   const printer = printers.find(({ isDefault }) => isDefault)?.name ?? null;

@@ -1,8 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
 import { FolderOpen, HardDrive, Usb } from 'lucide-react';
 import { useState } from 'react';
 import type { BackupSummary, FoundBackup } from '../../shared/api/backups';
-import { routeQuery, useCall } from '../api/queries';
+import { useCall, useDeviceRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
@@ -11,7 +10,6 @@ import { CodeField } from './CodeField';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 
-const POLL_MS = 2_000;
 const STEPS = ['backup', 'check', 'numbers', 'machine'] as const;
 
 type Navigation = Pick<StepProps, 'progress' | 'onBack'>;
@@ -51,7 +49,7 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
 
 /** Asks for a backup and, if it is encrypted, for the backup code. */
 function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summary: BackupSummary) => void }) {
-  const { data: found } = useQuery({ ...routeQuery('findBackups'), refetchInterval: POLL_MS });
+  const { data: found } = useDeviceRoute('findBackups');
   const [encrypted, setEncrypted] = useState<FoundBackup | null>(null);
   const [code, setCode] = useState('');
   const [browse, inspect] = [useCall('browseBackups'), useCall('inspectBackup')];

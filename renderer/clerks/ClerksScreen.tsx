@@ -15,7 +15,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
-import { Checkbox, TextField } from '../ui/fields';
+import { Checkbox, NameField } from '../ui/fields';
 import { EmptyState, PageHeader } from '../ui/layout';
 
 export function ClerksScreen({ view }: { view: KioskView }) {
@@ -116,7 +116,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   return (
     <Dialog title={clerk === null ? messages.clerks.add : messages.common.editLabel(clerk.name)} onClose={onClose}>
       <DialogForm className="form-beside" onSubmit={submit}>
-        <TextField label={messages.common.name} autoCapitalize="words" maxLength={60} value={name} onValue={setName} />
+        <NameField maxLength={60} value={name} onValue={setName} />
         <fieldset className="options">
           <legend className="label">{messages.clerks.permissionsLabel}</legend>
           {PERMISSIONS.map((permission) => (

@@ -1,11 +1,11 @@
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { CalendarDays, FolderOpen } from 'lucide-react';
 import { useRef } from 'react';
 import { CALENDAR_BYTES_MAX, CALENDAR_TIMEOUT_MS, type Calendar } from '../../shared/calendar/entry';
 import { AppError, appError } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { getSiteTime } from '../api/clock';
-import { routeQuery, windowMode } from '../api/queries';
+import { useDeviceRoute, windowMode } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { DialogActions } from '../ui/Dialog';
@@ -13,14 +13,11 @@ import { ErrorLine } from '../ui/errors';
 import { formatDate } from '../ui/format';
 import { StatusLine } from '../ui/layout';
 
-/** How often the drives are searched for calendars, so that the files on a newly inserted USB stick show up. */
-const POLL_MS = 2_000;
-
 /** The first step of an import: choosing a file. In kiosk mode there is no file dialog, because it would give access to the desktop. */
 export function CalendarChooser({ timeZone, onRead }: { timeZone: string; onRead: (calendar: Calendar, fileName: string) => void }) {
   const texts = messages.calendar;
   const input = useRef<HTMLInputElement>(null);
-  const { data: files } = useQuery({ ...routeQuery('calendars'), refetchInterval: POLL_MS });
+  const { data: files } = useDeviceRoute('calendars');
   const { mutate, isPending, error } = useMutation({
     mutationFn: async (file: File | string) => {
       const bytes =

@@ -10,7 +10,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
-import { Checkbox, TextField } from '../ui/fields';
+import { Checkbox, NameField } from '../ui/fields';
 import { formatTimeZone } from '../ui/format';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
@@ -79,13 +79,7 @@ export function EventDialog({ event, view, onCancelEvent, onClose }: EventDialog
     <Dialog className="event-dialog" title={event === null ? texts.create : messages.common.editLabel(event.name)} onClose={onClose}>
       <DialogForm className="event-form" onSubmit={submit}>
         <div className="stack-wide">
-          <TextField
-            label={messages.common.name}
-            autoCapitalize="words"
-            maxLength={120}
-            value={form.name}
-            onValue={(value) => update({ name: value })}
-          />
+          <NameField maxLength={120} value={form.name} onValue={(value) => update({ name: value })} />
           <div className="form-pair">
             {form.allDay ? (
               <DateField

@@ -1,7 +1,7 @@
 import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { isPinConfirmed, type RepeatedPin, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
-import { TextField } from '../ui/fields';
+import { NameField } from '../ui/fields';
 
 export interface ManagerForm extends RepeatedPin {
   readonly name: string;
@@ -18,13 +18,7 @@ export function ManagerFields({ manager, onChange }: { manager: ManagerForm; onC
   return (
     <>
       <RepeatedPinFields label={messages.setUp.pin} pins={manager} onChange={(pins) => onChange({ ...manager, ...pins })}>
-        <TextField
-          label={messages.common.name}
-          autoCapitalize="words"
-          maxLength={60}
-          value={manager.name}
-          onValue={(name) => onChange({ ...manager, name })}
-        />
+        <NameField maxLength={60} value={manager.name} onValue={(name) => onChange({ ...manager, name })} />
       </RepeatedPinFields>
       {isTrivialPin(manager.pin) && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
     </>

@@ -15,7 +15,7 @@ import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
-import { SearchBox, SelectField, TextField } from '../ui/fields';
+import { NameField, SearchBox, SelectField, TextField } from '../ui/fields';
 import { formatEventStart, formatShortDateTime } from '../ui/format';
 import { EmptyState } from '../ui/layout';
 import { matchesSearch } from '../ui/search';
@@ -206,13 +206,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
       <p>{messages.holds.text}</p>
       <DialogForm onSubmit={submit}>
         <div className="form-pair">
-          <TextField
-            label={messages.common.name}
-            autoCapitalize="words"
-            maxLength={CUSTOMER_NAME_LENGTH_MAX}
-            value={name}
-            onValue={setName}
-          />
+          <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={setName} />
           <TextField label={messages.sell.quantity} inputMode="numeric" value={quantity} onValue={setQuantity} />
           <SelectField
             label={messages.sales.event}

@@ -1,5 +1,6 @@
 import { type LucideIcon, Search } from 'lucide-react';
 import { type ComponentProps, useId } from 'react';
+import { messages } from '../messages';
 
 export interface Option<V extends string = string> {
   readonly value: V;
@@ -19,6 +20,11 @@ export function TextField({ label, className = '', onValue, ...props }: TextFiel
       <input autoComplete="off" {...props} onChange={({ target }) => onValue(target.value)} />
     </label>
   );
+}
+
+/** The field for the name of a person or an event. The on-screen keyboard capitalizes each word. */
+export function NameField(props: Omit<TextFieldProps, 'label'>) {
+  return <TextField label={messages.common.name} autoCapitalize="words" {...props} />;
 }
 
 interface SearchBoxProps extends Omit<TextFieldProps, 'label'> {

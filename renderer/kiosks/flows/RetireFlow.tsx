@@ -1,11 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
 import { localized } from '../../../shared/i18n/messages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { isMember, isOnline } from '../../../shared/readiness/members';
-import { routeQuery } from '../../api/queries';
+import { useDeviceRoute } from '../../api/queries';
 import { LeftOpenShifts } from '../../features/LeftOpenShifts';
 import { findName } from '../../features/orderText';
 import { messages } from '../../messages';
@@ -16,9 +15,6 @@ import { ChangeStatus } from '../ChangeStatus';
 import { useMembershipChange } from '../useMembershipChange';
 import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, useTicketNumberFields, Warning } from './FlowDialog';
 import { describeFailureRisk, describeKiosk } from './flow';
-
-/** How often the connected drives are searched for the lost kiosk's ledger of offline sales. */
-const LEDGER_POLL_MS = 2_000;
 
 interface RetireFlowProps {
   readonly kiosk: KioskSummary;
@@ -93,7 +89,7 @@ export function WriteOffFlow({ id }: { id: string }) {
   const [isConfirmed, setIsConfirmed] = useState(false);
   const [imported, setImported] = useState<string | null>(null);
   const [outcome, setOutcome] = useState<string | null>(null);
-  const ledgers = useQuery({ ...routeQuery('ledgers'), refetchInterval: LEDGER_POLL_MS }).data ?? [];
+  const ledgers = useDeviceRoute('ledgers').data ?? [];
   const reserve = view.reserves.find((other) => other.id === id);
   const { fields, numbers } = useTicketNumberFields(
     (reserve?.items ?? []).map(({ event, tickets }) => ({
