@@ -56,7 +56,7 @@ async function compare(readers: readonly HistoryReader[]): Promise<readonly Audi
     for (const reader of activeReaders)
       reader.markDivergence(activeReaders.find(({ currentEntry }) => currentEntry!.hash !== reader.currentEntry!.hash)!, slot);
   }
-  const longest = readers.reduce((longestSoFar, other) => (other.slots > longestSoFar.slots ? other : longestSoFar));
+  const longest = readers.reduce((longestSoFar, other) => (other.verifier.slots > longestSoFar.verifier.slots ? other : longestSoFar));
   return readers.map((reader) => reader.result(longest));
 }
 
@@ -82,19 +82,11 @@ class HistoryReader {
       this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${anchor.uid})`);
   }
 
-  get name(): string {
-    return this.source.name;
-  }
-
-  get slots(): number {
-    return this.verifier.slots;
-  }
-
   result(longest: HistoryReader): AuditResult {
     const { verifier, offline, notes, finding, problems, signature, signer } = this;
-    const slots = longest.slots - this.slots;
-    const behind = finding !== null || slots === 0 ? null : { source: longest.name, slots };
-    return { source: this.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature, signer };
+    const slots = longest.verifier.slots - verifier.slots;
+    const behind = finding !== null || slots === 0 ? null : { source: longest.source.name, slots };
+    return { source: this.source.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature, signer };
   }
 
   async readSlot(slot: number): Promise<void> {
@@ -126,7 +118,7 @@ class HistoryReader {
   /** Records that this history differs from `other` at `slot`. The rest is still read, to compute the totals and check the signature. */
   markDivergence(other: HistoryReader, slot: number): void {
     const [entry, otherEntry] = [this, other].map(({ currentEntry, verifier }) => formatEntry(currentEntry, verifier.currency));
-    const what = `it differs here from ${other.name}, which has: ${otherEntry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
+    const what = `it differs here from ${other.source.name}, which has: ${otherEntry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
     this.finding = { slot, what, entry: entry! };
   }
 

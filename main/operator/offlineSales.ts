@@ -2,6 +2,7 @@ import path from 'node:path';
 import { MAX_SALES_PER_SETTLE, type ReserveSale } from '../../shared/domain/reserves';
 import type { Value } from '../log/values';
 import { type Result, toFailure } from '../site/load';
+import { nullIfNoSuchPath } from '../storage/files';
 import { LEDGER_FILE, listQuarantinedLedgers, readLedger } from '../storage/ledgerFile';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
@@ -17,7 +18,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   try {
     const currentFile = path.join(data, LEDGER_FILE);
     for (const file of [...(await listQuarantinedLedgers(data)), currentFile]) {
-      const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
+      const { records = [], tail } = (await readLedger(file).catch(nullIfNoSuchPath)) ?? {};
       if (tail === 'damaged' && file === currentFile)
         return toFailure(
           `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
@@ -49,9 +50,4 @@ export function planImports(tickets: Tickets, sales: readonly ReserveSale[]): re
   const values: Value[] = [];
   while (commands.length > 0) values.push({ kind: 'batch', at, commands: commands.splice(0, MAX_SALES_PER_SETTLE) });
   return values;
-}
-
-function nullIfMissing(error: NodeJS.ErrnoException): null {
-  if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw error;
-  return null;
 }

@@ -35,6 +35,11 @@ export function nullIfMissing(error: NodeJS.ErrnoException): null {
   return null;
 }
 
+/** Like `nullIfMissing`, but also returns null if a folder in the path turns out to be a file. */
+export function nullIfNoSuchPath(error: NodeJS.ErrnoException): null {
+  return error.code === 'ENOTDIR' ? null : nullIfMissing(error);
+}
+
 async function withHandle(file: string, flags: string, use: (handle: FileHandle) => Promise<void>, mode = FILE_MODE): Promise<void> {
   const handle = await open(file, flags, mode);
   try {

@@ -4,7 +4,7 @@ import { DATA_FORMAT } from '../../shared/constants';
 import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
 import { ioError, newerFormatError, requireFormat, StorageError } from './errors';
-import { backUpAndTruncate, exists, syncFolder, writeDurably } from './files';
+import { backUpAndTruncate, exists, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
 import { salvage, scan } from './line';
 import { QUARANTINE_FOLDER } from './quarantine';
@@ -41,11 +41,7 @@ export async function readLedger(file: string) {
 
 /** Returns the paths of the ledgers that were quarantined in a data folder, oldest first. @throws the system's error */
 export async function listQuarantinedLedgers(dataFolder: string): Promise<readonly string[]> {
-  const list = (folder: string) =>
-    readdir(folder).catch((error: NodeJS.ErrnoException): string[] => {
-      if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw error;
-      return [];
-    });
+  const list = async (folder: string) => (await readdir(folder).catch(nullIfNoSuchPath)) ?? [];
   const root = path.join(dataFolder, QUARANTINE_FOLDER);
   const files: string[] = [];
   for (const name of (await list(root)).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))) {

@@ -125,8 +125,9 @@ describe('the journal', () => {
     await store.append([accept(1)]);
     (await spyOnSync()).mockRejectedValueOnce(Object.assign(new Error('EIO: i/o error, fdatasync'), { code: 'EIO' }));
     await expect(store.append([accept(2)])).rejects.toThrow(/EIO.*check or replace/);
-    await expect(store.append([accept(3)])).rejects.toBeInstanceOf(StorageError);
-    expect(store.fault?.fault).toBe('io');
+    const refusal = store.append([accept(3)]);
+    await expect(refusal).rejects.toBeInstanceOf(StorageError);
+    await expect(refusal).rejects.toMatchObject({ fault: 'io' });
     await store.close();
   });
 
@@ -136,9 +137,10 @@ describe('the journal', () => {
     await store.append([accept(1)]);
     await cp(journalFile(), `${journalFile()}.copy`);
     await rename(`${journalFile()}.copy`, journalFile());
-    await expect(store.append([accept(2)])).rejects.toThrow(/was replaced while it was open/);
-    expect(store.fault).toBeInstanceOf(StorageError);
-    await expect(store.append([accept(3)])).rejects.toBe(store.fault);
+    const failure = await store.append([accept(2)]).catch((error: unknown) => error);
+    expect(failure).toBeInstanceOf(StorageError);
+    expect(String(failure)).toMatch(/was replaced while it was open/);
+    await expect(store.append([accept(3)])).rejects.toBe(failure);
     await store.close();
   });
 });

@@ -96,11 +96,6 @@ export class Store {
     return persistedState;
   }
 
-  /** The first write error, or null. Once a write has failed, all later writes are rejected. */
-  get fault(): StorageError | null {
-    return this.firstError;
-  }
-
   /**
    * Appends records to the journal as one group, and resolves once they are durable. Calls must not overlap.
    * @throws StorageError. A failed write is never retried, because after a failed fsync the next one may report success although the data
