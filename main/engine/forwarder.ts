@@ -105,7 +105,9 @@ export class Forwarder {
     const { route } = replica;
     if (route?.isLeader !== true || replica.isSuspended) return;
     if (route.via === config.self.node) for (const command of message.commands) this.batcher.enqueue(command, message.applied);
-    else if (message.origin === undefined) emit({ type: 'send', to: route.via, message: { ...message, origin: from } });
+    // A new leader would take its own commands for forgeries if they came back.
+    else if (message.origin === undefined && route.via !== from)
+      emit({ type: 'send', to: route.via, message: { ...message, origin: from } });
   }
 
   /** Sends the commands that are new or overdue. It runs after every step of the replica. Returns true if this kiosk has some to propose. */

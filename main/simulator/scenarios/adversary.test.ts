@@ -259,3 +259,16 @@ it('a kiosk remembers a retirement over a power cut, even if that was the last t
   site.run(500);
   expect(site.kiosk(2).engine!.peers.standing(3)).toBe('retired');
 });
+
+it('a follower does not relay commands back to the leader that sent them before its election', () => {
+  const site = openSite(1);
+  const leader = site.awaitLeader();
+  const follower = (leader % 3) + 1;
+  const relayed: Message[] = [];
+  site.onSent = (from, _, message) => from === follower && message.t === 'forward' && message.origin !== undefined && relayed.push(message);
+  for (const origin of [leader, 6 - leader - follower]) {
+    const message = { t: 'forward', commands: [addManager(origin)], applied: 1 } as const;
+    site.kiosk(follower).input({ type: 'message', from: site.kiosk(origin).identity, message });
+  }
+  expect(relayed).toMatchObject([{ origin: 6 - leader - follower }]);
+});
