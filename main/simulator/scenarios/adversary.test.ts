@@ -267,7 +267,7 @@ it('a follower does not relay commands back to the leader that sent them before 
   const relayed: Message[] = [];
   site.onSent = (from, _, message) => from === follower && message.t === 'forward' && message.origin !== undefined && relayed.push(message);
   for (const origin of [leader, 6 - leader - follower]) {
-    const message = { t: 'forward', commands: [addManager(origin)], applied: 1 } as const;
+    const message: Message = { t: 'forward', commands: [addManager(origin)], applied: 1 };
     site.kiosk(follower).input({ type: 'message', from: site.kiosk(origin).identity, message });
   }
   expect(relayed).toMatchObject([{ origin: 6 - leader - follower }]);
