@@ -120,12 +120,15 @@ export class Peers {
    * own sender was stolen or retired meanwhile: nothing that follows such an entry can be taken on that kiosk's word.
    */
   acceptsSnapshot(state: Tickets, from: KioskId): boolean {
-    const { applied, memberships } = this.deps.tickets();
+    const { applied, memberships, kiosksDigest } = this.deps.tickets();
     const { generation } = this.deps.replica.view(this.deps.now());
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
+    if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
     // Go by the epochs. The rest of the state may be forged, but to forge an epoch is to diverge from the others.
-    return !this.isLogCurrent || this.isInvited(from) || !state.epochs.some(({ slot, barred }) => slot > applied && barred.includes(from));
+    return (
+      !this.isLogCurrent || this.isInvitedHere(from) || !state.epochs.some(({ slot, barred }) => slot > applied && barred.includes(from))
+    );
   }
 
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
@@ -322,13 +325,13 @@ export class Peers {
   }
 
   /**
-   * Reports whether this kiosk has a reason of its own to think that a peer was readmitted: it is still replaying history, it has voted for
-   * that, or an operator says so. The peer's word is not enough, because a thief could have put a readmission into its log.
+   * Reports whether this kiosk has a reason of its own to think that a peer was readmitted: it is still replaying history, or has voted
+   * for that. The peer's word is not enough, because a thief could have put a readmission into its log.
    */
   private mayHaveBeenReadmitted(peer: Identity): boolean {
     const { replica } = this.deps;
     const readmits = ({ value }: { readonly value: Value }) => value.kind === 'configuration' && isMember(value.members, peer);
-    return !this.isLogCurrent || this.isInvitedHere(peer.node) || replica.listEntries(replica.commitIndex + 1).some(readmits);
+    return !this.isLogCurrent || replica.listEntries(replica.commitIndex + 1).some(readmits);
   }
 
   /**

@@ -316,7 +316,8 @@ export class Tickets implements State {
     return this.epochs.every(isSound) && (this.epochs.at(-1)?.kiosks ?? this.kiosksDigest) === this.kiosksDigest;
   }
 
-  private get kiosksDigest(): string {
+  /** A digest of the enrolments, thefts and members. It changes only with a new epoch. */
+  get kiosksDigest(): string {
     return digestForEpoch([this.roster.state(), this.memberships]);
   }
 

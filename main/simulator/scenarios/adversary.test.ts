@@ -1,6 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import type { CommandBody } from '../../engine';
+import { Forwarder } from '../../engine/forwarder';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { toSnapshotPage } from '../../paxos/snapshots';
@@ -271,4 +272,53 @@ it('a follower does not relay commands back to the leader that sent them before 
     site.kiosk(follower).input({ type: 'message', from: site.kiosk(origin).identity, message });
   }
   expect(relayed).toMatchObject([{ origin: 6 - leader - follower }]);
+});
+
+describe('a kiosk that has missed a retirement refuses a snapshot', () => {
+  function meetThief(initialMembers: number) {
+    const site = openSite(1, { initialMembers, kiosks: 5, snapshotEvery: 1_000 });
+    sell(site, 2);
+    site.crash(2);
+    if (initialMembers === 3) addKiosks(site, 1, [4]);
+    execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
+    site.run(500);
+    const truth = site.kiosk(1).tickets.snapshot();
+    for (const kiosk of [1, 3, 4, 5]) site.crash(kiosk);
+    site.start(2);
+    const victim = site.kiosk(2);
+    victim.isExposed = true;
+    const thief = site.kiosk(3).identity;
+    victim.input({
+      type: 'connected',
+      peer: { ...victim.member, ...thief, supports: 1, observedVote: null },
+      epochs: victim.engine!.peers.epochs,
+    });
+    return { victim, engine: victim.engine!, truth };
+  }
+
+  it('that bars its sender, even if he has asked to be added again', () => {
+    const { engine, truth } = meetThief(3);
+    const request = {
+      op: 'change',
+      change: { kind: 'add', kiosk: 3 },
+      requestId: FORGED,
+      kiosk: 3,
+      clerk: 'operator',
+      issued: 1,
+      at: 0,
+    } as const;
+    vi.spyOn(Forwarder.prototype, 'listAdditions').mockReturnValue([request]);
+    expect([3, 1].map((sender) => engine.peers.acceptsSnapshot(new Tickets(truth), sender))).toEqual([false, true]);
+  });
+
+  it('that has another kiosk without another epoch, even if the site has had no epoch yet', () => {
+    const { victim, engine } = meetThief(5);
+    const state = new Tickets(victim.tickets.snapshot());
+    expect([state.epochs, engine.peers.acceptsSnapshot(state, 3)]).toEqual([[], true]);
+    const body = { op: 'enrol', ...fakeEnrolment(99, 'own', 3) } as const;
+    state.apply(state.applied + 1, toBatch({ ...body, requestId: FORGED, kiosk: 3, clerk: 'operator', issued: state.applied, at: 0 }));
+    expect(state.roster.get(99)).toBeDefined();
+    state.epochs = [];
+    expect(engine.peers.acceptsSnapshot(state, 3)).toBe(false);
+  });
 });
