@@ -177,6 +177,35 @@ test(
   },
 );
 
+test(
+  'in slow motion a visitor crashes the leader in the middle of a sale, and the sale goes through',
+  ELECTRON_ONLY,
+  async ({ windowOf }) => {
+    const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
+    const [buyPage, logPage, leaderPage] = pages;
+    await expectTiled(pages, 1366, 768, 0.81);
+    await execute(logPage, { op: 'change', change: 'leader', kiosk: 3 });
+    await demoButton(logPage, 'Slow motion').click();
+    for (const page of pages) await expect(demoButton(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'true');
+    await checkThemes(buyPage, 'slow motion');
+    await demoButton(leaderPage, 'Crash').click();
+    await sell(buyPage, 1);
+    await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
+    await leaderPage
+      .getByRole('button', { name: 'Crash', exact: true })
+      .click()
+      .catch(() => undefined);
+    await expect(buyPage.getByTestId('majority-bar')).toContainText('2 of 3');
+    await expect(resultPanel(buyPage)).toContainText('Ticket 1');
+
+    await demoButton(logPage, 'Restart').click();
+    const restartedSwitch = demoButton(await windowOf(3), 'Slow motion');
+    await expect(restartedSwitch).toHaveAttribute('aria-pressed', 'true');
+    await restartedSwitch.click();
+    await expect(demoButton(logPage, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
+  },
+);
+
 test.describe(() => {
   test.use({ desktop: '3840x2160' });
   test('on a 4K screen the three windows fill it, in larger print', ELECTRON_ONLY, async ({ windowOf }) => {

@@ -1,4 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { SLOW_MOTION_FILE } from '../main/driver/slowMotion';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call } from './helpers/api';
@@ -135,4 +138,15 @@ test('exit in the console kills the process; a reloaded page connects to its kio
   await page.getByRole('textbox', { name: 'Command' }).fill('exit');
   await page.keyboard.press('Enter').catch(() => undefined);
   expect(await exitSignal).toBe('SIGKILL');
+});
+
+test('an installed app has no slow motion, even with the demo’s site file and switch', async ({ soloSite }) => {
+  await soloSite.editSite((site) => ({ ...site, demo: true }));
+  await writeFile(path.join(soloSite.siteFolder, SLOW_MOTION_FILE), '');
+  const { page } = await soloSite.open(1, ['--installed']);
+  await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
+  await call(page, 'setSlowMotion', 'on');
+  expect(await call(page, 'view')).toMatchObject({ isSlowMotion: false });
+  await soloSite.restart(1);
+  expect(await call(soloSite.page(1), 'view')).toMatchObject({ isSlowMotion: true });
 });

@@ -14,6 +14,7 @@ import {
   ALL_KIOSKS,
   DEMO_KIOSKS,
   demoFolder,
+  endSlowMotion,
   fetchMembers,
   findBusyPorts,
   isDemoOfOtherVersion,
@@ -191,6 +192,7 @@ The buttons at the bottom of each window lead the way:
   Buy            choose a number, then Sell; the tickets are printed to a PDF
   Show           the state and the committed log: every sale appears in every window
   Add kiosk      starts another kiosk and makes it a member
+  Slow motion    delays every message between the kiosks, so that you can crash the leader in the middle of a sale
   Unplug         cuts the kiosk off; it then sells only from its reserve, until you plug it in
   Crash          or close the window: that kills its process like a power cut; ${afterCrash}
   Restart        brings the kiosk back, and so does npm run kiosk -- 2
@@ -250,6 +252,7 @@ async function main() {
   const { site, isNew } = makeDemoSite();
   if (isNew) log(`Made the demo site in ${demoFolder()}.`);
   await assertPortsFree(site);
+  endSlowMotion();
   // Import Vite only now, because a fresh clone did not have it before the set-up.
   const devArgs = options.dev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
   const display = isHeadless ? await startDisplay({ endsWithLastWindow: true }) : null;
@@ -286,6 +289,7 @@ async function main() {
   const stopAll = () => {
     shutdown ??= (async () => {
       log('\nStopping the kiosks ...');
+      endSlowMotion();
       await stopKiosks(kiosks);
       await display?.stop();
       log('Stopped. Their data is kept; npm start opens them again.');

@@ -56,6 +56,7 @@ export class Driver {
     private readonly store: Pick<Store, 'append' | 'checkpoint' | 'appendToLedger' | 'saveSnapshot'>,
     private readonly history: Pick<History, 'flush'>,
     private readonly listener: DriverListener,
+    private readonly clock: { now(): number } = performance,
   ) {
     this.tickMs = engine.tickMs;
     this.tickTimer = this.startTickTimer();
@@ -68,7 +69,7 @@ export class Driver {
 
   /** Returns the current time in milliseconds, on the monotonic clock that the engine uses. */
   now(): number {
-    return performance.now();
+    return this.clock.now();
   }
 
   view(): EngineView {

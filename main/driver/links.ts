@@ -18,6 +18,7 @@ import { APP_VERSION } from '../version';
 import type { Driver } from './driver';
 import { HistoryExchange } from './historyExchange';
 import { KioskReports } from './kioskReports';
+import type { SlowMotion } from './slowMotion';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
@@ -40,6 +41,7 @@ export interface LinksDeps {
   readonly history: History;
   readonly engine: Engine;
   readonly driver: Driver;
+  readonly slowMotion: SlowMotion;
   /** Called when a kiosk's report has changed, or this kiosk is told that it runs twice. */
   readonly onChange: () => void;
   /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
@@ -99,6 +101,7 @@ export class Links {
       if (this.closePromise !== null) return;
       if (!isUnplugged) return this.startMesh();
       const closed = this.mesh?.close();
+      this.deps.slowMotion.dropAll();
       for (const kiosk of this.linkedPeers.keys()) this.onDisconnected(kiosk);
       await closed;
     });
@@ -107,11 +110,12 @@ export class Links {
 
   /** Redials the peers that have fallen silent. Call it after each step of the engine. */
   onStep(): void {
+    if (this.isSlowMotion) this.deps.slowMotion.setHasMajority(this.isLinkedToMajority());
     this.mesh?.redialSilentPeers((kiosk) => this.deps.engine.isSilent(kiosk));
   }
 
   private async startMesh(): Promise<void> {
-    const { self, files, engine, driver, log } = this.deps;
+    const { self, files, engine, driver, slowMotion, log } = this.deps;
     this.mesh = await Mesh.start({
       hello: this.buildHello(),
       buildDynamicHello: (to) => this.buildDynamicHello(to),
@@ -128,14 +132,19 @@ export class Links {
       keyring: files.keyring,
       peers: this.addresses.peers(),
       onConnected: (hello, address) => this.onConnected(hello, address),
-      onDisconnected: (kiosk) => this.onDisconnected(kiosk),
-      onMessage: (from, message) => this.onMessage(toIdentity(from), message),
+      onDisconnected: (kiosk) => slowMotion.receive(kiosk, () => this.onDisconnected(kiosk)),
+      onMessage: (from, message) => slowMotion.receive(from.kiosk, () => this.onMessage(toIdentity(from), message)),
       // The message might say that this kiosk has stopped selling, so log it only after that state is saved in the fence file.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
       onIncident: this.deps.onIncident,
     });
     // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
     if (this.closePromise !== null) await this.mesh.close();
+  }
+
+  /** Whether the demo's slow motion is on. */
+  get isSlowMotion(): boolean {
+    return this.deps.slowMotion.isOn;
   }
 
   get port(): number {
@@ -229,6 +238,12 @@ export class Links {
     return this.closePromise;
   }
 
+  private isLinkedToMajority(): boolean {
+    const { self, files, engine } = this.deps;
+    const members = engine.tickets.memberships.at(-1)?.members.map(({ node }) => node) ?? files.site.members;
+    return 2 * members.filter((kiosk) => kiosk === self.id || this.linkedPeers.has(kiosk)).length > members.length;
+  }
+
   private onMessage(from: Identity, message: Message): void {
     const { engine, driver } = this.deps;
     if (this.hasFailed) return;
@@ -302,6 +317,7 @@ export class Links {
 
   private async shutDown(): Promise<void> {
     clearTimeout(this.discoveryTimer);
+    this.deps.slowMotion.close();
     await Promise.all([this.mesh?.close(), this.discovery?.close()]);
   }
 
@@ -313,13 +329,15 @@ export class Links {
     const { engine } = this.deps;
     const members = engine.tickets.memberships.at(-1)?.members ?? [];
     if (members.some((member) => member.node === kiosk && member.incarnation === incarnation)) return null;
-    const linkedPeer = engine.view(performance.now()).peers.find((peer) => peer.node === kiosk);
+    const linkedPeer = this.deps.driver.view().peers.find((peer) => peer.node === kiosk);
     if (linkedPeer === undefined || linkedPeer.incarnation === incarnation || linkedPeer.heardMs > PEER_SILENCE_TIMEOUT_MS) return null;
     return { reason: 'runs-twice', message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
 
   private onConnected(hello: Hello, address: string): void {
-    const { self, files, engine, driver } = this.deps;
+    const { self, files, engine, driver, slowMotion } = this.deps;
+    // The previous link must end before this one begins.
+    slowMotion.flush(hello.kiosk);
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
     // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
@@ -348,7 +366,7 @@ export class Links {
 
   private onDisconnected(kiosk: KioskId): void {
     const now = performance.now();
-    const peer = this.deps.engine.view(now).peers.find((other) => other.node === kiosk);
+    const peer = this.deps.driver.view().peers.find((other) => other.node === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.linkedPeers.delete(kiosk);
     this.deps.driver.dispatch({ type: 'disconnected', node: kiosk });

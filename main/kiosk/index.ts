@@ -10,6 +10,7 @@ import { appError, describeError, type LocalizedMessage, localized, toEnglish } 
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Driver, type DriverListener, type KioskEffect } from '../driver/driver';
 import { Links } from '../driver/links';
+import { SlowMotion } from '../driver/slowMotion';
 import { Engine, type StopReason } from '../engine';
 import { History } from '../history/history';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
@@ -26,6 +27,7 @@ import { UnprintedSales } from '../requests/unprintedSales';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
 import { type Failure, toFailure } from '../site/load';
 import { buildRecoverySheet } from '../site/recoverySheet';
+import { isInstalled } from '../site/remedies';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
 import { type IncidentFile, Incidents, openIncidentFile } from '../status/incidents';
 import { type MetricsServer, startMetrics } from '../status/metrics';
@@ -110,6 +112,7 @@ class Kiosk implements DriverListener {
   readonly reports: Reports;
   readonly unprintedSales: UnprintedSales;
   readonly links: Links;
+  readonly slowMotion: SlowMotion;
   readonly backups: AutomaticBackups;
   readonly status: Status;
   private readonly pins: PinGuard;
@@ -164,8 +167,9 @@ class Kiosk implements DriverListener {
     );
     this.history = new History(store.archive, { slot, hash }, (error) => this.driver.fail(error));
     this.engine = new Engine(createEngineConfig(this.files, self, store, dataFolder), { ...persisted, fences });
-    this.driver = new Driver(this.engine, store, this.history, this);
-    const { files, history, engine, driver, feed } = this;
+    this.slowMotion = new SlowMotion(siteFiles.site.demo && !isInstalled() ? path.dirname(options.sitePath) : null);
+    this.driver = new Driver(this.engine, store, this.history, this, this.slowMotion);
+    const { files, history, engine, driver, slowMotion, feed } = this;
     this.backups = new AutomaticBackups({
       siteFile: options.sitePath,
       kiosk: self.id,
@@ -177,7 +181,7 @@ class Kiosk implements DriverListener {
       onChange: () => feed.scheduleUpdate(),
       log,
     });
-    const now = () => driver.now();
+    const now = () => performance.now();
     const incidents = new Incidents({
       self: self.id,
       file: incidentFile,
@@ -200,6 +204,7 @@ class Kiosk implements DriverListener {
       history,
       engine,
       driver,
+      slowMotion,
       log,
       // Publish at once, so that a printer fault shows promptly. This is cheap, because reports rarely change.
       onChange: () => {
@@ -301,6 +306,10 @@ class Kiosk implements DriverListener {
     void this.runPeriodicTasks();
     this.status.onOpen();
     try {
+      this.slowMotion.open(() => {
+        driver.dispatch({ type: 'activity' });
+        this.feed.scheduleUrgentUpdate();
+      });
       await this.links.open();
       this.endpoint = await startEndpoint(this.dataFolder, this.service);
     } catch (error) {

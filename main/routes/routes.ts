@@ -414,6 +414,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     setCable: route(['kiosks'], z.enum(['in', 'out']), async (cable) => {
       if (mode === 'demo') await kiosk.setUnplugged(cable === 'out');
     }),
+    /** In the demo, switches slow motion on or off for all kiosks. */
+    setSlowMotion: route(['kiosks'], z.enum(['on', 'off']), (state) => kiosk.slowMotion.setOn(state === 'on')),
     /** In the demo, starts another kiosk by writing a line to stdout, which scripts/start.mjs reads and acts on. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
       if (mode === 'demo') process.stdout.write(`start ${id}\n`);

@@ -176,6 +176,7 @@ export class Status {
       reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
       backup: this.deps.backups.state,
       isUnplugged: links.isUnplugged,
+      isSlowMotion: links.isSlowMotion,
     };
   }
 

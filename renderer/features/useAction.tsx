@@ -43,8 +43,9 @@ function isDelayedAction(id: string): boolean {
  * the text tells the clerk to ask at another kiosk.
  */
 export function getCheckingText(): string {
-  const role = getCached('view')?.role;
-  return role === 'removed' || role === 'faulty' ? messages.actions.askElsewhere : messages.actions.checkingText;
+  const view = getCached('view');
+  if (view?.role === 'removed' || view?.role === 'faulty') return messages.actions.askElsewhere;
+  return view?.isSlowMotion ? messages.demo.slowMotion.waiting : messages.actions.checkingText;
 }
 
 function useDelayedActions(): readonly ActionView[] {

@@ -8,6 +8,7 @@ import { toast } from '../features/Toast';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
+import { SlowMotionSwitch } from './SlowMotionSwitch';
 import type { Screen } from './screens';
 
 /** The screens that demonstrate the basic commands: buy, show and add_kiosk. */
@@ -45,6 +46,7 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
           onClick={() => (step.screen === screen ? toast(demo.how[step.screen]) : onNavigate(step.screen))}
         />
       ))}
+      {windowMode() === 'demo' && <SlowMotionSwitch isOn={view.isSlowMotion} />}
       {windowMode() === 'demo' && (
         <Step
           icon={view.isUnplugged ? Plug : Unplug}
@@ -76,7 +78,14 @@ interface StepProps {
 
 function Step({ icon: Icon, name, hint, current = false, onClick }: StepProps) {
   return (
-    <button type="button" aria-current={current && 'step'} disabled={onClick === undefined} onClick={onClick}>
+    <button
+      type="button"
+      title={hint}
+      aria-label={`${name} ${hint}`}
+      aria-current={current && 'step'}
+      disabled={onClick === undefined}
+      onClick={onClick}
+    >
       <strong>
         <Icon />
         {name}

@@ -84,7 +84,7 @@ function ResultContent(props: ResultPanelProps) {
     case 'cancelling': {
       const hints = {
         selling: offline ? messages.reserve.saving : messages.result.sellingHint,
-        checking: offline ? messages.reserve.checking : messages.result.checkingText,
+        checking: offline ? messages.reserve.checking : view.isSlowMotion ? messages.demo.slowMotion.waiting : messages.result.checkingText,
         cancelling: messages.result.cancellingText,
       };
       return (

@@ -57,6 +57,11 @@ export function makeDemoSite() {
   return { site, isNew: !existed };
 }
 
+/** Switches slow motion off. The switch is a file, as in main/driver/slowMotion.ts. */
+export function endSlowMotion() {
+  rmSync(path.join(demoFolder(), 'slow-motion'), { force: true });
+}
+
 /** Reports whether another version has written a data folder of the demo site, so that this version would refuse it. */
 export function isDemoOfOtherVersion() {
   return ALL_KIOSKS.some((id) => {

@@ -129,6 +129,8 @@ export interface KioskView {
   readonly backup: BackupState;
   /** True while the demo simulates an unplugged network cable. */
   readonly isUnplugged: boolean;
+  /** True while the demo delays the messages between its kiosks. */
+  readonly isSlowMotion: boolean;
   /** The state of this kiosk's own reserve, or null if it has never asked for a reserve or worked offline. */
   readonly reserve: LocalReserveView | null;
 }

@@ -81,6 +81,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   printRecoverySheet: { roles: 'clerks', validArgument: { approval } },
   backUpNow: { roles: 'kiosks', validArgument: undefined },
   setCable: { roles: 'kiosks', validArgument: 'out' },
+  setSlowMotion: { roles: 'kiosks', validArgument: 'on' },
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };
 

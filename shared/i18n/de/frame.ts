@@ -185,6 +185,12 @@ export const demo: Catalogue['demo'] = {
   crash: { name: 'Absturz', hint: 'simulieren' },
   unplug: { name: 'Trennen', hint: 'vom Netz' },
   plugIn: { name: 'Verbinden', hint: 'mit dem Netz' },
+  slowMotion: {
+    name: 'Zeitlupe',
+    on: 'ist an',
+    off: 'ist aus',
+    waiting: 'In Zeitlupe brauchen die Kioske einige Sekunden, um sich zu einigen.',
+  },
   how: {
     sell: 'Oben die Anzahl wählen, dann auf „Verkaufen“ tippen.',
     log: 'Oben steht der aktuelle Stand, darunter das Protokoll.',

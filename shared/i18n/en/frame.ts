@@ -173,6 +173,7 @@ export const demo = {
   crash: { name: 'Crash', hint: 'close window' },
   unplug: { name: 'Unplug', hint: 'the network' },
   plugIn: { name: 'Plug in', hint: 'the network' },
+  slowMotion: { name: 'Slow motion', on: 'is on', off: 'is off', waiting: 'Slow motion is on, so the kiosks take a few seconds to agree.' },
   how: {
     sell: 'Choose a quantity above, then press Sell.',
     log: 'The state is at the top, the committed log below it.',

@@ -1,0 +1,87 @@
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
+import { SLOW_MOTION_DELAY_MS, SLOW_MOTION_FILE } from '../driver/slowMotion';
+
+/** A sale at a follower takes four messages: Forward, Accept, Accepted and Commit. Timers may fire a little early. */
+const SLOW_SALE_MS = 3.9 * SLOW_MOTION_DELAY_MS;
+const PATIENT = { timeoutMs: 60_000 };
+
+async function openSite({ isDemo }: { isDemo: boolean }) {
+  const site = await LiveSite.create();
+  if (isDemo) await site.editSite((file) => ({ ...file, demo: true }));
+  await site.startSelling();
+  const file = path.join(site.siteFolder, SLOW_MOTION_FILE);
+  const setSlowMotion = (isOn: boolean) => (isOn ? writeFile(file, '') : rm(file));
+  /** Sells a ticket at the first attempt, and returns how long that took. */
+  const timeSale = async (kiosk: number) => {
+    const startedAt = performance.now();
+    expect(await site.buy(kiosk, site.newId(), PATIENT)).toMatchObject({ ok: true });
+    return performance.now() - startedAt;
+  };
+  const [leader, ...followers] = await site.orderByRole('leader');
+  const startedAt = new Date().toISOString();
+  const listWarnings = () =>
+    [1, 2, 3, 4].flatMap((kiosk) => site.stderr(kiosk).split('\n')).filter((line) => line > startedAt && /warning|offline/.test(line));
+  return { site, listWarnings, setSlowMotion, timeSale, leader, followers };
+}
+
+async function readJournal(site: LiveSite, kiosk: number): Promise<string> {
+  const folder = site.dataFolder(kiosk);
+  const segments = (await readdir(folder)).filter((name) => name.startsWith('journal-'));
+  return (await Promise.all(segments.map((name) => readFile(path.join(folder, name), 'utf8')))).join('');
+}
+
+it('slows every kiosk of a demo site, also one that joins, without an election or a warning', async () => {
+  const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openSite({ isDemo: true });
+  const { ballot } = await site.status(leader);
+  await setSlowMotion(true);
+  for (const ms of await Promise.all(followers.map(timeSale))) expect(ms).toBeGreaterThan(SLOW_SALE_MS - SLOW_MOTION_DELAY_MS);
+  await site.start(4);
+  expect(await site.changeMembership(leader, 'add', 4)).toMatchObject({ ok: true });
+  await site.expectStatus(4, { role: 'follower', leader });
+  expect(await timeSale(4)).toBeGreaterThan(SLOW_SALE_MS);
+
+  const interruptedSale = timeSale(followers[0]);
+  await setSlowMotion(false);
+  expect(await interruptedSale).toBeLessThan(SLOW_SALE_MS);
+  await site.checkLogs([1, 2, 3, 4]);
+  for (const kiosk of THREE_KIOSKS) expect(await site.status(kiosk)).toMatchObject({ ballot });
+  expect(listWarnings()).toEqual([]);
+});
+
+it('lets the next leader finish a sale whose Accept was on the wire when the leader crashed', async () => {
+  const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openSite({ isDemo: true });
+  await setSlowMotion(true);
+  await timeSale(leader);
+  const { sold } = await site.firstEvent(leader);
+  const { ballot } = await site.status(leader);
+  void site.buy(leader, 'rescued', PATIENT);
+  // The leader sends its Accept before its own write is done.
+  await expect.poll(() => readJournal(site, leader)).toContain('rescued');
+  await site.kill(leader);
+  for (const kiosk of followers) expect(await readJournal(site, kiosk)).not.toContain('rescued');
+
+  // Nobody repeats the first request, so only a promise can bring it to the new leader. The second one waits through the election.
+  await timeSale(followers[1]);
+  expect(await site.firstEvent(followers[1])).toMatchObject({ sold: sold + 2 });
+  expect(Number.parseInt((await site.status(followers[1])).ballot, 10)).toBe(Number.parseInt(ballot, 10) + 1);
+
+  await site.start(leader);
+  await site.expectStatus(leader, { leader: expect.toBeOneOf(followers) });
+  expect(await timeSale(leader)).toBeGreaterThan(SLOW_SALE_MS);
+  expect(listWarnings()).toEqual([]);
+
+  // Without a majority there is nothing to watch, and the refusal comes as soon as the links are known to be closed.
+  await site.killKiosks(followers);
+  const startedAt = performance.now();
+  expect(await site.buy(leader, site.newId(), PATIENT)).toMatchObject({ ok: false });
+  expect(performance.now() - startedAt).toBeLessThan(SLOW_SALE_MS);
+});
+
+it('ignores the switch on a site that is not the demo', async () => {
+  const { setSlowMotion, timeSale, followers } = await openSite({ isDemo: false });
+  await setSlowMotion(true);
+  for (const kiosk of followers) expect(await timeSale(kiosk)).toBeLessThan(2 * SLOW_MOTION_DELAY_MS);
+});
