@@ -83,7 +83,8 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   const folder = options.dataPath ?? dataFolder(site.site, id);
   let store: Store | null = null;
   try {
-    store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin }, log);
+    const joinsLater = !site.members.includes(id);
+    store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
     await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
     const [fences, backOffFile, incidentFile] = await Promise.all([

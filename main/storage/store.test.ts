@@ -482,6 +482,8 @@ describe('a data folder', () => {
       expect(store.notes.join()).toMatch(/were sold on this machine before/);
       expect(store.isRejoining).toBe(true);
     }
+    const newcomer = await reopen({ folder: tempPath('new-4'), kiosk: 4, joinsLater: true });
+    expect(newcomer).toMatchObject({ notes: [], isRejoining: true });
     expect((await reopen({ uid: 'uid00001' })).isRejoining).toBe(false);
   });
 

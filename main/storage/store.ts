@@ -48,6 +48,8 @@ const ARCHIVE_PAGE_BYTES = 512 * 1024;
 export interface StoreOptions extends JournalOwner, MarkOptions {
   /** If true, the data are quarantined and the kiosk begins a new incarnation, as `--rejoin` requests. */
   readonly rejoin?: boolean;
+  /** True for a kiosk that is not an initial member. It always starts with an empty folder, and joins the others. */
+  readonly joinsLater?: boolean;
 }
 
 interface StoreFiles {
@@ -309,7 +311,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
   const snapshots = new SnapshotFolder(folder);
   if (reader.header === null) {
     const hasLostSales = await hasSalesMarker(options, options.uid);
-    if (hasLostSales)
+    if (hasLostSales && !options.joinsLater)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
     return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || hasLostSales });
   }
