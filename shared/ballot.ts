@@ -45,6 +45,12 @@ export function isSameBallot(a: Ballot, b: Ballot): boolean {
   return compareBallots(a, b) === 0;
 }
 
+/** Returns the kiosk that owns a formatted ballot. Returns null for round 0, in which the founders open the site without a leader. */
+export function findBallotLeader(ballot: string): KioskId | null {
+  const [round, , node] = ballot.split('.').map(Number);
+  return round === 0 ? null : (node ?? null);
+}
+
 /** Formats a ballot for display as round.priority.node, for example 7.0.2. */
 export function formatBallot(ballot: Ballot): string {
   return `${ballot.round}.${ballot.priority}.${ballot.node}`;

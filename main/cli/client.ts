@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { KioskId } from '../../shared/ballot';
 import { Client } from '../client/client';
+import { createLineScheduler } from '../client/lineOrder';
 import { locateKiosk, type Result } from '../site/load';
 import { isInstalled, toolCommand } from '../site/remedies';
 import { CommandError, printError, UsageError } from './command';
@@ -20,8 +21,8 @@ interface Options extends PathOptions {
 export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
-      'Sends a command to a running kiosk. Without a command it reads commands, one per line, and does not wait for an answer ' +
-        'before it sends the next. End with Ctrl-D.',
+      'Sends a command to a running kiosk. Without a command it reads commands, one per line, and runs them in order; ' +
+        'at a terminal, exit and cancel act at once. With --json it does not wait for an answer before it sends the next. End with Ctrl-D.',
     )
     .argument('<kiosk_id>', "the kiosk's number")
     .argument('[command...]', 'one of the commands below')
@@ -52,11 +53,12 @@ async function runClient(kiosk: KioskId, line: string | null, options: Options):
     json: options.json === true,
     dataFolder: await findDataFolder(kiosk, options),
     startCommand: formatStartCommand(kiosk, options),
+    formatPeerStartCommand: (peer) => formatStartCommand(peer, options.site === undefined ? {} : { site: options.site }),
     output: process.stdout,
     printProgress: printError,
   });
   try {
-    if (line === null) await runPrompt(client, kiosk);
+    if (line === null) await runPrompt(client, kiosk, options.json === true);
     else await client.run(1, line);
   } finally {
     // An open connection would keep the process from ending.
@@ -79,15 +81,17 @@ function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string
 }
 
 /** Reads commands from standard input until it ends. Resolves when every command has received its response. */
-async function runPrompt(client: Client, kiosk: number): Promise<void> {
+async function runPrompt(client: Client, kiosk: number, json: boolean): Promise<void> {
   const interactive = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: interactive, prompt: `kiosk ${kiosk}> ` });
   const inFlight = new Set<Promise<void>>();
-  let lineNumber = 0;
+  const schedule = createLineScheduler({ json, isTerminal: interactive });
+  let lineCount = 0;
   if (interactive) lines.prompt();
   for await (const text of lines) {
-    lineNumber += 1;
-    const pendingCommand = client.run(lineNumber, text).finally(() => {
+    lineCount += 1;
+    const lineNumber = lineCount;
+    const pendingCommand = schedule(text, () => client.run(lineNumber, text)).finally(() => {
       inFlight.delete(pendingCommand);
       if (interactive) lines.prompt();
     });

@@ -77,8 +77,9 @@ describe('a single command', () => {
       stderr: '',
       stdout: [
         'match: 99999 of 100000 left | members 1 2 3, leader 2, applied 2, confirmed',
-        '1  1.0.2  founding  members 1 2 3, event match (100000)',
-        '2  1.0.2  kiosk 1   buy 1 match -> sale 2.1, ticket 1 (r2)',
+        'slot  ballot  origin    entry',
+        '1     1.0.2   founding  members 1 2 3, event match (100000)',
+        '2     1.0.2   kiosk 1   buy 1 match -> sale 2.1, ticket 1 (r2)',
         '',
       ].join('\n'),
     });
@@ -171,7 +172,9 @@ describe('a single command', () => {
       }),
     );
     const textRun = await run('add_kiosk', '4', '--id', 'c');
-    expect(textRun.stderr).toBe('kiosk 4: contacting 0 %\nkiosk 4: catching up 80 %\nkiosk 4: voting 50 %\n');
+    expect(textRun.stderr).toBe(
+      'kiosk 4: waiting for it to answer; if it is not running, start it with: npm run kiosk -- 4\nkiosk 4: catching up 80 %\nkiosk 4: voting 50 %\n',
+    );
     expect(textRun.stdout).toBe('kiosk 4: done, members 1 2 3 4, in force from slot 21 (c)\n');
     const jsonRun = await run('--json', 'add_kiosk', '4', '--id', 'c');
     expect(parseResponses(jsonRun)).toMatchObject([
@@ -305,6 +308,22 @@ describe('a prompt', () => {
     expect(result.stdout.split('\n')).toHaveLength(4);
   });
 
+  it('runs piped commands in order, so that `show` includes the sale before it', async () => {
+    let applied = 1;
+    await serve(
+      new FakeService(async (request) => {
+        if (request.op === 'show') return showResponse(request, applied);
+        // A sale takes longer than a read.
+        await new Promise(setImmediate);
+        applied += 1;
+        return soldResponse(request);
+      }),
+    );
+    const client = startClient();
+    client.type('buy 1\nshow');
+    expect((await client.finish()).stdout).toMatch(/^sold ticket 1 .*\nmatch: 99999 of 100000 left/);
+  });
+
   it('takes thousands of lines', async () => {
     const count = 3_000;
     const service = await serve(createHealthyService());
@@ -335,7 +354,7 @@ describe('show as text', () => {
     stdout
       .trim()
       .split('\n')
-      .slice(1)
+      .slice(2)
       .map((line) => Number(line.split(' ')[0]));
   const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => from + index);
 
@@ -404,8 +423,8 @@ describe('show as text', () => {
     expect(service.requests.length).toBe(40);
     const lines = stdout.trim().split('\n');
     const first = lines.findIndex((line) => line.startsWith('match: '));
-    expect(lines.slice(first + 1, first + 5_001).map((line) => Number(line.split(' ')[0]))).toEqual(range(1, 5_000));
-    expect(lines).toHaveLength(5_021);
+    expect(lines.slice(first + 2, first + 5_002).map((line) => Number(line.split(' ')[0]))).toEqual(range(1, 5_000));
+    expect(lines).toHaveLength(5_022);
   });
 
   it('reports if the kiosk ends in the middle', async () => {
@@ -415,7 +434,7 @@ describe('show as text', () => {
     });
     const result = await run('show');
     expect(result.status).toBe(3);
-    expect(result.stdout.trim().split('\n')).toHaveLength(252);
+    expect(result.stdout.trim().split('\n')).toHaveLength(253);
     expect(result.stdout).toMatch(/\nshow: unreachable: the kiosk ended before it answered\n$/);
   });
 });

@@ -4,6 +4,7 @@ import type { Writable } from 'node:stream';
 import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/api/commandLine';
 import { isMutating, type Request } from '../../shared/api/requests';
 import { getExitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
+import type { KioskId } from '../../shared/ballot';
 import { changesState } from '../../shared/commands';
 import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
@@ -12,7 +13,7 @@ import { SerialQueue } from '../serialQueue';
 import { type Result, toFailure } from '../site/load';
 import { findEndpoint } from './address';
 import { Connection, createClientRefusal } from './connection';
-import { formatLogEntry, formatProgress, formatResponse } from './format';
+import { formatProgress, formatResponse, LogTable } from './format';
 import { collectShowResponse, startShow } from './show';
 
 const CLIENT_ID_BYTES = 6;
@@ -24,6 +25,8 @@ export interface ClientOptions {
   readonly dataFolder: Result<string>;
   /** The command that starts the kiosk. It is suggested to the user if the kiosk is not running. */
   readonly startCommand: string;
+  /** Returns the command that starts another kiosk of the site. It is suggested while `add_kiosk` waits for that kiosk. */
+  readonly formatPeerStartCommand?: (kiosk: KioskId) => string;
   readonly output: Writable;
   readonly printProgress: (text: string) => void;
 }
@@ -159,9 +162,10 @@ export class Client {
     if (!show.ok) return this.printResponse(line, show);
     const failure = await this.outputQueue.run(async () => {
       await this.write(formatResponse({ ...show.firstResponse, log: [] }, connection.currency));
+      const table = new LogTable(show.firstResponse.state.applied, connection.currency);
       for await (const page of show.pages) {
         if (!page.ok) return page;
-        if (page.log.length > 0) await this.write(page.log.map((entry) => formatLogEntry(entry, connection.currency)).join('\n'));
+        if (page.log.length > 0) await this.write([...table.formatRows(page.log)].join('\n'));
       }
       return null;
     });
@@ -170,7 +174,7 @@ export class Client {
 
   private printProgress(line: number, progress: ProgressResponse): void {
     if (this.options.json) void this.print(formatJson(line, progress));
-    else this.options.printProgress(formatProgress(progress));
+    else this.options.printProgress(formatProgress(progress, this.options.formatPeerStartCommand?.(progress.kiosk)));
   }
 
   private printResponse(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {

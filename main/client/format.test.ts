@@ -5,7 +5,7 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import { show } from '../../shared/commands/show';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { makeBuyResult } from '../../shared/testing/sale';
-import { formatLogEntry, formatResponse } from './format';
+import { formatLogEntry, formatResponse, LogTable } from './format';
 import { STATUS } from './testing/service';
 
 const eventFields = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
@@ -52,10 +52,26 @@ describe('show', () => {
   it('has exactly this text', () => {
     const text = [
       'match: 96 of 100 left | members 1 2 3, leader 2, applied 2, confirmed',
-      '1  1.0.2  founding  members 1 2 3, event match (100)',
-      '2  1.0.2  kiosk 1   buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)',
+      'slot  ballot  origin    entry',
+      '1     1.0.2   founding  members 1 2 3, event match (100)',
+      '2     1.0.2   kiosk 1   buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)',
     ];
     expect(formatResponse(SHOW, 'USD')).toBe(text.join('\n'));
+  });
+
+  it('names the leader wherever the ballot changes, also between two pages, and keeps its columns in line', () => {
+    const table = new LogTable(10_001, 'USD');
+    const noOp = (slot: number, ballot: string): LogEntryView => ({ slot, ballot, kind: 'no-op', commands: [] });
+    const pages = [[], [noOp(9_998, '1.0.2'), noOp(9_999, '10.0.3')], [noOp(10_000, '11.0.3')], [noOp(10_001, '11.0.3')]];
+    expect(pages.flatMap((page) => [...table.formatRows(page)])).toEqual([
+      'slot   ballot  origin    entry',
+      '9998   1.0.2   no-op',
+      '-      10.0.3  leader    kiosk 3 proposed the entries that follow',
+      '9999   10.0.3  no-op',
+      '-      11.0.3  leader    kiosk 3 proposed the entries that follow',
+      '10000  11.0.3  no-op',
+      '10001  11.0.3  no-op',
+    ]);
   });
 
   it('says if the state is unconfirmed, and how old it is', () => {

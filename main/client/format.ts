@@ -1,5 +1,6 @@
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { ProgressResponse, Response, ShowResponse } from '../../shared/api/responses';
+import { findBallotLeader } from '../../shared/ballot';
 import { findDefinition, findLoggedDefinition } from '../../shared/commands';
 import { show } from '../../shared/commands/show';
 import { formatReserve } from '../../shared/i18n/reserveText';
@@ -15,10 +16,12 @@ export function formatResponse(response: Response, currency: string): string {
   return findDefinition(response.op).formatResponse(response as never, currency);
 }
 
-const PROGRESS_LABELS = { contacting: 'contacting', catching_up: 'catching up', voting: 'voting' } as const;
+const PROGRESS_LABELS = { catching_up: 'catching up', voting: 'voting' } as const;
 
-export function formatProgress(progress: ProgressResponse): string {
-  return `kiosk ${progress.kiosk}: ${PROGRESS_LABELS[progress.progress]} ${progress.percent} %`;
+/** Formats a step of a membership change. `startCommand` is the command that starts the kiosk in question, if it is known. */
+export function formatProgress({ kiosk, progress, percent }: ProgressResponse, startCommand?: string): string {
+  if (progress !== 'contacting') return `kiosk ${kiosk}: ${PROGRESS_LABELS[progress]} ${percent} %`;
+  return `kiosk ${kiosk}: waiting for it to answer; if it is not running, start it${startCommand === undefined ? '' : ` with: ${startCommand}`}`;
 }
 
 /** Yields the lines of `show`: the state, then one line per hold, reserve, alarm and log entry. */
@@ -30,30 +33,61 @@ function* formatShow(response: ShowResponse, currency: string): Generator<string
     for (const { id, n, for: person } of lostHolds) yield `lost  ${id}  ${n} of ${event} for ${person}: it lapsed while a clock was wrong`;
   for (const reserve of response.state.reserves ?? []) yield formatReserve(reserve);
   for (const alarm of response.state.alarms ?? []) yield `alarm: ${alarm}`;
-  for (const entry of response.log) yield formatLogEntry(entry, currency);
+  yield* new LogTable(response.state.applied, currency).formatRows(response.log);
 }
 
-/** Formats a log entry as one line of `show`. */
+/** The log as `show` prints it: a head, a row for each entry, and a row that names the leader wherever the ballot changes. */
+export class LogTable {
+  /** The ballot of the last entry so far. */
+  private ballot: string | null = null;
+
+  constructor(
+    private readonly lastSlot: number,
+    private readonly currency: string,
+  ) {}
+
+  /** Yields the lines for the next entries. */
+  *formatRows(entries: readonly LogEntryView[]): Generator<string> {
+    for (const entry of entries) {
+      const { slot, ballot } = entry;
+      const leader = findBallotLeader(ballot);
+      if (this.ballot === null) yield this.formatRow('slot', 'ballot', `${'origin'.padEnd(ORIGIN_WIDTH)}  entry`);
+      else if (ballot !== this.ballot && leader !== null)
+        yield this.formatRow('-', ballot, `${'leader'.padEnd(ORIGIN_WIDTH)}  kiosk ${leader} proposed the entries that follow`);
+      this.ballot = ballot;
+      yield this.formatRow(String(slot), ballot, describeEntry(entry, this.currency));
+    }
+  }
+
+  private formatRow(slot: string, ballot: string, rest: string): string {
+    return `${slot.padEnd(Math.max('slot'.length, String(this.lastSlot).length))}  ${ballot.padEnd('ballot'.length)}  ${rest}`;
+  }
+}
+
+/** Formats a single log entry, with the columns of `show`. */
 export function formatLogEntry(entry: LogEntryView, currency: string): string {
-  const prefix = `${entry.slot}  ${entry.ballot}`;
+  return `${entry.slot}  ${entry.ballot}  ${describeEntry(entry, currency)}`;
+}
+
+function describeEntry(entry: LogEntryView, currency: string): string {
   const commands = entry.commands.map((command, index) => formatCommand(command, currency, index === 0 ? ORIGIN_WIDTH : 0)).join('; ');
   const members = (entry.members ?? []).join(' ');
   switch (entry.kind) {
     case 'founding': {
       const events = (entry.events ?? []).map(({ id, capacity }) => `${id} (${capacity})`).join(', ');
-      return `${prefix}  ${'founding'.padEnd(ORIGIN_WIDTH)}  members ${members}, event${entry.events?.length === 1 ? '' : 's'} ${events}`;
+      return `${'founding'.padEnd(ORIGIN_WIDTH)}  members ${members}, event${entry.events?.length === 1 ? '' : 's'} ${events}`;
     }
     case 'no-op':
-      return `${prefix}  no-op`;
+      return 'no-op';
     case 'configuration':
-      return `${prefix}  ${commands}, members ${members}${entry.inForce === undefined ? '' : `, in force from slot ${entry.inForce}`}`;
+      return `${commands}, members ${members}${entry.inForce === undefined ? '' : `, in force from slot ${entry.inForce}`}`;
     case 'batch':
-      return `${prefix}  ${commands || `${'time'.padEnd(ORIGIN_WIDTH)}  sales or a hold ended, or a wrong time was corrected`}`;
+      return commands || `${'time'.padEnd(ORIGIN_WIDTH)}  sales or a hold ended, or a wrong time was corrected`;
     case 'version':
-      return `${prefix}  version   commands of version ${entry.version ?? '?'} may follow`;
+      return `version   commands of version ${entry.version ?? '?'} may follow`;
     case 'recovery': {
       const heldBackText = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
-      return `${prefix}  recovery  generation ${entry.generation ?? '?'} begins, members ${members}${heldBackText}`;
+      return `recovery  generation ${entry.generation ?? '?'} begins, members ${members}${heldBackText}`;
     }
   }
 }

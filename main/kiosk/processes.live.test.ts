@@ -27,9 +27,11 @@ describe('three headless kiosks', () => {
     const retryRun = await site.runClient(3, ['buy', '2', 'match/adult', '--id', 'mine']);
     expect(retryRun.responses[0]).toEqual(buyRun.responses[0]);
     expect(await site.runJsonCommand(1, 'buy 3 --id mine')).toMatchObject({ ok: false, reason: 'id_reused', requestId: 'mine' });
-    const [stateLine, bootstrapLine, ...entries] = (await site.runTextCommand(1, 'show')).trim().split('\n');
+    const [stateLine, head, bootstrapLine, leaderLine, ...entries] = (await site.runTextCommand(1, 'show')).trim().split('\n');
     expect(stateLine).toMatch(/^match: \d+ of 100 left \| members 1 2 3, leader [123], applied \d+, confirmed$/);
-    expect(bootstrapLine).toBe('1  0.0.1  founding  members 1 2 3, event match (100)');
+    expect(head).toBe('slot  ballot  origin    entry');
+    expect(bootstrapLine).toBe('1     0.0.1   founding  members 1 2 3, event match (100)');
+    expect(leaderLine).toMatch(/^- +\d+\.0\.(\d) +leader +kiosk \1 proposed the entries that follow$/);
     expect(entries.join('\n')).toMatch(/kiosk 2 {3}buy 2 match -> sale \d+\.1, tickets \d+-\d+ \(mine\)/);
     expect(await site.runJsonCommand(3, 'status')).toMatchObject({
       ok: true,
@@ -54,6 +56,7 @@ describe('three headless kiosks', () => {
     expect(timedOutRun.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
     expect((await site.runClient(2, ['buy', '1'])).status).toBe(0);
     await site.start(4);
+    expect(site.stderr(4)).not.toContain('sold on this machine before');
     const addRun = await site.runClient(1, ['add_kiosk', '4']);
     expect(addRun.status).toBe(0);
     expect(addRun.responses.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 4, members: [1, 2, 3, 4] });

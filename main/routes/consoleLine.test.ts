@@ -61,19 +61,19 @@ describe('a console line', () => {
   });
 
   it('shows the same part of the log as the client, and says what it leaves out of a long one', async () => {
-    expect(await outputLines('show', 40)).toHaveLength(41);
+    expect(await outputLines('show', 40)).toHaveLength(42);
     expect((await outputLines('show', 40)).at(-1)).toMatch(/^40 /);
     const newestLines = await outputLines('show');
-    expect(newestLines).toHaveLength(SHOW_ENTRIES_MAX + 2);
-    expect(newestLines[1]).toMatch(/^15001 /);
+    expect(newestLines).toHaveLength(SHOW_ENTRIES_MAX + 3);
+    expect(newestLines[2]).toMatch(/^15001 /);
     expect(newestLines.at(-1)).toBe('(the newest 10000 slots; for earlier ones: show --from 1)');
     expect((await outputLines('show --from 1')).at(-1)).toBe('(more: show --from 10001)');
     expect((await outputLines('show --from 24000')).at(-1)).toMatch(/^25000 /);
     // Entries that were not requested, or that this kiosk never had, are not reported as omitted.
-    expect((await outputLines('show --last 3')).slice(1)).toEqual(
+    expect((await outputLines('show --last 3')).slice(2)).toEqual(
       [24_998, 24_999, 25_000].map((slot) => expect.stringMatching(`^${slot} `)),
     );
-    expect((await outputLines('show --from 5 --last 2')).slice(1)).toHaveLength(2);
+    expect((await outputLines('show --from 5 --last 2')).slice(2)).toHaveLength(2);
     expect((await outputLines('show', LAST_APPLIED_SLOT, 20_000)).at(-1)).toMatch(/^25000 /);
   });
 });
