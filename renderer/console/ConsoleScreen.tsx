@@ -10,6 +10,7 @@ import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
 import { Output } from './Output';
 import type { ConsoleState } from './useConsole';
+import { getWaitingText } from './waitingText';
 
 /** The read-only commands that have a shortcut button. */
 const SHORTCUTS = ['status', 'shifts', 'help'];
@@ -71,7 +72,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
           <div key={entry.key} className="console-entry">
             <p className="console-line">&gt; {entry.line}</p>
             <pre className={entry.ok ? '' : 'console-refused'}>
-              <Output text={entry.text ?? messages.commandConsole.running} timeZone={view.site.timeZone} />
+              <Output text={entry.text ?? getWaitingText(entry.line, view)} timeZone={view.site.timeZone} />
             </pre>
           </div>
         ))}
