@@ -16,6 +16,8 @@ export const KIOSK_NAME_LENGTH_MAX = 80;
 
 /** The clerk of a demo site. `float` is the starting cash in the drawer, in cents. */
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '3859', float: 10_000 };
+/** The start of the ids of the requests that create the demo's clerk and open its shifts. */
+export const DEMO_REQUEST_PREFIX = 'demo-';
 
 /** The format of site, event and category ids. These ids are also used as file names. */
 export const NAME_ID_PATTERN = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;

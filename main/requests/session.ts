@@ -7,7 +7,7 @@ import type { Approval, SessionView, SignInResult } from '../../shared/api/sessi
 import type { KioskId } from '../../shared/ballot';
 import { type Command, findDefinition } from '../../shared/commands';
 import type { RequiredPermission } from '../../shared/commands/definition';
-import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
+import { DEMO_CLERK, DEMO_REQUEST_PREFIX, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
 import { type ShiftView, toShiftHeader } from '../../shared/domain/shifts';
 import { AppError, appError, type MessageFields, messageFields } from '../../shared/i18n/messages';
@@ -219,13 +219,13 @@ export class ClerkSession {
       const response = await runAsOperator({
         op: 'clerk',
         action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },
-        id: 'demo-clerk',
+        id: `${DEMO_REQUEST_PREFIX}clerk`,
       });
       if (!response.ok) return isFinal(response);
     }
     if (this.findShift(id) === null) {
       // The id is the same for an attempt that has timed out and its retry, even after a restart.
-      const requestId = `demo-shift-${kiosk}-${engine.tickets.shifts.closedCount}`;
+      const requestId = `${DEMO_REQUEST_PREFIX}shift-${kiosk}-${engine.tickets.shifts.closedCount}`;
       const response = await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id, id: requestId });
       if (!response.ok) return isFinal(response);
     }

@@ -1,6 +1,7 @@
-import { List, Printer } from 'lucide-react';
+import { Crown, List, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import { findBallotLeader } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import { describeCommand, describePrintRun, describeResult, eventName, type SiteContext } from '../features/commandText';
 import { isConflictNote } from '../features/notes';
@@ -103,6 +104,34 @@ export function PrintRunRow({ from, to, entries, site, onDetails }: PrintRunRowP
         <Button className="log-button" icon={List} aria-label={`${slotCount}: ${from}–${to}`} onClick={() => onDetails(entries)}>
           {slotCount}
         </Button>
+      </span>
+    </>
+  );
+}
+
+/** The row before the first entry of a ballot. */
+export function LeaderRow({ ballot }: { ballot: string }) {
+  return (
+    <>
+      <Crown aria-hidden="true" />
+      {messages.log.newBallot(findBallotLeader(ballot)!, ballot)}
+    </>
+  );
+}
+
+/** A row that collapses the demo's housekeeping, so that sales and leaders stand out. Its button shows the individual commands. */
+export function HousekeepingRow({ from, to, entries, onDetails }: Pick<PrintRunRowProps, 'from' | 'to' | 'entries' | 'onDetails'>) {
+  const slots = from === to ? String(to) : `${from}–${to}`;
+  return (
+    <>
+      <span className="log-slot numeric">{slots}</span>
+      <span className="log-routine quiet">{messages.log.housekeeping}</span>
+      <span className="log-actions flex-row">
+        {entries.length > to - from && (
+          <Button className="log-button" icon={List} aria-label={`${messages.log.open}: ${slots}`} onClick={() => onDetails(entries)}>
+            {messages.log.open}
+          </Button>
+        )}
       </span>
     </>
   );

@@ -3,7 +3,7 @@ import { ArrowDownToLine, ArrowUpToLine, ChevronRight, CircleAlert, CircleCheck 
 import { type CSSProperties, type FormEvent, useRef, useState, useSyncExternalStore } from 'react';
 import type { LogEntryView } from '../../shared/api/log';
 import type { KioskView } from '../../shared/api/service';
-import type { Slot } from '../../shared/ballot';
+import { findBallotLeader, type Slot } from '../../shared/ballot';
 import type { EventState } from '../../shared/domain/events';
 import { isMember } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
@@ -17,8 +17,18 @@ import { ErrorText, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { LogDetails, LogRow, PrintRunRow } from './LogRow';
-import { createFilteredRows, createFoldedRows, findAnchor, findLogSection, listNeededSlots, NO_OPS, type RowSlots } from './rows';
+import { HousekeepingRow, LeaderRow, LogDetails, LogRow, PrintRunRow } from './LogRow';
+import {
+  addLeaderRows,
+  createFilteredRows,
+  createFoldedRows,
+  findAnchor,
+  findLogSection,
+  HOUSEKEEPING,
+  listNeededSlots,
+  NO_OPS,
+  type RowSlots,
+} from './rows';
 import type { Freshness } from './useFreshness';
 import { LOG_KINDS, toKindFilter, useLogFilter } from './useLogFilter';
 import { type LogLayout, useLogPages } from './useLogPages';
@@ -50,15 +60,20 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
   const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCH_COUNT);
   const [details, setDetails] = useState<readonly LogEntryView[] | null>(null);
-  const [logLayout, setLogLayout] = useState<LogLayout>({ firstSlot: 1, folds: [] });
+  const [logLayout, setLogLayout] = useState<LogLayout>({ firstSlot: 1, folds: [], ballots: [] });
   const section = findLogSection(logLayout.firstSlot, view.applied, anchor);
   const search = useLogFilter(filter, view.applied, logLayout.firstSlot, matchLimit, targetSlot ?? view.applied);
   const matches = filter === null ? null : (search.scan?.matches ?? []);
-  const rows = matches === null ? createFoldedRows(section, logLayout.folds) : createFilteredRows(matches);
+  // A candidate has a ballot too, but the kiosk sells only once it has won.
+  const isLeaderShown = anchor === null && view.connection === 'selling' && findBallotLeader(view.ballot) === view.leader;
+  const rows =
+    matches === null
+      ? addLeaderRows(createFoldedRows(section, logLayout.folds), section, logLayout.ballots, isLeaderShown ? view.ballot : null)
+      : createFilteredRows(matches);
   const { count } = rows;
   const site = { ...view.site, events: view.events, clerks: view.session.clerks };
 
-  const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 40 : 68));
+  const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 24 : 68));
   const virtualizer = useVirtualizer({
     count,
     getScrollElement: () => list.current,
@@ -77,7 +92,7 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
   const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(rows.getRowSlots(index)));
-  const pages = useLogPages(neededSlots, logLayout, setLogLayout);
+  const pages = useLogPages(neededSlots, logLayout, setLogLayout, view.session.demo);
   const lastRow = items.at(-1)?.index ?? 0;
   const isAtNewest = missingSlot === null && anchor === null && scrollTop === 0;
   const isAtOldest =
@@ -97,8 +112,8 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     const previous = lastRender.current;
     lastRender.current = { filter, rows };
     if (list.current === null || previous.filter !== filter || offset < rowPx / 2) return;
-    const row = Math.floor(offset / rowPx);
-    const rowShift = rows.findRowOfSlot(previous.rows.getRowSlots(row).to) - row;
+    const { to } = previous.rows.getRowSlots(Math.floor(offset / rowPx));
+    const rowShift = rows.findRowOfSlot(to) - previous.rows.findRowOfSlot(to);
     if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
   });
 
@@ -122,10 +137,12 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     list.current?.scrollTo({ top: 0 });
   };
   const renderRow = (slots: RowSlots) => {
-    const { from, to, group } = slots;
+    const { from, to, group, newBallot } = slots;
+    if (newBallot !== undefined) return <LeaderRow ballot={newBallot} />;
     if (group === undefined) return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} />;
     if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
     const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
+    if (group === HOUSEKEEPING) return <HousekeepingRow from={from} to={to} entries={entries} onDetails={setDetails} />;
     return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} />;
   };
   const failure = pages.error ?? search.error;
@@ -168,17 +185,19 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
         </div>
         <ScrollRegion ref={list} className="log-list scroll" aria-label={messages.log.title}>
           <ol className="log-rows" style={{ height: virtualizer.getTotalSize() }}>
-            {items.map(({ index, start }) => (
-              <li
-                key={rows.getRowSlots(index).to}
-                className="log-row"
-                aria-posinset={index + 1}
-                aria-setsize={count}
-                style={{ height: rowPx, transform: `translateY(${start}px)` }}
-              >
-                {renderRow(rows.getRowSlots(index))}
-              </li>
-            ))}
+            {items
+              .map(({ index, start }) => ({ index, start, slots: rows.getRowSlots(index) }))
+              .map(({ index, start, slots }) => (
+                <li
+                  key={`${slots.to} ${slots.newBallot}`}
+                  className={slots.newBallot === undefined ? 'log-row' : 'log-leader flex-row'}
+                  aria-posinset={index + 1}
+                  aria-setsize={count}
+                  style={{ height: rowPx, transform: `translateY(${start}px)` }}
+                >
+                  {renderRow(slots)}
+                </li>
+              ))}
           </ol>
         </ScrollRegion>
         {filter !== null && search.searching && (

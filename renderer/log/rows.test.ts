@@ -1,23 +1,33 @@
 import { describe, expect, it } from 'vitest';
 import type { LoggedCommand } from '../../shared/api/log';
 import {
+  addBallotRuns,
   addFolds,
+  addLeaderRows,
   createFilteredRows,
   createFoldedRows,
+  type Folds,
   findAnchor,
   findLogSection,
+  HOUSEKEEPING,
   listNeededSlots,
   NO_OPS,
   SECTION_ROWS_MAX,
 } from './rows';
 
-const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, kind: 'no-op', commands: [] }) as const);
+const ballot = '1.0.1';
+const noOps = (...slots: number[]) => slots.map((slot) => ({ slot, ballot, kind: 'no-op', commands: [] }) as const);
 
 it('joins no-ops from pages that come in any order, also twice', () => {
-  const pages = [noOps(7, 8), [...noOps(2), { slot: 3, kind: 'batch', commands: [] } as const, ...noOps(4)], noOps(5, 6), noOps(7, 8)];
-  expect(pages.reduce(addFolds, [])).toEqual([
-    { from: 4, to: 8, group: NO_OPS },
-    { from: 2, to: 2, group: NO_OPS },
+  const pages = [
+    noOps(7, 8),
+    [...noOps(2), { slot: 3, ballot, kind: 'batch', commands: [] } as const, ...noOps(4)],
+    noOps(5, 6),
+    noOps(7, 8),
+  ];
+  expect(pages.reduce<Folds>((folds, page) => addFolds(folds, page, false), [])).toEqual([
+    { from: 4, to: 8, ballot, group: NO_OPS },
+    { from: 2, to: 2, ballot, group: NO_OPS },
   ]);
 });
 
@@ -25,8 +35,13 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
   const print = { op: 'print', sale: '1.1', kiosk: 1, clerk: 'ann', result: { ok: true, copies: [0] } };
   const confirm = { ...print, op: 'confirm' };
   const listRows = (...batches: object[][]) => {
-    const entries = batches.map((commands, index) => ({ slot: index + 1, kind: 'batch' as const, commands: commands as LoggedCommand[] }));
-    const rows = createFoldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries));
+    const entries = batches.map((commands, index) => ({
+      slot: index + 1,
+      ballot,
+      kind: 'batch' as const,
+      commands: commands as LoggedCommand[],
+    }));
+    const rows = createFoldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries, false));
     return Array.from({ length: rows.count }, (_, row) => listNeededSlots(rows.getRowSlots(row)));
   };
   expect(listRows([print], [print, print], [confirm])).toEqual([[1, 2, 3]]);
@@ -44,11 +59,58 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
 });
 
 it('puts every slot of a section into exactly one row', () => {
-  const rows = createFoldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
+  const rows = createFoldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15), false));
   const ranges = Array.from({ length: rows.count }, (_, row) => rows.getRowSlots(row));
   expect(ranges.map(({ from, to }) => `${from}-${to}`)).toEqual(['10-11', '9-9', '8-8', '5-7', '4-4', '2-3']);
   expect([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map(rows.findRowOfSlot)).toEqual([0, 0, 1, 2, 3, 3, 3, 4, 5, 5]);
   expect(createFoldedRows({ newest: 0, oldest: 1 }, []).count).toBe(0);
+});
+
+it('folds what the demo’s kiosks do by themselves, even a single slot, and nothing that a person did', () => {
+  const findGroups = (command: object, isDemo: boolean) => {
+    const commands = [{ requestId: 'w1-a', result: { ok: true, sales: [], notes: [] }, ...command }] as unknown as LoggedCommand[];
+    const folds = addFolds([], [{ slot: 1, ballot, kind: 'batch', commands }], isDemo);
+    return createFoldedRows({ newest: 1, oldest: 1 }, folds).getRowSlots(0).group;
+  };
+  for (const command of [
+    { op: 'lend' },
+    { op: 'settle' },
+    { op: 'clerk', requestId: 'demo-clerk' },
+    { op: 'shift', requestId: 'demo-shift-1-0' },
+  ])
+    expect([findGroups(command, true), findGroups(command, false)]).toEqual([HOUSEKEEPING, undefined]);
+  for (const command of [
+    { op: 'shift' },
+    { op: 'settle', result: { ok: true, sales: [{}], notes: [] } },
+    { op: 'buy', requestId: 'demo-1' },
+  ])
+    expect(findGroups(command, true)).toBeUndefined();
+});
+
+describe('the rows of leaders', () => {
+  /** Lists the rows of a log of no-ops with these ballots. A ballot is null if its page is not loaded. */
+  function listRows(ballots: readonly (string | null)[], currentBallot: string | null): string[] {
+    const entries = ballots.flatMap((ballot, index) => (ballot === null ? [] : [{ ...noOps(index + 1)[0]!, ballot }]));
+    const section = { newest: ballots.length, oldest: 1 };
+    const rows = addLeaderRows(createFoldedRows(section, addFolds([], entries, false)), section, addBallotRuns([], entries), currentBallot);
+    const list = Array.from({ length: rows.count }, (_, row) => rows.getRowSlots(row));
+    for (let slot = 1; slot <= ballots.length; slot += 1)
+      expect(rows.findRowOfSlot(slot)).toBe(list.findIndex(({ from, to, newBallot }) => !newBallot && from <= slot && slot <= to));
+    return list.map(({ from, to, newBallot }) => newBallot ?? `${from}-${to}`);
+  }
+
+  it('stand before the first slot of each ballot, and split a fold', () => {
+    expect(listRows(['0.0.1', '1.0.3', '1.0.3', '2.0.2', '2.0.2'], '2.0.2')).toEqual(['4-5', '2.0.2', '2-3', '1.0.3', '1-1']);
+  });
+
+  it('include a leader that has committed nothing yet', () => {
+    expect(listRows(['1.0.3'], '2.0.2')).toEqual(['2.0.2', '1-1']);
+    expect(listRows(['1.0.3'], null)).toEqual(['1-1']);
+  });
+
+  it('are left out where the place of the change is not known', () => {
+    expect(listRows(['1.0.3', null, '2.0.2', null], '3.0.1')).toEqual(['4-4', '3-3', '2-2', '1-1']);
+  });
 });
 
 it('finds the next older match of a filter', () => {

@@ -1,7 +1,8 @@
 // Decides which slots of the log the list shows, and which of them share a row.
 
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import type { Slot } from '../../shared/ballot';
+import { findBallotLeader, type Slot } from '../../shared/ballot';
+import { DEMO_REQUEST_PREFIX } from '../../shared/constants';
 import type { SlotRange } from './useLogFilter';
 
 /** Browsers limit a scrolling area to 2^25 px, so a long log is shown in sections of this many rows. */
@@ -31,10 +32,17 @@ export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: S
 }
 
 export const NO_OPS = 'no-ops';
+/** The group of what the demo's kiosks do by themselves: taking and returning reserves, and signing in the demo clerk. */
+export const HOUSEKEEPING = 'housekeeping';
 
-/** A range of consecutive slots that is collapsed into one row. */
-interface Fold extends SlotRange {
-  /** Identifies what the slots have in common. It is `NO_OPS` for no-ops. For print entries, it combines the sale, kiosk and clerk. */
+/** A range of consecutive slots that have the same ballot. */
+export interface BallotRun extends SlotRange {
+  readonly ballot: string;
+}
+
+/** A range of consecutive slots that is collapsed into one row. It never spans a change of the ballot. */
+interface Fold extends BallotRun {
+  /** Identifies what the slots have in common: `NO_OPS`, `HOUSEKEEPING` or, for print entries, the sale, kiosk and clerk. */
   readonly group: string;
 }
 
@@ -44,7 +52,7 @@ interface Fold extends SlotRange {
  */
 export type Folds = readonly Fold[];
 
-type FoldableEntry = Pick<LogEntryView, 'slot' | 'kind' | 'commands'>;
+type FoldableEntry = Pick<LogEntryView, 'slot' | 'ballot' | 'kind' | 'commands'>;
 
 /**
  * Returns the grouping key for a command that prints or confirms original tickets. Returns null for any other command, so that refusals,
@@ -57,36 +65,59 @@ function findPrintGroup(command: LoggedCommand): string | null {
   return isRoutine ? `${command.sale} ${command.kiosk} ${command.clerk}` : null;
 }
 
-function findGroup({ kind, commands }: FoldableEntry): string | null {
+function isHousekeeping(command: LoggedCommand): boolean {
+  if (!command.result.ok) return false;
+  if (command.op === 'settle') return command.result.sales.length === 0 && command.result.notes.length === 0;
+  return command.op === 'lend' || ((command.op === 'clerk' || command.op === 'shift') && command.requestId.startsWith(DEMO_REQUEST_PREFIX));
+}
+
+function findGroup({ kind, commands }: FoldableEntry, isDemo: boolean): string | null {
   if (kind === 'no-op') return NO_OPS;
+  if (isDemo && commands.length > 0 && commands.every(isHousekeeping)) return HOUSEKEEPING;
   const [group = null, ...others] = commands.map(findPrintGroup);
   return others.every((other) => other === group) ? group : null;
 }
 
-/** Returns `folds` with the no-ops and routine prints from `entries` added. Adjacent ranges with the same group are merged. */
-export function addFolds(folds: Folds, entries: readonly FoldableEntry[]): Folds {
+/** Returns `folds` with the no-ops and routine prints from `entries` added, and in the demo also its housekeeping. */
+export function addFolds(folds: Folds, entries: readonly FoldableEntry[], isDemo: boolean): Folds {
   const newFolds = entries.flatMap((entry) => {
-    const group = findGroup(entry);
-    return group === null ? [] : [{ from: entry.slot, to: entry.slot, group }];
+    const group = findGroup(entry, isDemo);
+    return group === null ? [] : [{ from: entry.slot, to: entry.slot, ballot: entry.ballot, group }];
   });
-  const merged: { from: Slot; to: Slot; group: string }[] = [];
-  for (const { from, to, group } of [...folds, ...newFolds].sort((a, b) => b.to - a.to)) {
+  return mergeRanges([...folds, ...newFolds]);
+}
+
+/** Returns `runs` with the ballots of `entries` added, newest first. */
+export function addBallotRuns(runs: readonly BallotRun[], entries: readonly Pick<LogEntryView, 'slot' | 'ballot'>[]): readonly BallotRun[] {
+  return mergeRanges([...runs, ...entries.map(({ slot, ballot }) => ({ from: slot, to: slot, ballot }))]);
+}
+
+/** Merges adjacent ranges that have the same ballot and group, and returns the result newest first. */
+function mergeRanges<Range extends BallotRun & Partial<Fold>>(ranges: readonly Range[]): readonly Range[] {
+  const merged: Range[] = [];
+  for (const range of ranges.toSorted((a, b) => b.to - a.to)) {
     const previous = merged.at(-1);
-    if (previous?.group === group && to >= previous.from - 1) previous.from = Math.min(previous.from, from);
-    else merged.push({ from, to, group });
+    if (previous?.ballot === range.ballot && previous.group === range.group && range.to >= previous.from - 1)
+      merged[merged.length - 1] = { ...previous, from: Math.min(previous.from, range.from) };
+    else merged.push(range);
   }
   return merged;
 }
 
 /**
- * Returns the slots that must be loaded to show a row. A collapsed row of prints needs all of its slots. Other rows need only the newest.
+ * Returns the slots that must be loaded to show a row. A collapsed row needs all of its slots, unless they are no-ops.
  */
 export function listNeededSlots({ from, to, group = NO_OPS }: RowSlots): readonly Slot[] {
   return group === NO_OPS ? [to] : Array.from({ length: to - from + 1 }, (_, index) => from + index);
 }
 
-/** The range of slots that one row shows. `group` is set only if the row collapses several slots. */
-export type RowSlots = SlotRange & Partial<Fold>;
+/** The range of slots that one row shows. */
+export interface RowSlots extends SlotRange {
+  /** Set if the row collapses its slots. */
+  readonly group?: string;
+  /** Set if the row announces this ballot's leader. It shows no slot then, and its range is the last slot before the change. */
+  readonly newBallot?: string;
+}
 
 /** A mapping between log slots and the rows of a list, newest first. */
 export interface Rows {
@@ -100,7 +131,7 @@ export interface Rows {
 export function createFoldedRows({ newest, oldest }: LogSection, folds: Folds): Rows {
   const visibleFolds = folds
     .map(({ from, to, group }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest), group }))
-    .filter(({ from, to }) => from < to);
+    .filter(({ from, to, group }) => from < to || (from === to && group === HOUSEKEEPING));
   const findRowOfSlot = (slot: Slot) =>
     visibleFolds.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
   const getRowSlots = (row: number) => {
@@ -112,6 +143,27 @@ export function createFoldedRows({ newest, oldest }: LogSection, folds: Folds): 
     return { from: slot, to: slot };
   };
   return { count: findRowOfSlot(oldest) + 1, getRowSlots, findRowOfSlot };
+}
+
+/**
+ * Adds a row to a section's rows wherever the ballot changes. A slot's ballot is that of the proposal that this kiosk holds. Another kiosk
+ * may hold the same value from a later leader, and so have the row in another place.
+ * @param currentBallot the ballot of the kiosk that leads now, or null. It gets a row even before it has committed anything
+ */
+export function addLeaderRows(rows: Rows, { newest, oldest }: LogSection, runs: readonly BallotRun[], currentBallot: string | null): Rows {
+  const leaderRows = runs
+    .flatMap(({ to, ballot }, index) => {
+      const next = index === 0 ? { from: newest + 1, ballot: currentBallot ?? ballot } : runs[index - 1]!;
+      const isChange = next.from === to + 1 && next.ballot !== ballot && findBallotLeader(next.ballot) !== null;
+      return isChange && to >= oldest && to <= newest ? [{ from: to, to, newBallot: next.ballot }] : [];
+    })
+    .map((slots, index) => ({ slots, row: rows.findRowOfSlot(slots.to) + index }));
+  return {
+    count: rows.count + leaderRows.length,
+    getRowSlots: (row) =>
+      leaderRows.find((other) => other.row === row)?.slots ?? rows.getRowSlots(row - leaderRows.filter((other) => other.row < row).length),
+    findRowOfSlot: (slot) => rows.findRowOfSlot(slot) + leaderRows.filter(({ slots }) => slots.to >= slot).length,
+  };
 }
 
 /** Returns one row per slot. `slots` must be in descending order. */

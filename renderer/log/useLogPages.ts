@@ -2,7 +2,7 @@ import { queryOptions, replaceEqualDeep, useQueries } from '@tanstack/react-quer
 import type { Slot } from '../../shared/ballot';
 import { queryClient, routeQuery } from '../api/queries';
 import { useEffect } from '../ui/effects';
-import { addFolds, type Folds } from './rows';
+import { addBallotRuns, addFolds, type BallotRun, type Folds } from './rows';
 
 /** Log entries per page, about two screenfuls. Pages are small because a busy site fetches the newest page on every update. */
 const PAGE_SIZE = 25;
@@ -12,13 +12,13 @@ const PAGE_CACHE_MS = 10_000;
 export interface LogLayout {
   readonly firstSlot: Slot;
   readonly folds: Folds;
+  readonly ballots: readonly BallotRun[];
 }
 
 /**
- * Loads the pages of the committed log that contain `slots`. As pages arrive, it calls `setLayout` with the log's first slot and the ranges
- * to collapse.
+ * Loads the pages of the committed log that contain `slots`. As pages arrive, it calls `setLayout` with what they say about the layout.
  */
-export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout: (layout: LogLayout) => void) {
+export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout: (layout: LogLayout) => void, isDemo: boolean) {
   const pageStarts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE_SIZE)));
   const results = useQueries({
     queries: [...pageStarts].map((from) =>
@@ -34,7 +34,8 @@ export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout
   const error = results.find(({ isError }) => isError)?.error ?? null;
   const nextLayout = replaceEqualDeep(layout, {
     firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? layout.firstSlot,
-    folds: addFolds(layout.folds, entries),
+    folds: addFolds(layout.folds, entries, isDemo),
+    ballots: addBallotRuns(layout.ballots, entries),
   });
   useEffect(() => {
     setLayout(nextLayout);
