@@ -92,6 +92,10 @@ test(
     const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
     await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
     await expect(activity).toContainText('Kiosk 2 leads');
+    // The log opens on the story. It names the new leader at once, and folds the reserves and shifts.
+    await expect(logPage.locator('.log-leader').first()).toHaveText(/^Kiosk 2 leads, in ballot \d+\.0\.2$/);
+    await expect(logPage.locator('.log-rows')).toContainText('housekeeping');
+    await expect(logPage.locator('.log-rows')).not.toContainText(/Take a reserve|Shift opened|Clerk demo/);
     const animation = new Animation();
     await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
@@ -150,6 +154,8 @@ test(
     }
     await expectTiled(windows, 1366, 768, 0.81);
     await expect(restartedPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
+    await expect(restartedPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
+    await checkThemes(restartedPage, 'the log in a half window');
     const fifthPage = windows[4]!;
     await sell(fifthPage, 1);
     await expect(resultPanel(fifthPage)).toContainText('Ticket 4');
@@ -168,10 +174,19 @@ test(
     await demoButton(buyPage, 'Crash').click();
     await expect(dialog).toContainText('it will be plugged in again');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
-    // The window of an unplugged kiosk can also restart crashed kiosks, and the toast that appears must not cover the demo's buttons.
+    // Only a kiosk that has crashed can be started, whichever side of the pulled cable a window is on.
+    await demoButton(buyPage, 'Add kiosk').click();
+    await fifthPage.evaluate(() => void window.kiosk.call('execute', { op: 'exit' }));
+    for (const page of [buyPage, kiosksPage]) {
+      await expect(page.getByRole('button', { name: 'Start kiosk 5' })).toBeVisible();
+      await expect(page.getByRole('button', { name: /^Start kiosk/ })).toHaveCount(1);
+    }
+    // The toast must not cover the demo's buttons.
     await demoButton(buyPage, 'Restart').click();
+    await expect(buyPage.getByTestId('toast')).toHaveText('Starting kiosk 5.');
     const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
     expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
+    await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
     await demoButton(buyPage, 'Plug in').click();
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d.]+ reported/ })).toBeVisible();
   },

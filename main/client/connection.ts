@@ -6,6 +6,7 @@ import { CHANGE_TIMEOUT_MS, DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/comm
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { tryParseJson } from '../json';
 import { withTimeout } from '../timeout';
+import { findEndpoint } from './address';
 import { type EndpointReply, LineReader } from './protocol';
 
 /** The maximum size of a response, in bytes. Even `show` with 10,000 full log entries stays far below this limit. */
@@ -20,6 +21,15 @@ interface PendingRequest {
   readonly request: Request;
   readonly resolve: (response: Response) => void;
   readonly onProgress: (progress: ProgressResponse) => void;
+}
+
+/** Reports whether a kiosk of this machine runs in the data folder. */
+export async function isKioskRunning(dataFolder: string): Promise<boolean> {
+  const connection = await findEndpoint(dataFolder)
+    .then(Connection.open)
+    .catch(() => null);
+  connection?.close();
+  return connection !== null;
 }
 
 /** A client's connection to a kiosk's local socket. Requests may overlap. Each gets exactly one response, even if the kiosk dies. */

@@ -23,7 +23,8 @@ import { toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
-import { isOnlyMember } from '../../shared/readiness/members';
+import { isMember, isOnlyMember } from '../../shared/readiness/members';
+import { isKioskRunning } from '../client/connection';
 import type { RunningKiosk } from '../kiosk';
 import { findCalendars } from '../operator/findCalendars';
 import {
@@ -41,6 +42,7 @@ import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { findLedgers } from '../requests/handlers/reserves';
+import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
 import { withTimeout } from '../timeout';
 import { runConsoleLine } from './consoleLine';
@@ -416,6 +418,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     }),
     /** In the demo, switches slow motion on or off for all kiosks. */
     setSlowMotion: route(['kiosks'], z.enum(['on', 'off']), (state) => kiosk.slowMotion.setOn(state === 'on')),
+    /** In the demo, returns the members that are not running. The links can't tell them from those that are only unplugged. */
+    stoppedKiosks: route(['kiosks'], noArgument, async () => {
+      if (mode !== 'demo') return [];
+      const { kiosks, site } = service.view();
+      const ids = kiosks.filter((other) => isMember(other) && !other.isConnected).map(({ id }) => id);
+      const areRunning = await Promise.all(ids.map((id) => isKioskRunning(dataFolder(site.id, id))));
+      return ids.filter((_, index) => !areRunning[index]);
+    }),
     /** In the demo, starts another kiosk by writing a line to stdout, which scripts/start.mjs reads and acts on. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
       if (mode === 'demo') process.stdout.write(`start ${id}\n`);

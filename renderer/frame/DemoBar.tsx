@@ -1,10 +1,10 @@
 import { CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
 import { type MouseEventHandler, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { isMember } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { toast } from '../features/Toast';
+import { useStoppedKiosks } from '../features/useStoppedKiosks';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -27,12 +27,10 @@ export function getInitialScreen(kiosk: number): Screen {
 export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen: Screen; onNavigate: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const { demo } = messages;
-  // This window can't tell a crashed kiosk from an unplugged one, so it asks the demo launcher (`npm start`) to restart every unreachable
-  // kiosk. The launcher skips those that are still running.
-  const unreachableKiosks = view.kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.isConnected);
+  const stoppedKiosks = useStoppedKiosks(view);
   const restart = () => {
-    for (const { id } of unreachableKiosks) notify('startKiosk', id);
-    toast(demo.restarting);
+    for (const id of stoppedKiosks) notify('startKiosk', id);
+    toast(demo.starting(stoppedKiosks.join(', '), stoppedKiosks.length));
   };
   return (
     <aside className="demo-bar strip not-printed" aria-label={demo.title}>
@@ -55,7 +53,7 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
         />
       )}
       <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />
-      {windowMode() === 'demo' && <Step icon={RotateCw} {...demo.restart} onClick={unreachableKiosks.length > 0 ? restart : undefined} />}
+      {windowMode() === 'demo' && <Step icon={RotateCw} {...demo.restart} onClick={stoppedKiosks.length > 0 ? restart : undefined} />}
       {confirmingCrash && (
         <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setConfirmingCrash(false)}>
           <p>{demo.crashText}</p>

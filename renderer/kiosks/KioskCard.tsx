@@ -5,7 +5,6 @@ import { SECOND_MS } from '../../shared/constants';
 import { isFailure } from '../../shared/domain/faults';
 import { isMember, isOnline } from '../../shared/readiness/members';
 import { notify } from '../api/call';
-import { windowMode } from '../api/queries';
 import { toast } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -17,6 +16,8 @@ interface KioskCardProps {
   readonly successor: number | null;
   /** True for a former member that is not connected. */
   readonly isRetired: boolean;
+  /** True if the kiosk is not running, and the demo can start it. */
+  readonly canStart: boolean;
   /** True while the membership can't be changed. */
   readonly isBlocked: boolean;
   /** True at a kiosk that was removed. It can change nothing but itself. */
@@ -68,16 +69,20 @@ export function KioskCard(props: KioskCardProps) {
   );
 }
 
-function MainAction({ kiosk: { id, membership, isLeader, isConnected, stolen }, isRetired, isBlocked, onChange }: KioskCardProps) {
+function MainAction({
+  kiosk: { id, membership, isLeader, isConnected, stolen },
+  isRetired,
+  canStart,
+  isBlocked,
+  onChange,
+}: KioskCardProps) {
   const onAdd = () => {
     if (!isConnected) notify('startKiosk', id);
     onChange({ op: 'add_kiosk', kiosk: id });
   };
-  // Ask the demo launcher (`npm start`) to start the kiosk. The kiosk may in fact be running already, because this window can't tell an
-  // unplugged kiosk from a crashed one.
   const onStart = () => {
     notify('startKiosk', id);
-    toast(messages.demo.starting(id));
+    toast(messages.demo.starting(String(id), 1));
   };
   const onReadmit = () => onChange({ op: 'change', change: 'readmit', kiosk: id });
   const onLead = () => onChange({ op: 'change', change: 'leader', kiosk: id });
@@ -97,7 +102,7 @@ function MainAction({ kiosk: { id, membership, isLeader, isConnected, stolen }, 
   switch (membership) {
     case 'member':
     case 'joining':
-      if (windowMode() === 'demo' && !isConnected)
+      if (canStart)
         return (
           <Button kind="primary" aria-label={messages.kiosks.startLabel(id)} onClick={onStart}>
             {messages.kiosks.start}

@@ -6,6 +6,7 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { useRoute } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
 import { findName } from '../features/orderText';
+import { useStoppedKiosks } from '../features/useStoppedKiosks';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
@@ -33,6 +34,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
   const siteActions = <SiteActions view={view} onFlowChange={onFlowChange} onReady={onReady} />;
   const blockedReason = findBlockedReason(view, change);
   const isRetired = useIsRetired();
+  const stoppedKiosks = useStoppedKiosks(view);
   return (
     <div className="page kiosks">
       <div className="kiosks-head flex-row">
@@ -59,6 +61,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
                 kiosk={kiosk}
                 successor={findSuccessor(view, kiosk)?.id ?? null}
                 isRetired={isRetired(kiosk)}
+                canStart={stoppedKiosks.includes(kiosk.id)}
                 isBlocked={blockedReason !== null}
                 isReadOnly={view.role === 'removed'}
                 onChange={change.run}

@@ -82,6 +82,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   backUpNow: { roles: 'kiosks', validArgument: undefined },
   setCable: { roles: 'kiosks', validArgument: 'out' },
   setSlowMotion: { roles: 'kiosks', validArgument: 'on' },
+  stoppedKiosks: { roles: 'kiosks', validArgument: undefined },
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };
 

@@ -201,8 +201,7 @@ export const demo: Catalogue['demo'] = {
     'Das beendet den Kiosk wie ein Stromausfall, genau wie das Schließen des Fensters. Kein Verkauf geht verloren, und die anderen verkaufen weiter, solange sie die Mehrheit haben.',
   crashUnplugged: 'Nach dem Neustart ist dieser Kiosk wieder mit dem Netz verbunden.',
   restart: { name: 'Neustart', hint: 'nach Absturz' },
-  restarting: 'Abgestürzte Kioske starten neu. Ist einer nur getrennt, verbinden Sie ihn in seinem Fenster.',
-  starting: (id) => `Kiosk ${id} startet. Ist er nur getrennt, verbinden Sie ihn in seinem Fenster.`,
+  starting: (ids, n) => (n === 1 ? `Kiosk ${ids} startet.` : `Die Kioske ${ids} starten.`),
 };
 
 export const menu: Catalogue['menu'] = {

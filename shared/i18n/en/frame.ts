@@ -184,8 +184,7 @@ export const demo = {
     'This kills the kiosk like a power cut. Closing its window does the same. No sale is lost, and the others keep selling as long as they have a majority.',
   crashUnplugged: 'When you restart this kiosk, it will be plugged in again.',
   restart: { name: 'Restart', hint: 'after a crash' },
-  restarting: 'Any kiosk that has crashed is starting. If one is only unplugged, tap “Plug in” in its window.',
-  starting: (id: number) => `Starting kiosk ${id}. If it is only unplugged, tap “Plug in” in its window.`,
+  starting: (ids: string, n: number) => `Starting ${n === 1 ? 'kiosk' : 'kiosks'} ${ids}.`,
 };
 
 export const menu = {
