@@ -161,6 +161,17 @@ function createScriptedDriver(effects: readonly Effect[], store: Partial<typeof 
   return { engine, events, faults };
 }
 
+it('reports no slow links or processors in slow motion, but every other fault', () => {
+  const faults = ['link', 'processor', 'disk', 'silent'].map((kind) => ({ kiosk: 2, kind }));
+  const engine = { tickMs: TICK_MS, view: () => ({ faults }) } as unknown as Engine;
+  const slowMotion = { isOn: false, now: () => 0 };
+  vi.useFakeTimers({ toFake: ['setInterval'] });
+  const slowDriver = new Driver(engine, STORE, HISTORY, {} as DriverListener, slowMotion);
+  expect(slowDriver.view().faults).toEqual(faults);
+  slowMotion.isOn = true;
+  expect(slowDriver.view().faults).toEqual(faults.slice(2));
+});
+
 describe('a driver', () => {
   const failDiskFull = () => Promise.reject(new Error('disk full'));
   const snapshot = { slot: 1, hash: '', parts: [] };

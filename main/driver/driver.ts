@@ -8,6 +8,7 @@ import { type Effect, type Engine, type EngineView, type Event, type Outcome, TI
 import type { History } from '../history/history';
 import type { Message } from '../log/messages';
 import { type Store, writeFences } from '../storage';
+import type { SlowMotion } from './slowMotion';
 
 /** The default timeout of `confirm`. If there is no leader, the engine gives up sooner, after `NO_MAJORITY_MS`. */
 const CONFIRM_TIMEOUT_MS = 5_000;
@@ -56,7 +57,7 @@ export class Driver {
     private readonly store: Pick<Store, 'append' | 'checkpoint' | 'appendToLedger' | 'saveSnapshot'>,
     private readonly history: Pick<History, 'flush'>,
     private readonly listener: DriverListener,
-    private readonly clock: { now(): number } = performance,
+    private readonly slowMotion?: Pick<SlowMotion, 'now' | 'isOn'>,
   ) {
     this.tickMs = engine.tickMs;
     this.tickTimer = this.startTickTimer();
@@ -69,11 +70,13 @@ export class Driver {
 
   /** Returns the current time in milliseconds, on the monotonic clock that the engine uses. */
   now(): number {
-    return this.clock.now();
+    return (this.slowMotion ?? performance).now();
   }
 
   view(): EngineView {
-    return this.engine.view(this.now());
+    const view = this.engine.view(this.now());
+    // In slow motion the engine can't measure speed, and would remember a slow moment from before it for ten minutes.
+    return this.slowMotion?.isOn ? { ...view, faults: view.faults.filter(({ kind }) => kind !== 'link' && kind !== 'processor') } : view;
   }
 
   /** Gives a client's command to the engine, and resolves with its outcome. Never rejects. */

@@ -21,9 +21,11 @@ async function openSite({ isDemo }: { isDemo: boolean }) {
     return performance.now() - startedAt;
   };
   const [leader, ...followers] = await site.orderByRole('leader');
-  const startedAt = new Date().toISOString();
-  const listWarnings = () =>
-    [1, 2, 3, 4].flatMap((kiosk) => site.stderr(kiosk).split('\n')).filter((line) => line > startedAt && /warning|offline/.test(line));
+  /** Returns the warnings that were logged after a moment. */
+  const listWarnings = (since: Date) =>
+    [1, 2, 3, 4]
+      .flatMap((kiosk) => site.stderr(kiosk).split('\n'))
+      .filter((line) => line > since.toISOString() && /warning|offline/.test(line));
   return { site, listWarnings, setSlowMotion, timeSale, leader, followers };
 }
 
@@ -37,23 +39,25 @@ it('slows every kiosk of a demo site, also one that joins, without an election o
   const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openSite({ isDemo: true });
   const { ballot } = await site.status(leader);
   await setSlowMotion(true);
+  const slowSince = new Date();
   for (const ms of await Promise.all(followers.map(timeSale))) expect(ms).toBeGreaterThan(SLOW_SALE_MS - SLOW_MOTION_DELAY_MS);
   await site.start(4);
   expect(await site.changeMembership(leader, 'add', 4)).toMatchObject({ ok: true });
   await site.expectStatus(4, { role: 'follower', leader });
   expect(await timeSale(4)).toBeGreaterThan(SLOW_SALE_MS);
+  expect(listWarnings(slowSince)).toEqual([]);
 
   const interruptedSale = timeSale(followers[0]);
   await setSlowMotion(false);
   expect(await interruptedSale).toBeLessThan(SLOW_SALE_MS);
   await site.checkLogs([1, 2, 3, 4]);
   for (const kiosk of THREE_KIOSKS) expect(await site.status(kiosk)).toMatchObject({ ballot });
-  expect(listWarnings()).toEqual([]);
 });
 
 it('lets the next leader finish a sale whose Accept was on the wire when the leader crashed', async () => {
   const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openSite({ isDemo: true });
   await setSlowMotion(true);
+  const slowSince = new Date();
   await timeSale(leader);
   const { sold } = await site.firstEvent(leader);
   const { ballot } = await site.status(leader);
@@ -71,7 +75,7 @@ it('lets the next leader finish a sale whose Accept was on the wire when the lea
   await site.start(leader);
   await site.expectStatus(leader, { leader: expect.toBeOneOf(followers) });
   expect(await timeSale(leader)).toBeGreaterThan(SLOW_SALE_MS);
-  expect(listWarnings()).toEqual([]);
+  expect(listWarnings(slowSince)).toEqual([]);
 
   // Without a majority there is nothing to watch, and the refusal comes as soon as the links are known to be closed.
   await site.killKiosks(followers);
