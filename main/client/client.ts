@@ -8,6 +8,7 @@ import type { KioskId } from '../../shared/ballot';
 import { changesState } from '../../shared/commands';
 import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
+import { formatTraceEvents, type TraceRequest } from '../../shared/commands/trace';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { SerialQueue } from '../serialQueue';
 import { type Result, toFailure } from '../site/load';
@@ -18,6 +19,7 @@ import { collectShowResponse, startShow } from './show';
 
 const CLIENT_ID_BYTES = 6;
 const WATCH_INTERVAL_MS = 500;
+const TRACE_INTERVAL_MS = 200;
 
 export interface ClientOptions {
   readonly json: boolean;
@@ -64,6 +66,7 @@ export class Client {
     const openResult = await this.connect();
     if (!openResult.ok) return this.printResponse(line, createClientRefusal(request, 'unreachable', openResult.message));
     if (request.op === 'show') return this.show(openResult.value, line, request);
+    if (request.op === 'trace') return this.trace(line, request);
     if (request.op === 'status' && request.watch) return this.watch(line);
     const response = await openResult.value.execute(request, (progress) => this.printProgress(line, progress));
     return this.printResponse(line, response, openResult.value.currency);
@@ -91,6 +94,28 @@ export class Client {
       if (text !== previousText) await this.printResponse(line, response);
       previousText = text;
       await new Promise((resolve) => setTimeout(resolve, WATCH_INTERVAL_MS));
+    }
+  }
+
+  /** Prints the kiosk's protocol events. With `watch`, it goes on to print the new ones forever, also after the kiosk has restarted. */
+  private async trace(line: number, { watch, json: wantsJson }: TraceRequest): Promise<void> {
+    const json = wantsJson ?? this.options.json;
+    /** The start of the kiosk whose events were printed last, and the last of those events. It is null while the kiosk is unreachable. */
+    let printed: { readonly startedAt: number; readonly seq: number } | null = null;
+    for (let isFirst = true; isFirst || watch; isFirst = false) {
+      if (!isFirst) await new Promise((resolve) => setTimeout(resolve, TRACE_INTERVAL_MS));
+      const after: number = printed?.seq ?? 0;
+      const response = await this.execute({ op: 'trace', after });
+      if (!response.ok || response.op !== 'trace') {
+        if (isFirst || printed !== null) await this.printResponse(line, response, NO_CURRENCY, json);
+        printed = null;
+      } else if (printed !== null && printed.startedAt !== response.startedAt) printed = null;
+      else {
+        const { kiosk, startedAt, events } = response;
+        if (printed === null || (json && events.length > 0)) await this.printResponse(line, response, NO_CURRENCY, json);
+        else if (events.length > 0) await this.print(formatTraceEvents(kiosk, events, after).join('\n'));
+        printed = { startedAt, seq: events.at(-1)?.seq ?? after };
+      }
     }
   }
 
@@ -177,9 +202,9 @@ export class Client {
     else this.options.printProgress(formatProgress(progress, this.options.formatPeerStartCommand?.(progress.kiosk)));
   }
 
-  private printResponse(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {
+  private printResponse(line: number, response: Response, currency = NO_CURRENCY, json = this.options.json): Promise<void> {
     this.status = Math.max(this.status, getExitStatus(response));
-    return this.print(this.options.json ? formatJson(line, response) : formatResponse(response, currency));
+    return this.print(json ? formatJson(line, response) : formatResponse(response, currency));
   }
 
   private print(text: string): Promise<void> {

@@ -14,6 +14,7 @@ const MEMBER = { node: 1, incarnation: '00000000000000a1', name: 'North', host: 
 
 const noop = async () => {};
 const STORE = { append: noop, checkpoint: noop, appendToLedger: noop, saveSnapshot: noop };
+const LINKS = { send: () => {}, trace: { onDurable: () => {} } };
 const HISTORY = { flush: noop };
 const TIMEOUT_MS = 5_000;
 
@@ -65,7 +66,7 @@ async function bootstrapDriver() {
     { snapshot: null, promised: ZERO_BALLOT, records: [] },
   );
   const newDriver = new Driver(engine, STORE, HISTORY, {
-    links: { send: () => {} },
+    links: LINKS,
     onEffect: (effect) => {
       if (effect.type === 'applied') appliedEntries.push(effect.entry);
     },
@@ -149,7 +150,7 @@ function createScriptedDriver(effects: readonly Effect[], store: Partial<typeof 
   };
   const faults: string[] = [];
   const newDriver = new Driver(engine as unknown as Engine, { ...STORE, ...store }, HISTORY, {
-    links: { send: () => {} },
+    links: LINKS,
     onEffect: () => {},
     onStep: () => {},
     onFault: ({ message }) => faults.push(message),

@@ -9,6 +9,7 @@ import type { History } from '../history/history';
 import type { Message } from '../log/messages';
 import { type Store, writeFences } from '../storage';
 import type { SlowMotion } from './slowMotion';
+import type { Trace } from './trace';
 
 /** The default timeout of `confirm`. If there is no leader, the engine gives up sooner, after `NO_MAJORITY_MS`. */
 const CONFIRM_TIMEOUT_MS = 5_000;
@@ -21,7 +22,7 @@ const BATCH_MAX = 256;
 export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'standings' | 'refused-message' | 'log' | 'stop' }>;
 
 export interface DriverListener {
-  readonly links: { send(to: KioskId, message: Message): void };
+  readonly links: { send(to: KioskId, message: Message): void; readonly trace: Pick<Trace, 'onDurable'> };
   onEffect(effect: KioskEffect): void;
   onStep(): void;
   /** Called at most once, after the kiosk has failed and the engine has halted. */
@@ -199,7 +200,10 @@ export class Driver {
         this.reads.delete(effect.id);
         return;
       case 'append':
-        void this.write(() => (effect.checkpoint ? store.checkpoint(effect.records) : store.append(effect.records)), 'appended');
+        void this.write(async () => {
+          await (effect.checkpoint ? store.checkpoint(effect.records) : store.append(effect.records));
+          this.listener.links.trace.onDurable(effect.records);
+        }, 'appended');
         return;
       case 'append-ledger':
         void this.write(() => store.appendToLedger(effect.records), 'ledger-appended');

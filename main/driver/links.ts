@@ -19,6 +19,7 @@ import type { Driver } from './driver';
 import { HistoryExchange } from './historyExchange';
 import { KioskReports } from './kioskReports';
 import type { SlowMotion } from './slowMotion';
+import { Trace } from './trace';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const DISCOVERY_DELAY_MS = 500;
@@ -55,6 +56,7 @@ export class Links {
   readonly addresses: AddressBook;
   readonly reports: KioskReports;
   readonly historyExchange: HistoryExchange;
+  readonly trace: Trace;
   private mesh: Mesh | null = null;
   private discovery: Discovery | null = null;
   private discoveryTimer: NodeJS.Timeout | undefined;
@@ -84,6 +86,7 @@ export class Links {
       onChange,
     });
     this.historyExchange = new HistoryExchange(history, driver, this, log);
+    this.trace = new Trace(self.id, deps.engine.paxos);
     this.learnMemberAddresses();
   }
 
@@ -108,10 +111,11 @@ export class Links {
     return this.plugQueue;
   }
 
-  /** Redials the peers that have fallen silent. Call it after each step of the engine. */
+  /** Redials the peers that have fallen silent, and updates the trace. Call it after each step of the engine. */
   onStep(): void {
     if (this.isSlowMotion) this.deps.slowMotion.setHasMajority(this.isLinkedToMajority());
     this.mesh?.redialSilentPeers((kiosk) => this.deps.engine.isSilent(kiosk));
+    this.trace.onStep();
   }
 
   private async startMesh(): Promise<void> {
@@ -171,7 +175,7 @@ export class Links {
   }
 
   send(to: KioskId, message: Message): void {
-    if (this.deps.engine.peers.mayTell(to, message.t)) this.mesh?.send(to, message);
+    if (this.deps.engine.peers.mayTell(to, message.t) && this.mesh?.send(to, message)) this.trace.onSent(to, message);
   }
 
   relink(): void {
@@ -247,6 +251,7 @@ export class Links {
   private onMessage(from: Identity, message: Message): void {
     const { engine, driver } = this.deps;
     if (this.hasFailed) return;
+    this.trace.onReceived(from.node, message);
     // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
     if (message.t === 'forward') for (const command of engine.peers.listProvedCommands(from.node, message)) this.learnAddress(command);
     if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
@@ -340,6 +345,7 @@ export class Links {
     slowMotion.flush(hello.kiosk);
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
+    this.trace.onConnected(hello.kiosk);
     // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
     if (engine.peers.standing(hello.kiosk, hello) === 'vouched') this.addresses.noteCaller(hello);
     else this.addresses.learn([hello]);
@@ -369,6 +375,7 @@ export class Links {
     const peer = this.deps.driver.view().peers.find((other) => other.node === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.linkedPeers.delete(kiosk);
+    this.trace.onDisconnected(kiosk);
     this.deps.driver.dispatch({ type: 'disconnected', node: kiosk });
   }
 

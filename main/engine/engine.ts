@@ -225,6 +225,11 @@ export class Engine {
     return this.replica.peers.isSilent(kiosk);
   }
 
+  /** The parts of the replica that an observer may read. Unlike `view`, they are cheap enough to read after every step. */
+  get paxos(): Pick<Replica<Shop>, 'roleKind' | 'promised' | 'commitIndex' | 'listEntries' | 'configurations' | 'peers'> {
+    return this.replica;
+  }
+
   view(now: Millis): EngineView {
     const pending = this.requests.listUndecided();
     return toEngineView(this.replica.view(now), { isStalled: this.progress.isStalled, pending });

@@ -55,7 +55,9 @@ export function describeMessage<A extends App = AnyApp>(
   }
 }
 
-export function describeValue(value: Value, describeCommand: (command: AnyApp['command']) => string): string {
+/** Says in a few words what a value is, for example "no-op". */
+export function describeValue<A extends App = AnyApp>(anyValue: Value<A>, describeCommand: (command: A['command']) => string): string {
+  const value = anyValue as Value;
   if (value.kind === 'no-op') return value.kind;
   if (value.kind === 'bootstrap' || value.kind === 'configuration' || value.kind === 'recovery')
     return `${value.kind} {${value.members.map(({ node }) => node).join(' ')}}`;

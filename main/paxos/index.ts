@@ -14,6 +14,7 @@ export type { BootstrapStatus } from './bootstrap';
 export { ChunkSizer } from './chunkSizer';
 export type { ReplicaConfig } from './config';
 export { getFirstGovernedSlot, isMember, isSameIdentity, type MembershipEntry, toMembershipEntry } from './configurations';
+export { describeMessage, describeSlots, describeValue } from './describe';
 export type { Envelope, Input, Lsn, Peer, Proposal, Ready, Route, StateSummary } from './io';
 export { createRecordSchema, type JournalRecord, type PersistedState } from './journal';
 export { createMessageSchema, type Message, type PeerStatus } from './messages';

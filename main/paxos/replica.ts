@@ -438,6 +438,10 @@ export class Replica<A extends App = AnyApp> {
     return this.heartbeats.tickMs;
   }
 
+  get roleKind(): 'follower' | 'candidate' | 'leader' {
+    return this.role.kind;
+  }
+
   /** Null unless this node is the leader. */
   get leadership(): Leadership<A> | null {
     return this.role.kind === 'leader' ? (this.role as Leadership<A>) : null;
@@ -496,7 +500,15 @@ export class Replica<A extends App = AnyApp> {
   /** What the heartbeats say about the peers. */
   get peers(): Pick<
     Heartbeats,
-    'neighbour' | 'findLinkedNeighbour' | 'reaches' | 'reachesMajority' | 'isSilent' | 'estimateRoundTrip' | 'leaderVoteMs' | 'isOverdue'
+    | 'neighbour'
+    | 'findLinkedNeighbour'
+    | 'reaches'
+    | 'reachesMajority'
+    | 'isSilent'
+    | 'isSuspected'
+    | 'estimateRoundTrip'
+    | 'leaderVoteMs'
+    | 'isOverdue'
   > {
     return this.heartbeats;
   }

@@ -15,6 +15,7 @@ import type { PrintRequest } from '../../shared/commands/print';
 import type { ReplaceCommand, ReplaceRequest } from '../../shared/commands/replace';
 import type { ShiftRequest } from '../../shared/commands/shift';
 import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest } from '../../shared/commands/shifts';
+import type { TraceResponse } from '../../shared/commands/trace';
 import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { findNextTimeOfDay } from '../../shared/domain/day';
@@ -38,6 +39,7 @@ import { buildWriteOff, handleImport } from './handlers/reserves';
 import { lockOutStolen, sendStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
+import { handleTrace } from './handlers/trace';
 import { OldLedgers } from './oldLedgers';
 import { Outbox, resultToResponse, type Submission, Submitter } from './outbox';
 import type { PinGuard } from './pinGuard';
@@ -182,6 +184,11 @@ export class Requests implements KioskService {
     return { entries: await history.range(from, from + limit - 1), firstSlot: history.firstSlot, applied: history.lastSlot };
   }
 
+  /** Returns the protocol events after the one numbered `after`; see `handleTrace`. */
+  trace(after?: number, limit?: number): TraceResponse {
+    return handleTrace(this.deps, after, limit);
+  }
+
   /** Looks up a sale in the log or in this kiosk's ledger. Returns null if it is in neither. */
   sale(id: string): SaleView | null {
     return this.deps.engine.findSale(id);
@@ -210,6 +217,8 @@ export class Requests implements KioskService {
         return this.listShifts(request);
       case 'status':
         return handleStatus(request, deps);
+      case 'trace':
+        return this.trace(request.after);
       case 'backups':
         try {
           if (request.target !== undefined) await deps.backups.chooseTarget(request.target);

@@ -543,7 +543,7 @@ it('every command is checked for every role, and refused when signed out or lock
   const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
     ['backups', 'kiosks'] as const,
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
-    ...(['show', 'status', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
+    ...(['show', 'status', 'trace', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
     // These need a PIN from everybody.
     ...(['invite', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover'] as const).map((op) => [op, ''] as const),
     ['change', 'kiosks', { change: 'leader' }],

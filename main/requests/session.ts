@@ -302,7 +302,16 @@ export class ClerkSession {
 }
 
 /** The operations that are allowed even before this kiosk knows whether the site has clerks. */
-const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
+const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set([
+  'show',
+  'status',
+  'trace',
+  'help',
+  'verify',
+  'cancel',
+  'stop',
+  'exit',
+]);
 /**
  * These operations are also allowed before this kiosk knows whether the site has clerks. That is safe, because they can't succeed without a
  * majority.
@@ -331,6 +340,7 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
     }
     case 'show':
     case 'status':
+    case 'trace':
     case 'cancel':
     case 'stop':
     case 'exit':

@@ -60,6 +60,14 @@ describe('a console line', () => {
     });
   });
 
+  it('prints the trace as text or as JSON', async () => {
+    const response = { ok: true, op: 'trace', kiosk: 2, startedAt: 0, role: 'leader', ballot: '2.0.2', slots: [], events: [] } as const;
+    const run = async (line: string) => (await runConsoleLine(async () => response, line, 'USD')).text;
+    expect(await run('trace')).toBe('kiosk 2: leader, promised 2.0.2');
+    expect(JSON.parse(await run('trace --json'))).toEqual(response);
+    expect(await run('trace --watch')).toContain('Protocol screen');
+  });
+
   it('shows the same part of the log as the client, and says what it leaves out of a long one', async () => {
     expect(await outputLines('show', 40)).toHaveLength(42);
     expect((await outputLines('show', 40)).at(-1)).toMatch(/^40 /);

@@ -18,9 +18,9 @@ export async function runConsoleLine(execute: Execute, line: string, currency: s
     return formatRefusal({ ok: false, op, ...(id === undefined ? {} : { requestId: id }), reason: 'bad_request', message }, currency);
   }
   const { request } = parsed;
-  // Refuse `status --watch`. The console can't update its output, so it would look as if the status never changed.
-  if (request.op === 'status' && request.watch === true)
-    return formatRefusal({ ok: false, op: 'status', reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
+  // Refuse `--watch`. The console can't update its output, so it would look as if nothing ever changed.
+  if ('watch' in request && request.watch === true)
+    return formatRefusal({ ok: false, op: request.op, reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
   const lines: string[] = [];
   const onProgress: ProgressListener = (progress) => {
     const text = formatProgress(progress);
@@ -29,7 +29,7 @@ export async function runConsoleLine(execute: Execute, line: string, currency: s
   // The log comes in pages. Read all of them, as the client does.
   const response =
     request.op === 'show' ? await collectShowResponse((page) => execute(page, onProgress), request) : await execute(request, onProgress);
-  lines.push(formatResponse(response, currency));
+  lines.push(request.op === 'trace' && request.json ? JSON.stringify(response) : formatResponse(response, currency));
   if (response.ok && response.op === 'show' && request.op === 'show') lines.push(...describeOmissions(request, response));
   const requestId = 'requestId' in response ? response.requestId : undefined;
   return { text: lines.join('\n'), ok: response.ok, requestId, needsPin: !response.ok && response.said?.code === 'needs_pin' };

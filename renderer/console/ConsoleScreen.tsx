@@ -123,7 +123,7 @@ function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
       clerk: ['add', 'change', 'disable', 'enable', ...session.clerks.map(({ id }) => id)],
       shift: ['open', 'close', 'in', 'out'],
     },
-    // `status --watch` works only in the command-line client.
-    options: { ...COMMAND_OPTIONS, status: [] },
+    // `--watch` works only in the command-line client.
+    options: { ...COMMAND_OPTIONS, status: [], trace: ['--json'] },
   };
 }

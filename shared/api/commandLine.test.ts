@@ -422,6 +422,7 @@ describe('help', () => {
       'shifts',
       'show',
       'status',
+      'trace',
       'invite',
       'add_kiosk',
       'change',

@@ -26,6 +26,7 @@ import { shifts } from './shifts';
 import { show } from './show';
 import { status } from './status';
 import { stolen } from './stolen';
+import { trace } from './trace';
 import { verify } from './verify';
 import { voidSale } from './void';
 import { writeOff } from './writeOff';
@@ -49,6 +50,7 @@ export const COMMANDS = [
   shifts,
   show,
   status,
+  trace,
   invite,
   addKiosk,
   change,

@@ -376,7 +376,7 @@ export const errors: Catalogue['errors'] = {
     }; der Standort versucht es weiter, bis es zurückgenommen wird`,
   stopped: () => 'dieser Kiosk wurde gestoppt; neu starten',
 
-  watch_by_client: () => '--watch funktioniert nur in der Kommandozeile; stattdessen die Seite Kioske öffnen',
+  watch_by_client: () => '--watch funktioniert nur in der Kommandozeile; stattdessen die Seite Kioske oder Paxos öffnen',
   clerks_unknown: () => 'dieser Kiosk weiß noch nicht, ob Mitarbeiter angelegt sind; erneut versuchen, sobald der Verkauf läuft',
   signed_out: () => 'an diesem Kiosk ist niemand angemeldet; bitte zuerst anmelden',
   locked: () => 'der Bildschirm ist gesperrt; bitte die PIN eingeben',

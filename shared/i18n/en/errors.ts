@@ -382,7 +382,7 @@ export const errors = {
   stopped: () => 'this kiosk has stopped; restart it',
 
   // Messages for requests made in the kiosk's window.
-  watch_by_client: () => '--watch only works in the command-line client; see the Kiosks screen instead',
+  watch_by_client: () => '--watch only works in the command-line client; see the Kiosks screen or the Protocol screen instead',
   clerks_unknown: () => 'this kiosk does not know yet whether the site has clerks: try again once it is selling',
   signed_out: () => 'nobody is signed in at this kiosk; sign in first',
   locked: () => 'the screen is locked; enter your PIN',

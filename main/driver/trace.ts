@@ -1,0 +1,324 @@
+import { EventEmitter } from 'node:events';
+import { type Ballot, compareBallots, formatBallot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
+import type { ChosenEvent, LinkEvent, RoleEvent, SlotRange, TracedSlot, TraceEvent } from '../../shared/commands/trace';
+import type { Engine } from '../engine';
+import type { JournalRecord } from '../log/journal';
+import type { Message } from '../log/messages';
+import type { Value } from '../log/values';
+import { ALPHA } from '../paxos';
+import {
+  describeMessageOutline,
+  describeRange,
+  describeValueOutline,
+  type EntryOutline,
+  findSlots,
+  isSale,
+  type MessageOutline,
+  outlineEntries,
+  outlineMessage,
+} from './outline';
+
+/** The newest events are kept, whatever they are. */
+export const RECENT_EVENTS_MAX = 400;
+/** Of the older events, those of the newest elections are kept. */
+export const ELECTION_EVENTS_MAX = 200;
+/** So many events after an election count as a part of it, because they show how the new leader finishes the open slots. */
+const AFTERMATH_EVENTS = 16;
+const ELECTION_MESSAGES: ReadonlySet<string> = new Set(['prepare', 'promise', 'reject', 'hand-over']);
+/** How many of the last slots are shown. */
+const SHOWN_SLOTS = 6;
+/** The votes are kept for this many slots: those that are shown, and those that may be in flight. */
+const TALLIES_MAX = 4 * ALPHA;
+
+interface MessageRecord {
+  readonly kind: 'message';
+  readonly from: KioskId;
+  readonly to: KioskId;
+  readonly message: MessageOutline;
+  /** For a Commit, the slots that are news to its receiver. */
+  readonly slots?: SlotRange | undefined;
+}
+
+/** What is kept of an event. It is put into words only when somebody reads it. */
+type EventRecord =
+  | MessageRecord
+  | LinkEvent
+  | { readonly kind: RoleEvent['kind']; readonly ballot: Ballot }
+  | (ChosenEvent & { readonly entries: readonly EntryOutline[] });
+
+interface KeptRecord {
+  readonly seq: number;
+  readonly at: number;
+  readonly isElection: boolean;
+  readonly record: EventRecord;
+}
+
+/** What this kiosk has seen of one slot. */
+interface Tally {
+  /** The highest ballot in which it has seen a vote, and who cast those votes. */
+  ballot: Ballot;
+  voters: KioskId[];
+  /** A value that it has seen accepted, and in which ballot; see `identify`. */
+  accepted?: { readonly ballot: Ballot; readonly id: string };
+}
+
+/** What this kiosk has exchanged with a linked peer. */
+interface PeerState {
+  /** The last ping since the peer's last pong, or null. */
+  ping: MessageOutline | null;
+  /** Whether the peer answers. A new link is `unproven` until its first pong. */
+  heartbeat: 'unproven' | 'answered' | 'missed';
+  /** The highest commit index that an Accept or a Commit has carried over this link. */
+  announced: Slot | null;
+}
+
+/**
+ * Records the Paxos messages that this kiosk sends and receives, and what they change, for the Protocol screen and for `trace`. It only
+ * watches: nothing in the engine depends on it. Its memory is bounded, and it starts empty with each start of the kiosk.
+ *
+ * It emits `change` after each new event or vote.
+ */
+export class Trace extends EventEmitter<{ change: [] }> {
+  readonly startedAt = Date.now();
+  /** Increases with each change. */
+  version = 0;
+  /** A ring: the event with number `seq` is at index `seq % RECENT_EVENTS_MAX`. */
+  private readonly recent: KeptRecord[] = [];
+  /** The events of elections that have left `recent`, oldest first. */
+  private readonly elections: KeptRecord[] = [];
+  private readonly tallies = new Map<Slot, Tally>();
+  private readonly peers = new Map<KioskId, PeerState>();
+  private seq = 0;
+  private aftermathEnd = 0;
+  private role: RoleEvent['kind'] = 'follower';
+  private commitIndex: Slot;
+
+  constructor(
+    private readonly self: KioskId,
+    private readonly paxos: Engine['paxos'],
+  ) {
+    super();
+    this.commitIndex = paxos.commitIndex;
+  }
+
+  /** Call this when a message has been handed to an open link. */
+  onSent(to: KioskId, message: Message): void {
+    // The step that sent this message may have chosen a slot or changed the role, which comes first.
+    this.observeReplica();
+    const peer = this.peers.get(to);
+    if (message.t === 'ping' && peer !== undefined) peer.ping = { t: 'ping', heartbeatRound: message.heartbeatRound };
+    else this.addMessage(this.self, to, message, peer);
+  }
+
+  /** Call this before the engine gets a message. */
+  onReceived(from: KioskId, message: Message): void {
+    const peer = this.peers.get(from);
+    if (message.t === 'pong' && peer !== undefined) {
+      // Heartbeats are left out, except for one that is missed and the response that ends the silence.
+      if (peer.heartbeat === 'missed') this.add({ kind: 'message', from, to: this.self, message }, true);
+      peer.heartbeat = 'answered';
+      peer.ping = null;
+      return;
+    }
+    if (message.t === 'accepted') for (const slot of message.slots.slice(0, ALPHA)) this.addVote(slot, message.ballot, from);
+    if (message.t === 'promise') for (const { slot, ballot, value } of message.entries.slice(0, ALPHA)) this.noteValue(slot, ballot, value);
+    this.addMessage(from, this.self, message, peer);
+  }
+
+  /** Call this when journal records are on disk, which is when this kiosk's own votes count. */
+  onDurable(records: readonly JournalRecord[]): void {
+    for (const record of records) {
+      if (record.t !== 'accept') continue;
+      this.addVote(record.slot, record.ballot, this.self);
+      this.noteValue(record.slot, record.ballot, record.value);
+      this.onChange();
+    }
+  }
+
+  onConnected(peer: KioskId): void {
+    this.peers.set(peer, { ping: null, heartbeat: 'unproven', announced: null });
+    this.add({ kind: 'connected', peer }, false);
+  }
+
+  onDisconnected(peer: KioskId): void {
+    if (this.peers.delete(peer)) this.add({ kind: 'disconnected', peer }, this.mayCauseElection(peer));
+  }
+
+  /** Call this after each step of the engine. */
+  onStep(): void {
+    for (const [to, peer] of this.peers) {
+      if (peer.heartbeat !== 'answered' || peer.ping === null) continue;
+      const neighbour = this.paxos.peers.neighbour(to);
+      if (neighbour === undefined || !this.paxos.peers.isSuspected(neighbour)) continue;
+      peer.heartbeat = 'missed';
+      this.add({ kind: 'message', from: this.self, to, message: peer.ping }, this.mayCauseElection(to));
+    }
+    this.observeReplica();
+  }
+
+  /** Returns the kept events whose `seq` is above `after`, oldest first; at most the newest `limit`, and those of elections. */
+  listEvents(after = 0, limit = RECENT_EVENTS_MAX): TraceEvent[] {
+    return this.listRecords()
+      .filter(({ seq, isElection }) => seq > after && (isElection || seq > this.seq - limit))
+      .map(({ seq, at, record }) => ({ seq, at, ...describe(record) }));
+  }
+
+  /** Returns the last slots of this kiosk's log, oldest first. */
+  listLastSlots(): TracedSlot[] {
+    const { commitIndex } = this.paxos;
+    const entries = this.paxos.listEntries(Math.max(1, commitIndex - SHOWN_SLOTS + 1)).slice(-SHOWN_SLOTS);
+    return outlineEntries(entries).map(({ slot, ballot, value }) => ({
+      slot,
+      text: describeValueOutline(value),
+      isChosen: slot <= commitIndex,
+      voters: this.listVoters(slot, ballot),
+    }));
+  }
+
+  /** Returns the ranges of slots whose values are in a message that is still kept. They may overlap. */
+  listKeptSlots(): SlotRange[] {
+    return this.listRecords().flatMap(({ record }) => {
+      const slots = record.kind === 'message' && 'entries' in record.message ? findSlots(record.message) : undefined;
+      return slots === undefined ? [] : [slots];
+    });
+  }
+
+  private listRecords(): KeptRecord[] {
+    const oldest = (this.seq + 1) % RECENT_EVENTS_MAX;
+    // `flat` drops the hole at index 0, which stays empty until the ring is full.
+    return [this.elections, this.recent.slice(oldest), this.recent.slice(0, oldest)].flat();
+  }
+
+  /** The loss of a peer matters to elections if it is the leader, or if this kiosk is, and might lose its majority. */
+  private mayCauseElection(peer: KioskId): boolean {
+    return this.paxos.promised.node === peer || this.role !== 'follower';
+  }
+
+  private addMessage(from: KioskId, to: KioskId, original: Message, peer: PeerState | undefined): void {
+    const message = outlineMessage(original);
+    if (message === null) return;
+    let slots: SlotRange | undefined;
+    if (peer !== undefined && (message.t === 'accept' || message.t === 'commit')) {
+      const { commitIndex } = message;
+      if (message.t === 'commit') slots = [Math.min(commitIndex, (peer.announced ?? commitIndex) + 1), commitIndex];
+      peer.announced = commitIndex;
+    }
+    const isElection = ELECTION_MESSAGES.has(message.t);
+    if (isElection) this.aftermathEnd = this.seq + 1 + AFTERMATH_EVENTS;
+    this.add({ kind: 'message', from, to, message, slots }, isElection);
+  }
+
+  private observeReplica(): void {
+    const { roleKind, promised, commitIndex } = this.paxos;
+    if (roleKind !== this.role) {
+      this.role = roleKind;
+      this.add({ kind: roleKind, ballot: promised }, true);
+    }
+    if (commitIndex <= this.commitIndex) return;
+    const first = this.commitIndex + 1;
+    this.commitIndex = commitIndex;
+    this.addChosen(first, commitIndex);
+  }
+
+  private addChosen(first: Slot, last: Slot): void {
+    const { paxos } = this;
+    const listed = paxos.listEntries(first, Math.min(last, first + ALPHA - 1));
+    const entries = listed[0]?.slot === first ? outlineEntries(listed) : [];
+    const ballot = (listed.at(-1)?.slot === last ? listed.at(-1) : paxos.listEntries(last, last)[0])?.ballot;
+    const finishedEntries = entries.filter(({ slot, ballot: chosenIn }, index) => {
+      const accepted = this.tallies.get(slot)?.accepted;
+      return accepted !== undefined && compareBallots(accepted.ballot, chosenIn) < 0 && accepted.id === identify(listed[index]!.value);
+    });
+    const finished = finishedEntries.find(({ value }) => isSale(value)) ?? finishedEntries[0];
+    this.add(
+      {
+        kind: 'chosen',
+        slots: [first, last],
+        leader: ballot === undefined || ballot.node === 0 ? null : ballot.node,
+        voters: ballot === undefined ? [] : this.listVoters(last, ballot),
+        memberCount: paxos.configurations.findForSlot(last)?.members.length ?? 0,
+        hasSale: entries.some(({ value }) => isSale(value)),
+        ...(finished && { finished: { slot: finished.slot, isSale: isSale(finished.value) } }),
+        entries,
+      },
+      false,
+    );
+  }
+
+  private add(record: EventRecord, isElection: boolean): void {
+    this.seq += 1;
+    const index = this.seq % RECENT_EVENTS_MAX;
+    const oldest = this.recent[index];
+    if (oldest?.isElection && this.elections.push(oldest) > ELECTION_EVENTS_MAX) this.elections.shift();
+    this.recent[index] = { seq: this.seq, at: Date.now(), isElection: isElection || this.seq <= this.aftermathEnd, record };
+    this.onChange();
+  }
+
+  private onChange(): void {
+    this.version += 1;
+    this.emit('change');
+  }
+
+  private addVote(slot: Slot, ballot: Ballot, voter: KioskId): void {
+    const tally = this.findOrAddTally(slot, ballot);
+    if (compareBallots(ballot, tally.ballot) > 0) Object.assign(tally, { ballot, voters: [] });
+    if (isSameBallot(ballot, tally.ballot) && !tally.voters.includes(voter)) tally.voters.push(voter);
+  }
+
+  /** Notes a value that was accepted in a slot, unless it has been seen there before. */
+  private noteValue(slot: Slot, ballot: Ballot, value: Value): void {
+    const tally = this.findOrAddTally(slot, ballot);
+    const id = identify(value);
+    const { accepted } = tally;
+    if (accepted === undefined || (accepted.id !== id && compareBallots(ballot, accepted.ballot) > 0)) tally.accepted = { ballot, id };
+  }
+
+  private findOrAddTally(slot: Slot, ballot: Ballot): Tally {
+    let tally = this.tallies.get(slot);
+    if (tally !== undefined) return tally;
+    tally = { ballot, voters: [] };
+    if (this.tallies.size >= TALLIES_MAX) this.tallies.delete(this.tallies.keys().next().value!);
+    this.tallies.set(slot, tally);
+    return tally;
+  }
+
+  private listVoters(slot: Slot, ballot: Ballot): KioskId[] {
+    const tally = this.tallies.get(slot);
+    return tally !== undefined && isSameBallot(tally.ballot, ballot) ? tally.voters.toSorted((a, b) => a - b) : [];
+  }
+}
+
+/** Tells the values of one slot apart, without keeping them. A command that is proposed anew is in a batch with another time. */
+function identify(value: Value): string {
+  if (value.kind === 'batch') return `${value.at} ${value.commands[0]?.requestId}`;
+  return value.kind === 'configuration' ? value.command.requestId : value.kind;
+}
+
+function describe(record: EventRecord) {
+  switch (record.kind) {
+    case 'message': {
+      const { kind, from, to, message, slots = findSlots(message) } = record;
+      return {
+        kind,
+        from,
+        to,
+        type: message.t,
+        ...('ballot' in message && { ballot: formatBallot(message.ballot) }),
+        ...(slots && { slots }),
+        ...(message.t === 'ping' && { isMissed: true as const }),
+        text: describeMessageOutline(message),
+      };
+    }
+    case 'chosen': {
+      const { entries, ...event } = record;
+      return { ...event, text: describeRange(event.slots, entries) };
+    }
+    case 'connected':
+    case 'disconnected':
+      return { ...record, text: `kiosk ${record.peer}` };
+    default: {
+      const ballot = formatBallot(record.ballot);
+      return { kind: record.kind, ballot, text: `${record.kind === 'follower' ? 'has promised' : 'ballot'} ${ballot}` };
+    }
+  }
+}

@@ -1,0 +1,129 @@
+import { z } from 'zod';
+import type { KioskId, Slot } from '../ballot';
+import type { CommandDefinition } from './definition';
+import { rejectExtraWords } from './parsing';
+import type { Role } from './status';
+
+const requestSchema = z.strictObject({
+  op: z.literal('trace'),
+  /** Asks only for the events after the one with this `seq`. */
+  after: z.int().min(0).optional(),
+  /** Makes the client print new events as they happen. The kiosk ignores this field. */
+  watch: z.literal(true).optional(),
+  /** Makes the client or the console print JSON. The kiosk ignores this field. */
+  json: z.literal(true).optional(),
+});
+
+export type TraceRequest = z.infer<typeof requestSchema>;
+
+/** The first and the last of some slots. */
+export type SlotRange = readonly [Slot, Slot];
+
+/** A message that this kiosk has sent or received. */
+export interface MessageEvent {
+  readonly kind: 'message';
+  readonly from: KioskId;
+  readonly to: KioskId;
+  /** The message's type, such as `prepare`. */
+  readonly type: string;
+  readonly ballot?: string;
+  /** The slots that the message is about. For a Commit, these are the slots that it is the first to announce to its receiver. */
+  readonly slots?: SlotRange;
+  /** Set for a heartbeat that got no response in time. */
+  readonly isMissed?: true;
+}
+
+/** This kiosk has found out that slots are chosen. */
+export interface ChosenEvent {
+  readonly kind: 'chosen';
+  readonly slots: SlotRange;
+  /** The kiosk that proposed the last of the slots, or null if they came in a snapshot. */
+  readonly leader: KioskId | null;
+  /** The kiosks whose votes for the last slot this kiosk had seen by then. Only the leader sees the votes of others. */
+  readonly voters: readonly KioskId[];
+  /** How many members decide the last slot. */
+  readonly memberCount: number;
+  readonly hasSale: boolean;
+  /** Set if this kiosk had seen the value of one of the slots in an earlier ballot: a new leader has finished it. */
+  readonly finished?: { readonly slot: Slot; readonly isSale: boolean };
+}
+
+/** A link of this kiosk has opened or closed. */
+export interface LinkEvent {
+  readonly kind: 'connected' | 'disconnected';
+  readonly peer: KioskId;
+}
+
+/** This kiosk has taken a new role. */
+export interface RoleEvent {
+  readonly kind: 'follower' | 'candidate' | 'leader';
+  readonly ballot: string;
+}
+
+export type TraceEvent = (MessageEvent | ChosenEvent | LinkEvent | RoleEvent) & {
+  /** Counts the events from 1, since the kiosk started. A jump means that events are left out. */
+  readonly seq: number;
+  /** The time by this kiosk's clock, in ms since 1970. */
+  readonly at: number;
+  /** The event's contents, in the words of the transcripts in main/paxos. */
+  readonly text: string;
+};
+
+/** One of the last slots in this kiosk's log. */
+export interface TracedSlot {
+  readonly slot: Slot;
+  /** The slot's value in a few words. */
+  readonly text: string;
+  /** If this is false, this kiosk has accepted the value, but does not know yet whether it is chosen. */
+  readonly isChosen: boolean;
+  /** The kiosks whose votes this kiosk has seen. */
+  readonly voters: readonly KioskId[];
+}
+
+export interface TraceResponse {
+  readonly ok: true;
+  readonly op: 'trace';
+  readonly kiosk: KioskId;
+  /** When the kiosk started, in ms since 1970. The numbers of the events begin again with each start. */
+  readonly startedAt: number;
+  readonly role: Role;
+  /** The highest ballot that this kiosk has promised. */
+  readonly ballot: string;
+  readonly slots: readonly TracedSlot[];
+  /** The events that are still kept, oldest first. */
+  readonly events: readonly TraceEvent[];
+}
+
+/** The width of the column with a message's type, as in the transcripts. */
+const TYPE_WIDTH = 11;
+
+export const trace = {
+  op: 'trace',
+  permission: 'kiosks',
+  requestSchema,
+  help: [
+    { usage: 'trace [--watch] [--json]', description: 'the Paxos messages that this kiosk sent and received; --watch: also those to come' },
+  ],
+  parse(words): TraceRequest {
+    const otherWords = words.filter((word) => word !== '--watch' && word !== '--json');
+    rejectExtraWords(otherWords, 'trace stands alone, or with --watch or --json');
+    return { op: 'trace', watch: words.includes('--watch') || undefined, json: words.includes('--json') || undefined };
+  },
+  formatResponse({ kiosk, role, ballot, events }: TraceResponse): string {
+    return [`kiosk ${kiosk}: ${role}, promised ${ballot}`, ...formatTraceEvents(kiosk, events, 0)].join('\n');
+  },
+} as const satisfies CommandDefinition;
+
+/**
+ * Formats a kiosk's events as lines, and says where some are left out.
+ * @param after the `seq` of the last event that was printed before these, or 0
+ */
+export function formatTraceEvents(kiosk: KioskId, events: readonly TraceEvent[], after: number): string[] {
+  return events.flatMap((event, index) => {
+    const skippedCount = event.seq - (events[index - 1]?.seq ?? after) - 1;
+    const [who, type] =
+      event.kind === 'message' ? [`${event.from} ${event.isMissed ? '-x' : '->'} ${event.to}`, event.type] : [String(kiosk), event.kind];
+    const line = `${new Date(event.at).toISOString()}  ${who.padEnd(6)}  ${type.padEnd(TYPE_WIDTH)}  ${event.text}`;
+    return skippedCount > 0 ? [`(${skippedCount} skipped)`, line] : line;
+  });
+}
