@@ -20,6 +20,7 @@ const SCREENS: readonly ScreenName[] = [
   'Clerks',
   'Kiosks',
   'Log',
+  'Protocol',
   'Console',
 ];
 

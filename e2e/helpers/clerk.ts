@@ -2,7 +2,7 @@ import type { ElectronApplication, Locator, Page } from '@playwright/test';
 import { type Cluster, expect } from '../harness/cluster';
 
 export type ScreenName =
-  'Sell' | 'Holds' | 'Sales' | 'Printing' | 'Gate' | 'Shift' | 'Reports' | 'Events' | 'Clerks' | 'Kiosks' | 'Log' | 'Console';
+  'Sell' | 'Holds' | 'Sales' | 'Printing' | 'Gate' | 'Shift' | 'Reports' | 'Events' | 'Clerks' | 'Kiosks' | 'Log' | 'Protocol' | 'Console';
 
 /**
  * Opens a screen in any language, by its tab or through the Manage menu.

@@ -86,6 +86,9 @@ export interface RouteDeps {
 /** The route table of a kiosk's window. The page takes its types from it. */
 export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<typeof createRunningRoutes>;
 
+/** The most new protocol events that the page gets at a time, not counting those of elections. */
+const NEW_EVENTS_MAX = 80;
+
 const noArgument = z.void();
 /** The argument of a route that needs a manager's PIN. `approval` can be null if `ClerkSession.requireManager` waives the PIN. */
 const approvalArgumentSchema = z.strictObject({ approval: signInSchema.nullable() });
@@ -272,6 +275,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     log: route(['kiosks'], z.strictObject({ from: slotSchema, limit: z.int().min(1).max(500) }), ({ from, limit }) =>
       service.log(from, limit),
     ),
+    /** Returns all kept protocol events if `after` is 0. Otherwise it returns the later ones, but no more than the page can draw. */
+    trace: route(['kiosks'], z.strictObject({ after: z.int().min(0) }), ({ after }) =>
+      service.trace(after, after === 0 ? undefined : NEW_EVENTS_MAX),
+    ),
+    /** Changes whenever `trace` has something new. It is pushed once after each call of `trace`. */
+    traceVersion: route(['kiosks'], noArgument, () => ({ version: kiosk.links.trace.version })),
+    /** Returns the ranges of slots whose messages `trace` still has. */
+    tracedSlots: route(['kiosks'], noArgument, () => kiosk.links.trace.listKeptSlots()),
     markIncidentsSeen: route(
       MANAGER_PERMISSIONS,
       z.strictObject({ marks: seenMarksSchema.refine((marks) => marks.length > 0) }),

@@ -73,6 +73,8 @@ process.on('unhandledRejection', (error) => {
 
 /** The maximum delay before the progress of a print job is published to the page. */
 const QUEUE_PUBLISH_DELAY_MS = 500;
+/** Changes of the trace are collected for this long before the page is told of them. */
+const TRACE_PUBLISH_DELAY_MS = 100;
 
 let runningKiosk: RunningKiosk | undefined;
 /** Dispatches calls from the page. The main thread holds back all calls until the router is set. */
@@ -87,6 +89,7 @@ const kioskThread: KioskThread = {
     // This call may return a short-lived state that the next periodic check for changes never sees. The page would then be stuck showing
     // that state, so publish the view again after a short delay.
     if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_INTERVAL_MS);
+    if (route === 'trace') publishNextTraceChange();
     return router(route, argument);
   },
   isSelling: () => runningKiosk?.service.view().connection === 'selling',
@@ -231,6 +234,15 @@ function publishQueue(queue: PrintQueue): void {
     else timer ??= setTimeout(publish, QUEUE_PUBLISH_DELAY_MS);
     lastSummary = summary;
   });
+}
+
+/** Tells the page of the trace's next change, and of no later one until it has read again. A closed Protocol screen thus costs nothing. */
+function publishNextTraceChange(): void {
+  runningKiosk?.links.trace.off('change', scheduleTraceVersion).once('change', scheduleTraceVersion);
+}
+
+function scheduleTraceVersion(): void {
+  setTimeout(() => void publisher.publish('traceVersion'), TRACE_PUBLISH_DELAY_MS);
 }
 
 /** Reports a failed PDF to the clerk. The main thread has already logged the cause. */

@@ -3,6 +3,7 @@ import { lazy, Suspense, useRef, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { isInProgress, type PrintChoice } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
+import type { Slot } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { getSiteTime } from '../api/clock';
@@ -173,6 +174,11 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   const membershipChange = useMembershipChange(screen === 'kiosks');
   const [flow, setFlow] = useState<Flow | null>(null);
   const [incidentsOpen, setIncidentsOpen] = useState(false);
+  /** The slot whose messages the Protocol screen opens on. It is forgotten when the clerk leaves that screen. */
+  const [tracedSlot, setTracedSlot] = useState<Slot | null>(null);
+  useEffect(() => {
+    if (screen !== 'protocol') setTracedSlot(null);
+  }, [screen]);
   const consoleState = useConsole(screen === 'console');
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
@@ -272,6 +278,11 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
                   activity={activity}
                   onFlowChange={setFlow}
                   consoleState={consoleState}
+                  tracedSlot={tracedSlot}
+                  onTrace={(slot) => {
+                    setTracedSlot(slot);
+                    setScreen('protocol');
+                  }}
                   onSell={(event, hold) => {
                     order.takeHold(event, hold);
                     setScreen('sell');

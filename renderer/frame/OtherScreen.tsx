@@ -1,6 +1,7 @@
 import { type ComponentProps, lazy } from 'react';
 import type { PrintQueueView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
+import type { Slot } from '../../shared/ballot';
 import { ClerksScreen } from '../clerks/ClerksScreen';
 import type { ConsoleState } from '../console/useConsole';
 import { EventsScreen } from '../events/EventsScreen';
@@ -14,6 +15,7 @@ import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
 import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { PrintingScreen } from '../printing/PrintingScreen';
+import { ProtocolScreen } from '../protocol/ProtocolScreen';
 import { ReadyScreen } from '../ready/ReadyScreen';
 import { ReportsScreen } from '../reports/ReportsScreen';
 import { SalesScreen } from '../sales/SalesScreen';
@@ -33,6 +35,9 @@ interface OtherScreenProps {
   readonly change: ChangeController;
   readonly activity: readonly KioskActivity[];
   readonly consoleState: ConsoleState;
+  /** The slot whose messages the Protocol screen opens on, as `onTrace` has set it. */
+  readonly tracedSlot: Slot | null;
+  readonly onTrace: (slot: Slot) => void;
   readonly onFlowChange: (flow: Flow) => void;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
@@ -73,7 +78,9 @@ export function OtherScreen(props: OtherScreenProps) {
         <KiosksScreen view={view} change={change} activity={activity} onFlowChange={onFlowChange} onReady={() => onNavigate('ready')} />
       );
     case 'log':
-      return <LogScreen view={view} freshness={freshness} onPrint={onPrint} />;
+      return <LogScreen view={view} freshness={freshness} onPrint={onPrint} onTrace={props.onTrace} />;
+    case 'protocol':
+      return <ProtocolScreen view={view} slot={props.tracedSlot} />;
     case 'console':
       return <ConsoleScreen log={consoleState} view={view} />;
   }

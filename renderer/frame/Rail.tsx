@@ -1,4 +1,5 @@
 import {
+  ArrowRightLeft,
   Bookmark,
   CalendarDays,
   ChartColumn,
@@ -31,6 +32,7 @@ const ICONS: Readonly<Record<Screen, ReactNode>> = {
   clerks: <Users />,
   kiosks: <Network />,
   log: <ScrollText />,
+  protocol: <ArrowRightLeft />,
   console: <Terminal />,
 };
 

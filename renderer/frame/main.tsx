@@ -33,6 +33,7 @@ import '../incidents/incidents.css';
 import '../kiosks/kiosks.css';
 import '../ready/ready.css';
 import '../log/log.css';
+import '../protocol/protocol.css';
 import '../console/console.css';
 import './compact.css';
 import './print.css';

@@ -21,7 +21,7 @@ describe('screens', () => {
   it('have a tab each if they fit, and otherwise those of a manager share a menu', () => {
     expect(groupScreens(SCREENS)).toEqual({
       tabs: ['sell', 'holds', 'sales', 'printing', 'gate', 'shift'],
-      menu: ['reports', 'events', 'clerks', 'kiosks', 'log', 'console'],
+      menu: ['reports', 'events', 'clerks', 'kiosks', 'log', 'protocol', 'console'],
     });
     expect(groupScreens(SCREENS.slice(0, 8)).menu).toEqual(['reports', 'events']);
     expect(groupScreens(SCREENS.slice(0, 7))).toEqual({ tabs: SCREENS.slice(0, 7), menu: [] });

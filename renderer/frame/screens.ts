@@ -17,6 +17,7 @@ const ACCESS = {
   clerks: ['clerks'],
   kiosks: ['kiosks'],
   log: ['kiosks'],
+  protocol: ['kiosks'],
   console: ['kiosks'],
 } as const satisfies Record<string, Access>;
 
@@ -30,7 +31,7 @@ export function listAllowedScreens(session: Pick<SessionView, 'state' | 'clerk'>
 }
 
 /** The screens for managing the site, as opposed to serving customers. */
-const MANAGER_SCREENS = ['reports', 'events', 'clerks', 'kiosks', 'log', 'console'] as const satisfies readonly Screen[];
+const MANAGER_SCREENS = ['reports', 'events', 'clerks', 'kiosks', 'log', 'protocol', 'console'] as const satisfies readonly Screen[];
 export type ManagerScreen = (typeof MANAGER_SCREENS)[number];
 /** The number of tabs that fit in the navigation rail at the smallest window size. */
 const TABS_MAX = 7;

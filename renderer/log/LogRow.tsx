@@ -1,4 +1,4 @@
-import { Crown, List, Printer } from 'lucide-react';
+import { ArrowRightLeft, Crown, List, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { findBallotLeader } from '../../shared/ballot';
@@ -24,15 +24,19 @@ interface LogRowProps {
   readonly site: SiteContext;
   readonly onPrint: (sale: string) => void;
   readonly onDetails: (entries: readonly LogEntryView[]) => void;
+  /** Shows the messages of the row's last slot. It is null if they are no longer kept. */
+  readonly onTrace: (() => void) | null;
 }
 
 /** The row for one log slot. For a batch, it shows the first command and a button that lists all of them. */
-export function LogRow({ slot, entry, site, onPrint, onDetails }: LogRowProps) {
+export function LogRow({ slot, entry, site, onPrint, onDetails, onTrace }: LogRowProps) {
   const [first, ...rest] = entry?.commands ?? [];
   return (
     <>
       <span className="log-slot numeric" title={entry === null ? undefined : messages.log.ballot(entry.ballot)}>
-        {slot}
+        <SlotLink slot={slot} onTrace={onTrace}>
+          {slot}
+        </SlotLink>
       </span>
       {entry === null ? <EntryLabel quiet>{messages.log.loading}</EntryLabel> : <EntryText entry={entry} site={site} />}
       {first !== undefined && <CommandOrigin command={first} site={site} />}
@@ -54,6 +58,17 @@ export function LogRow({ slot, entry, site, onPrint, onDetails }: LogRowProps) {
   );
 }
 
+/** The number of a row's slot, which leads to the slot's messages while they are kept. */
+function SlotLink({ slot, onTrace, children }: Pick<LogRowProps, 'slot' | 'onTrace'> & { children: ReactNode }) {
+  if (onTrace === null) return children;
+  return (
+    <button type="button" className="log-trace flex-column" aria-label={messages.protocol.showSlot(slot)} onClick={onTrace}>
+      {children}
+      <ArrowRightLeft />
+    </button>
+  );
+}
+
 function CommandOrigin({ command: { requestId, at, kiosk, clerk }, site }: { command: LoggedCommand; site: SiteContext }) {
   return (
     <span className="log-origin quiet" title={requestId}>
@@ -69,7 +84,7 @@ function CommandOrigin({ command: { requestId, at, kiosk, clerk }, site }: { com
   );
 }
 
-interface PrintRunRowProps extends Pick<LogRowProps, 'site' | 'onDetails'> {
+interface PrintRunRowProps extends Pick<LogRowProps, 'site' | 'onDetails' | 'onTrace'> {
   readonly from: number;
   readonly to: number;
   /** The entries in these slots that have been loaded, oldest first. */
@@ -77,8 +92,12 @@ interface PrintRunRowProps extends Pick<LogRowProps, 'site' | 'onDetails'> {
 }
 
 /** A row that collapses the consecutive print entries for a sale's original tickets. Its button shows the individual slots. */
-export function PrintRunRow({ from, to, entries, site, onDetails }: PrintRunRowProps) {
-  const slots = <span className="log-slot numeric">{`${from}–${to}`}</span>;
+export function PrintRunRow({ from, to, entries, site, onDetails, onTrace }: PrintRunRowProps) {
+  const slots = (
+    <span className="log-slot numeric">
+      <SlotLink slot={to} onTrace={onTrace}>{`${from}–${to}`}</SlotLink>
+    </span>
+  );
   if (entries.length <= to - from)
     return (
       <>

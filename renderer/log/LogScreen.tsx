@@ -7,6 +7,7 @@ import { findBallotLeader, type Slot } from '../../shared/ballot';
 import type { EventState } from '../../shared/domain/events';
 import { isMember } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
+import { useRoute } from '../api/queries';
 import { ALL, listEventOptions, Picker } from '../features/filters';
 import { listEventsOnSale } from '../features/stock';
 import { messages } from '../messages';
@@ -49,10 +50,12 @@ interface LogScreenProps {
   readonly view: KioskView;
   readonly freshness: Freshness | null;
   readonly onPrint: (sale: string) => void;
+  /** Opens the Protocol screen on the messages of a slot. */
+  readonly onTrace: (slot: Slot) => void;
 }
 
 /** The Log screen: the state of the site, followed by the committed log, newest first. Only the visible rows are rendered. */
-export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
+export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps) {
   const list = useRef<HTMLElement>(null);
   const [filter, setFilter] = useState<string | null>(null);
   const [anchor, setAnchor] = useState<Slot | null>(null);
@@ -136,14 +139,17 @@ export function LogScreen({ view, freshness, onPrint }: LogScreenProps) {
     setMissingSlot(null);
     list.current?.scrollTo({ top: 0 });
   };
+  const tracedSlots = useRoute('tracedSlots').data ?? [];
+  const traceSlot = (slot: Slot) => (tracedSlots.some(([first, last]) => first <= slot && slot <= last) ? () => onTrace(slot) : null);
   const renderRow = (slots: RowSlots) => {
     const { from, to, group, newBallot } = slots;
     if (newBallot !== undefined) return <LeaderRow ballot={newBallot} />;
-    if (group === undefined) return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} />;
+    if (group === undefined)
+      return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} onTrace={traceSlot(to)} />;
     if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
     const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
     if (group === HOUSEKEEPING) return <HousekeepingRow from={from} to={to} entries={entries} onDetails={setDetails} />;
-    return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} />;
+    return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} onTrace={traceSlot(to)} />;
   };
   const failure = pages.error ?? search.error;
   const error = failure && toDisplayError(failure);

@@ -41,6 +41,7 @@ export const nav: Catalogue['nav'] = {
   clerks: 'Mitarbeiter',
   kiosks: 'Kioske',
   log: 'Protokoll',
+  protocol: 'Paxos',
   console: 'Konsole',
   label: 'Seiten',
   manage: 'Verwalten',
@@ -50,6 +51,7 @@ export const nav: Catalogue['nav'] = {
     clerks: 'PINs und Rechte',
     kiosks: 'Geräte, Sicherung',
     log: 'Alle Einträge',
+    protocol: 'Wie die Kioske sich einigen',
     console: 'Befehle eingeben',
   },
 };

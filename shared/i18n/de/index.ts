@@ -7,6 +7,7 @@ export * from './incidents';
 export * from './kiosks';
 export * from './log';
 export * from './printing';
+export * from './protocol';
 export * from './ready';
 export * from './reports';
 export * from './sales';

@@ -40,6 +40,7 @@ export const nav = {
   clerks: 'Clerks',
   kiosks: 'Kiosks',
   log: 'Log',
+  protocol: 'Protocol',
   console: 'Console',
   label: 'Screens',
   manage: 'Manage',
@@ -49,6 +50,7 @@ export const nav = {
     clerks: 'PINs and permissions',
     kiosks: 'Devices, backups',
     log: 'Every entry, in order',
+    protocol: 'Watch the kiosks agree',
     console: 'Type a command',
   },
 };

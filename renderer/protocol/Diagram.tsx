@@ -1,0 +1,146 @@
+import { Crown } from 'lucide-react';
+import { type CSSProperties, memo, type ReactNode, type Ref } from 'react';
+import type { KioskId, Slot } from '../../shared/ballot';
+import { messages } from '../messages';
+import { formatTimestamp } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
+import { isAboutSlot, type Row } from './rows';
+
+/** The colour of a message: phase 1, phase 2, or trouble. All others are grey. */
+const TONES: Readonly<Record<string, string>> = {
+  prepare: 'election',
+  promise: 'election',
+  'hand-over': 'election',
+  candidate: 'election',
+  leader: 'election',
+  follower: 'election',
+  accept: 'vote',
+  accepted: 'vote',
+  chosen: 'vote',
+  reject: 'trouble',
+  ping: 'trouble',
+  disconnected: 'trouble',
+};
+
+interface DiagramProps {
+  readonly rows: readonly Row[];
+  readonly lanes: readonly KioskId[];
+  readonly self: KioskId;
+  readonly leader: KioskId | null;
+  /** The slot whose rows are highlighted, if any. */
+  readonly slot: Slot | null;
+  readonly timeZone: string;
+  /** The element that scrolls. Its `scrollTop` is 0 at the newest row, and negative above it. */
+  readonly ref: Ref<HTMLElement>;
+  readonly onScroll: () => void;
+}
+
+/** A sequence diagram: a line for each kiosk, and time running down. */
+export function Diagram({ rows, lanes, self, leader, slot, timeZone, ref, onScroll }: DiagramProps) {
+  const texts = messages.protocol;
+  const laneList = lanes.join();
+  return (
+    <div className="diagram flex-column" style={{ '--lanes': lanes.length } as CSSProperties}>
+      <div className="diagram-head">
+        {lanes.map((kiosk) => (
+          <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self}>
+            {kiosk === leader && <Crown role="img" aria-label={texts.leads} />}
+            {lanes.length > 5 ? kiosk : messages.common.kiosk(kiosk)}
+          </span>
+        ))}
+      </div>
+      <ScrollRegion ref={ref} className="diagram-scroll scroll" aria-label={texts.diagram} onScroll={onScroll}>
+        <div className="diagram-rows">
+          <svg className="diagram-lines" aria-hidden="true">
+            {lanes.map((kiosk) => {
+              const x = `${100 * findPosition(lanes, kiosk)}%`;
+              return <line key={kiosk} x1={x} x2={x} y1="0" y2="100%" />;
+            })}
+          </svg>
+          <ol>
+            {rows.map((row) => (
+              <DiagramRow
+                key={row.event.seq}
+                {...row}
+                receivers={row.receivers.join()}
+                lanes={laneList}
+                self={self}
+                isMarked={slot !== null && isAboutSlot(row.event, slot)}
+                timeZone={timeZone}
+              />
+            ))}
+          </ol>
+        </div>
+      </ScrollRegion>
+    </div>
+  );
+}
+
+/** Returns the position of a kiosk's line, from 0 at the left to 1 at the right. */
+function findPosition(lanes: readonly KioskId[], kiosk: KioskId): number {
+  return (lanes.indexOf(kiosk) + 0.5) / lanes.length;
+}
+
+/** Lists of kiosks are joined with commas, so that `memo` can compare them. */
+interface DiagramRowProps extends Omit<Row, 'receivers'> {
+  readonly receivers: string;
+  readonly lanes: string;
+  readonly self: KioskId;
+  readonly isMarked: boolean;
+  readonly timeZone: string;
+}
+
+const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
+  const { event, lastSeq, skippedCount, showsTime, self, isMarked, timeZone } = props;
+  const texts = messages.protocol;
+  const lanes = props.lanes.split(',').map(Number);
+  const receivers = props.receivers.split(',').map(Number);
+  const position = (kiosk: KioskId) => findPosition(lanes, kiosk);
+  const breaks = [showsTime && formatTimestamp(event.at, timeZone), skippedCount > 0 && texts.skipped(skippedCount)].filter(Boolean);
+  const ends = event.kind === 'message' ? [event.from, ...receivers].map(position) : [position('peer' in event ? event.peer : self)];
+  const type = event.kind === 'message' ? event.type : event.kind;
+  return (
+    <li className="diagram-row" data-seq={lastSeq} data-type={type} data-tone={TONES[type]} data-marked={isMarked || undefined}>
+      {breaks.length > 0 && <p className="diagram-break flex-row numeric">{breaks.join(' · ')}</p>}
+      <Label centre={(Math.min(...ends) + Math.max(...ends)) / 2} isNote={event.kind !== 'message'}>
+        {event.kind === 'message' && <span className="visually-hidden">{texts.arrow(event.from, receivers.join(', '))} </span>}
+        <strong>{event.kind === 'message' ? event.type : texts.notes[event.kind]}</strong>{' '}
+        <span className="diagram-text">{event.text}</span>
+        {event.kind === 'message' && event.isMissed && <strong> {texts.missed}</strong>}
+      </Label>
+      {event.kind === 'message' && (
+        <svg className="diagram-arrows" aria-hidden="true">
+          {receivers.map((to) => (
+            <g key={to} data-from={event.from} data-to={to}>
+              <Arrow from={position(event.from)} to={position(to)} isMissed={event.isMissed === true} />
+            </g>
+          ))}
+        </svg>
+      )}
+    </li>
+  );
+});
+
+/** A text whose middle is at `centre`, as far as the width of the diagram allows. */
+function Label({ centre, isNote, children }: { centre: number; isNote: boolean; children: ReactNode }) {
+  return (
+    <p className="diagram-label" style={{ '--centre': centre } as CSSProperties}>
+      <span className={isNote ? 'diagram-note' : undefined}>{children}</span>
+    </p>
+  );
+}
+
+/** An arrow between two positions. One that got no response is dashed, and ends in a cross. */
+function Arrow({ from, to, isMissed }: { from: number; to: number; isMissed: boolean }) {
+  const [x1, x2] = [from, to].map((position) => `${100 * position}%`);
+  const back = to > from ? -1 : 1;
+  return (
+    <>
+      <circle cx={x1} cy="6" r="3" />
+      <line x1={x1} x2={x2} y1="6" y2="6" strokeDasharray={isMissed ? '5 4' : undefined} />
+      <svg x={x2} y="6" aria-hidden="true">
+        <path d={isMissed ? 'M-5-5 5 5M-5 5 5-5' : `M${back} 0l${9 * back}-4v8z`} />
+      </svg>
+    </>
+  );
+}

@@ -1,0 +1,144 @@
+import { Pause, Play } from 'lucide-react';
+import { useMemo, useRef, useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { TracedSlot } from '../../shared/commands/trace';
+import { isMember } from '../../shared/readiness/members';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { useLayoutEffect } from '../ui/effects';
+import { Diagram } from './Diagram';
+import { isAboutSlot, listLanes, toRows } from './rows';
+import { describeNewest } from './sentence';
+import { type LiveTrace, useTrace } from './useTrace';
+
+/** While the diagram is live, it draws only this many rows. Scrolling back pauses it, and draws them all. */
+const LIVE_ROWS = 40;
+/** A scroll of no more than this many pixels does not pause the diagram. */
+const SCROLL_TOLERANCE_PX = 4;
+
+interface ProtocolScreenProps {
+  readonly view: KioskView;
+  /** The slot whose messages to show first, or null to start live. */
+  readonly slot: Slot | null;
+}
+
+/** The Protocol screen: the messages that this kiosk has sent and received, what they mean, and its last slots. */
+export function ProtocolScreen(props: ProtocolScreenProps) {
+  const trace = useTrace(props.view.role);
+  return <div className="protocol pane">{trace !== null && <Protocol {...props} live={trace} />}</div>;
+}
+
+/** What the screen showed when it was paused, and the slot that it was opened for. */
+interface Paused {
+  readonly trace: LiveTrace;
+  readonly leader: KioskId | null;
+  readonly slot: Slot | null;
+}
+
+function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live: LiveTrace }) {
+  const texts = messages.protocol;
+  const current = { trace: live, leader: view.kiosks.find(({ isLeader }) => isLeader)?.id ?? null, slot: null };
+  const [paused, setPaused] = useState<Paused | null>(firstSlot === null ? null : { ...current, slot: firstSlot });
+  /** The newest event in sight while the diagram is scrolled back. */
+  const [lastSeenSeq, setLastSeenSeq] = useState(Number.POSITIVE_INFINITY);
+  const scroller = useRef<HTMLElement>(null);
+  const { trace, leader, slot } = paused ?? current;
+  const { events, kiosk: self } = trace;
+  const allRows = useMemo(() => toRows(events), [events]);
+  const rows = paused === null ? allRows.slice(-LIVE_ROWS) : allRows;
+  const lanes = listLanes([self, ...view.kiosks.filter(isMember).map(({ id }) => id)], rows);
+
+  useLayoutEffect(() => {
+    [...scroller.current!.querySelectorAll('[data-marked]')].at(-1)?.scrollIntoView({ block: 'end' });
+  }, []);
+  const onScroll = () => {
+    const element = scroller.current!;
+    if (element.scrollTop > -SCROLL_TOLERANCE_PX) return setLastSeenSeq(Number.POSITIVE_INFINITY);
+    setPaused(paused ?? current);
+    const bottom = element.getBoundingClientRect().bottom + SCROLL_TOLERANCE_PX;
+    const lastRow = [...element.querySelectorAll('li')].findLast((row) => row.getBoundingClientRect().bottom <= bottom);
+    setLastSeenSeq(Number(lastRow?.dataset.seq ?? 0));
+  };
+  const resume = () => {
+    scroller.current!.scrollTop = 0;
+    setLastSeenSeq(Number.POSITIVE_INFINITY);
+    setPaused(null);
+  };
+  const describe = () => {
+    if (slot !== null && !events.some((event) => isAboutSlot(event, slot))) return texts.notKept(slot);
+    if (paused === null && live.isSkipping) return texts.tooFast;
+    if (paused === null && view.connection !== 'starting' && view.memberCount > 0 && 2 * view.reachableMemberCount <= view.memberCount)
+      return texts.say.noMajority(view.reachableMemberCount, view.memberCount);
+    return describeNewest(
+      events.filter(({ seq }) => seq <= lastSeenSeq),
+      self,
+    );
+  };
+
+  return (
+    <>
+      <div className="protocol-head flex-row">
+        <div className="protocol-title fill">
+          <h2>{messages.nav.protocol}</h2>
+          <p className="note" data-testid="protocol-state">
+            {texts.state(texts.roles[trace.role], trace.ballot)}
+          </p>
+        </div>
+        <Button
+          kind={paused === null ? undefined : 'primary'}
+          icon={paused === null ? Pause : Play}
+          onClick={paused === null ? () => setPaused(current) : resume}
+        >
+          {paused === null ? texts.pause : texts.resume}
+        </Button>
+      </div>
+      <Diagram
+        ref={scroller}
+        rows={rows}
+        lanes={lanes}
+        self={self}
+        leader={leader}
+        slot={slot}
+        timeZone={view.site.timeZone}
+        onScroll={onScroll}
+      />
+      <p className="protocol-sentence flex-row" data-testid="protocol-sentence">
+        {describe()}
+      </p>
+      <section className="protocol-slots" aria-label={texts.lastSlots}>
+        <h3 className="label">{texts.lastSlots}</h3>
+        <ol>
+          {trace.slots.map((traced) => (
+            <SlotCard key={traced.slot} {...traced} />
+          ))}
+        </ol>
+        <p className="note">{texts.votesHint}</p>
+      </section>
+    </>
+  );
+}
+
+function SlotCard({ slot, text, isChosen, voters }: TracedSlot) {
+  const texts = messages.protocol;
+  return (
+    <li className="protocol-slot" data-chosen={isChosen}>
+      <span className="truncate" title={text}>
+        <strong className="numeric">{slot}</strong> {text}
+      </span>
+      <span className="protocol-slot-state flex-row">{isChosen ? texts.notes.chosen : texts.accepted}</span>
+      {voters.length > 0 && (
+        <span
+          className="protocol-voters flex-row"
+          role="img"
+          aria-label={texts.votes(voters.join(', '))}
+          title={texts.votes(voters.join(', '))}
+        >
+          {voters.map((voter) => (
+            <span key={voter}>{voter}</span>
+          ))}
+        </span>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,49 @@
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { TraceEvent } from '../../shared/commands/trace';
+
+/** After a pause of this length, the diagram shows the time. */
+const PAUSE_MS = 5_000;
+
+/** A row of the diagram: one event, or the same message to several kiosks. */
+export interface Row {
+  readonly event: TraceEvent;
+  /** The receivers of the message. */
+  readonly receivers: readonly KioskId[];
+  /** The number of the row's last event. */
+  readonly lastSeq: number;
+  /** How many events are left out before this row. */
+  readonly skippedCount: number;
+  readonly showsTime: boolean;
+}
+
+export function toRows(events: readonly TraceEvent[]): Row[] {
+  const rows: Row[] = [];
+  for (const [index, event] of events.entries()) {
+    const previous = events[index - 1];
+    const skippedCount = event.seq - (previous?.seq ?? 0) - 1;
+    const showsTime = previous === undefined || event.at - previous.at > PAUSE_MS;
+    const row = rows.at(-1);
+    const receivers = event.kind === 'message' ? [event.to] : [];
+    if (row !== undefined && skippedCount === 0 && !showsTime && isCopy(event, row))
+      rows[rows.length - 1] = { ...row, receivers: [...row.receivers, ...receivers], lastSeq: event.seq };
+    else rows.push({ event, receivers, lastSeq: event.seq, skippedCount, showsTime });
+  }
+  return rows;
+}
+
+/** Reports whether an event is the row's message, on its way to one more kiosk. */
+function isCopy(event: TraceEvent, { event: first, receivers }: Row): boolean {
+  if (event.kind !== 'message' || first.kind !== 'message') return false;
+  return event.from === first.from && event.type === first.type && event.text === first.text && !receivers.includes(event.to);
+}
+
+/** Returns the kiosks that get a line in the diagram, in order: the given ones, and all that appear in the rows. */
+export function listLanes(kiosks: readonly KioskId[], rows: readonly Row[]): KioskId[] {
+  const others = rows.flatMap(({ event, receivers }) => ('peer' in event ? event.peer : 'from' in event ? [event.from, ...receivers] : []));
+  return [...new Set([...kiosks, ...others])].sort((a, b) => a - b);
+}
+
+export function isAboutSlot(event: TraceEvent, slot: Slot): boolean {
+  const slots = 'slots' in event ? event.slots : undefined;
+  return slots !== undefined && slots[0] <= slot && slot <= slots[1];
+}

@@ -1,0 +1,59 @@
+import { describe, expect, it } from 'vitest';
+import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
+import { listLanes, toRows } from './rows';
+import { describeNewest } from './sentence';
+import { addToTrace } from './useTrace';
+
+const message = (from: number, to: number, type: string, fields = {}) => ({ kind: 'message', from, to, type, ballot: '2.0.2', ...fields });
+const chosen = (leader: number, fields = {}) => ({ kind: 'chosen', slots: [7, 7], leader, voters: [2, 3], memberCount: 3, ...fields });
+const SLOT = { slots: [7, 7] };
+
+function toEvents(...events: object[]): TraceEvent[] {
+  return events.map((event, index) => ({ seq: index + 1, at: index, text: '', ...event }) as TraceEvent);
+}
+
+describe('the sentence', () => {
+  const say = (...events: object[]) => describeNewest(toEvents(...events), 2);
+
+  it('passes over late votes and Commits', () => {
+    expect(say(message(3, 2, 'accepted', SLOT), chosen(2), message(2, 3, 'commit'), message(1, 2, 'accepted', SLOT))).toBe(
+      'Slot 7 is chosen: 2 of 3 accepted it. The leader is stable, so there was no Prepare.',
+    );
+  });
+
+  it('counts no votes at a follower, and calls no leader stable that has just been elected', () => {
+    expect(say(message(1, 2, 'prepare'), chosen(1))).toBe('Slot 7 is chosen: the leader says that a majority accepted it.');
+  });
+
+  it('blames an election on a lost kiosk only if that one led', () => {
+    const campaign = (peer: number) =>
+      say(message(1, 2, 'commit'), { kind: 'disconnected', peer }, { kind: 'candidate', ballot: '2.0.2' }, message(2, 3, 'prepare'));
+    expect(campaign(1)).toMatch(/^Kiosk 2 stopped hearing kiosk 1\. It asks for promises in ballot 2\.0\.2/);
+    expect(campaign(3)).toMatch(/^Kiosk 2 asks for promises/);
+  });
+
+  it('tells a finished sale and a fetched slot from an ordinary one', () => {
+    expect(say(chosen(2, { finished: { slot: 7, isSale: true } }), chosen(2, { slots: [8, 8] }))).toMatch(/^The sale in slot 7 is saved/);
+    expect(say(message(1, 2, 'log-page'), chosen(1, { slots: [3, 7] }))).toBe('Kiosk 2 has fetched slots 3 to 7, chosen without it.');
+  });
+});
+
+describe('the rows', () => {
+  it('join the copies of a message, but not a message that is sent again or after a gap', () => {
+    const accept = (to: number, seq: number) => message(2, to, 'accept', { seq });
+    const rows = toRows(toEvents(accept(1, 1), accept(3, 2), accept(3, 3), accept(4, 9)));
+    expect(rows.map(({ receivers, skippedCount }) => [receivers, skippedCount])).toEqual([
+      [[1, 3], 0],
+      [[3], 0],
+      [[4], 5],
+    ]);
+    expect(listLanes([5, 2], rows)).toEqual([1, 2, 3, 4, 5]);
+  });
+
+  it('come from responses that may overlap or skip', () => {
+    const response = (...seqs: number[]) => ({ events: toEvents(...seqs.map((seq) => ({ seq }))) }) as unknown as TraceResponse;
+    const trace = addToTrace(addToTrace(null, response(5, 6)), response(6, 7));
+    expect(trace).toMatchObject({ events: [{ seq: 5 }, { seq: 6 }, { seq: 7 }], isSkipping: false });
+    expect(addToTrace(trace, response(9)).isSkipping).toBe(true);
+  });
+});

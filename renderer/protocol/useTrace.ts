@@ -1,0 +1,49 @@
+import { useRef, useState } from 'react';
+import type { TraceResponse } from '../../shared/commands/trace';
+import { call } from '../api/call';
+import { useRoute } from '../api/queries';
+import { useEffect } from '../ui/effects';
+
+/** The page keeps as many events as the kiosk does. */
+const EVENTS_MAX = 600;
+/** While events come faster than they can be drawn, the page asks for them only this often. */
+const SKIPPING_INTERVAL_MS = 500;
+
+export interface LiveTrace extends TraceResponse {
+  /** Whether the newest events came so fast that the kiosk has left some out. */
+  readonly isSkipping: boolean;
+}
+
+/**
+ * Returns this kiosk's protocol events and keeps them up to date, or null while they load. The kiosk pushes one notice after each read, so
+ * it does no work for a page that has stopped reading.
+ * @param role the kiosk's role in its view, which can change without an event
+ */
+export function useTrace(role: string): LiveTrace | null {
+  const [trace, setTrace] = useState<LiveTrace | null>(null);
+  const version = useRoute('traceVersion').data?.version;
+  const lastSeq = useRef(0);
+  const isSkipping = trace?.isSkipping ?? false;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` and `role` say when to read again
+  useEffect(() => {
+    const read = async () => {
+      // A read is refused only if the clerk has lost access, and the screen then closes.
+      const response = await call('trace', { after: lastSeq.current }).catch(() => null);
+      if (response === null) return;
+      lastSeq.current = Math.max(lastSeq.current, response.events.at(-1)?.seq ?? 0);
+      setTrace((old) => addToTrace(old, response));
+    };
+    const timer = setTimeout(read, isSkipping ? SKIPPING_INTERVAL_MS : 0);
+    return () => clearTimeout(timer);
+  }, [version, role, isSkipping && trace]);
+  return trace;
+}
+
+/** Adds the new events of a response to those that the page has. */
+export function addToTrace(old: LiveTrace | null, response: TraceResponse): LiveTrace {
+  const oldEvents = old?.events ?? [];
+  const lastSeq = oldEvents.at(-1)?.seq ?? 0;
+  const added = response.events.filter(({ seq }) => seq > lastSeq);
+  const isSkipping = lastSeq > 0 && (added.at(-1)?.seq ?? lastSeq) - lastSeq > added.length;
+  return { ...response, events: added.length === 0 ? oldEvents : [...oldEvents, ...added].slice(-EVENTS_MAX), isSkipping };
+}
