@@ -160,7 +160,7 @@ export class Trace extends EventEmitter<{ change: [] }> {
   listEvents(after = 0, limit = RECENT_EVENTS_MAX): TraceEvent[] {
     return this.listRecords()
       .filter(({ seq, isElection }) => seq > after && (isElection || seq > this.seq - limit))
-      .map(({ seq, at, record }) => ({ seq, at, ...describe(record) }));
+      .map(({ seq, at, isElection, record }) => ({ seq, at, ...(isElection && { isElection }), ...describe(record) }));
   }
 
   /** Returns the last slots of this kiosk's log, oldest first. */

@@ -105,7 +105,7 @@ const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
       <Label centre={(Math.min(...ends) + Math.max(...ends)) / 2} isNote={event.kind !== 'message'}>
         {event.kind === 'message' && <span className="visually-hidden">{texts.arrow(event.from, receivers.join(', '))} </span>}
         <strong>{event.kind === 'message' ? event.type : texts.notes[event.kind]}</strong>{' '}
-        <span className="diagram-text">{event.text}</span>
+        {event.kind !== 'follower' && <span className="diagram-text">{event.text}</span>}
         {event.kind === 'message' && event.isMissed && <strong> {texts.missed}</strong>}
       </Label>
       {event.kind === 'message' && (

@@ -22,7 +22,9 @@ describe('the sentence', () => {
   });
 
   it('counts no votes at a follower, and calls no leader stable that has just been elected', () => {
-    expect(say(message(1, 2, 'prepare'), chosen(1))).toBe('Slot 7 is chosen: the leader says that a majority accepted it.');
+    expect(say(message(1, 2, 'prepare'), chosen(1))).toBe(
+      'Slot 7 is chosen: the leader reports a majority. The last Prepare covers all slots, so there was no new one.',
+    );
   });
 
   it('blames an election on a lost kiosk only if that one led', () => {
@@ -30,6 +32,13 @@ describe('the sentence', () => {
       say(message(1, 2, 'commit'), { kind: 'disconnected', peer }, { kind: 'candidate', ballot: '2.0.2' }, message(2, 3, 'prepare'));
     expect(campaign(1)).toMatch(/^Kiosk 2 stopped hearing kiosk 1\. It asks for promises in ballot 2\.0\.2/);
     expect(campaign(3)).toMatch(/^Kiosk 2 asks for promises/);
+  });
+
+  it('says why a new leader proposes an old value', () => {
+    const election = [message(2, 3, 'prepare'), message(3, 2, 'promise', SLOT), { kind: 'leader', ballot: '2.0.2' }];
+    const late = [message(1, 2, 'promise'), message(3, 2, 'forward')];
+    expect(say(...election, message(2, 3, 'accept', SLOT), ...late)).toMatch(/^Kiosk 2 leads now\. A promise reported slot 7/);
+    expect(say(...election, message(2, 3, 'accept', { slots: [8, 8] }))).toBe('Kiosk 2, the leader, asks the others to accept slot 8.');
   });
 
   it('tells a finished sale and a fetched slot from an ordinary one', () => {

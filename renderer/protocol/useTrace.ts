@@ -1,11 +1,12 @@
 import { useRef, useState } from 'react';
-import type { TraceResponse } from '../../shared/commands/trace';
+import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { useEffect } from '../ui/effects';
 
 /** The page keeps as many events as the kiosk does. */
-const EVENTS_MAX = 600;
+const RECENT_EVENTS_MAX = 400;
+const ELECTION_EVENTS_MAX = 200;
 /** While events come faster than they can be drawn, the page asks for them only this often. */
 const SKIPPING_INTERVAL_MS = 500;
 
@@ -45,5 +46,10 @@ export function addToTrace(old: LiveTrace | null, response: TraceResponse): Live
   const lastSeq = oldEvents.at(-1)?.seq ?? 0;
   const added = response.events.filter(({ seq }) => seq > lastSeq);
   const isSkipping = lastSeq > 0 && (added.at(-1)?.seq ?? lastSeq) - lastSeq > added.length;
-  return { ...response, events: added.length === 0 ? oldEvents : [...oldEvents, ...added].slice(-EVENTS_MAX), isSkipping };
+  return { ...response, events: added.length === 0 ? oldEvents : dropOldest([...oldEvents, ...added]), isSkipping };
+}
+
+function dropOldest(events: readonly TraceEvent[]): TraceEvent[] {
+  const elections = events.slice(0, -RECENT_EVENTS_MAX).filter(({ isElection }) => isElection);
+  return [...elections.slice(-ELECTION_EVENTS_MAX), ...events.slice(-RECENT_EVENTS_MAX)];
 }

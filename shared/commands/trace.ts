@@ -65,6 +65,8 @@ export type TraceEvent = (MessageEvent | ChosenEvent | LinkEvent | RoleEvent) & 
   readonly seq: number;
   /** The time by this kiosk's clock, in ms since 1970. */
   readonly at: number;
+  /** Set if the event belongs to an election. Sales don't push such events out. */
+  readonly isElection?: true;
   /** The event's contents, in the words of the transcripts in main/paxos. */
   readonly text: string;
 };

@@ -27,7 +27,7 @@ export const protocol: Catalogue['protocol'] = {
     disconnected: 'getrennt',
     leader: 'führt',
     candidate: 'kandidiert',
-    follower: 'folgt',
+    follower: 'tritt zurück',
   },
   lastSlots: 'Einträge und Stimmen',
   accepted: 'akzeptiert',
@@ -40,10 +40,13 @@ export const protocol: Catalogue['protocol'] = {
     noMajority: (reached, members) => `Dieser Kiosk erreicht ${reached} von ${members} Kiosken. Ohne Mehrheit wird nichts beschlossen.`,
     forward: (from, to) => `Kiosk ${from} gibt einen Auftrag an Kiosk ${to} weiter, denn nur der Hauptkiosk macht Vorschläge.`,
     accept: (leader, what) => `Kiosk ${leader}, der Hauptkiosk, bittet die anderen, ${what} zu akzeptieren.`,
+    acceptAgain: (leader, what) =>
+      `Kiosk ${leader} führt jetzt. Eine Zusage meldete ${what}, vielleicht schon beschlossen. Also muss er dasselbe erneut vorschlagen.`,
     accepted: (voter, what) => `Kiosk ${voter} hat ${what} akzeptiert. Zum Beschluss braucht es eine Mehrheit.`,
     chosenByVotes: (slot, votes, members) => `Eintrag ${slot} ist beschlossen: ${votes} von ${members} haben ihn akzeptiert.`,
     chosen: (slot) => `Eintrag ${slot} ist beschlossen: Der Hauptkiosk meldet eine Mehrheit.`,
     stable: 'Der Hauptkiosk ist derselbe, daher gab es kein Prepare.',
+    covered: 'Das letzte Prepare gilt für alle Einträge.',
     finishedSale: (slot, leader) =>
       `Der Verkauf in Eintrag ${slot} ist gerettet. Er war noch offen; Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
     finished: (slot, leader) => `Eintrag ${slot} war noch offen. Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
@@ -67,5 +70,32 @@ export const protocol: Catalogue['protocol'] = {
     answers: (kiosk) => `Kiosk ${kiosk} antwortet wieder.`,
     connected: (kiosk) => `Die Verbindung zu Kiosk ${kiosk} steht.`,
     disconnected: (kiosk) => `Die Verbindung zu Kiosk ${kiosk} ist getrennt.`,
+  },
+};
+
+export const guide: Catalogue['guide'] = {
+  title: 'Anleitung',
+  hide: 'Anleitung ausblenden',
+  done: (step) => `Erledigt: ${step}`,
+  steps: {
+    buy: 'Im Normalbetrieb kaufen',
+    rescue: 'Absturz mitten im Verkauf',
+    majority: 'Die Mehrheit verlieren',
+    restart: 'Neu starten und aufholen',
+    grow: 'Von drei auf fünf wachsen',
+  },
+  end: 'Das war Multi-Paxos',
+  how: {
+    buy: (seller) => `An Kiosk ${seller} ein Ticket verkaufen und hier die Nachrichten verfolgen.`,
+    slowMotion: 'Zuerst die Zeitlupe einschalten, damit genug Zeit bleibt.',
+    rescue: (leader, seller) =>
+      `An Kiosk ${leader} „Absturz“ drücken, noch nicht bestätigen. An Kiosk ${seller} verkaufen. Bestätigen, sobald hier „accept“ erscheint.`,
+    again: 'Auf den neuen Hauptkiosk warten. Findet er keinen offenen Verkauf, „Neustart“ drücken und es erneut versuchen.',
+    watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
+    majority: 'Andere Kioske abstürzen lassen, bis weniger als die Hälfte läuft. Dann wird nichts mehr beschlossen.',
+    restart: '„Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',
+    fullSpeed: 'Die Zeitlupe ausschalten.',
+    grow: 'In einem anderen Fenster „Erweitern“ drücken und Kiosk 4, dann 5 aufnehmen. Das Protokoll selbst bestimmt, wer abstimmt.',
+    end: 'Ein Verkauf braucht ein Accept. Prepare braucht nur ein neuer Hauptkiosk: Er schließt den alten aus und beendet dessen Arbeit.',
   },
 };

@@ -27,7 +27,7 @@ export const protocol = {
     disconnected: 'link closed',
     leader: 'leads',
     candidate: 'campaigns',
-    follower: 'follows',
+    follower: 'steps down',
   },
   lastSlots: 'Last slots and votes',
   accepted: 'accepted',
@@ -41,10 +41,13 @@ export const protocol = {
       `This kiosk reaches ${reached} of ${members} kiosks. Without a majority, nothing can be chosen.`,
     forward: (from: number, to: number) => `Kiosk ${from} passes a request to kiosk ${to}, because only the leader proposes.`,
     accept: (leader: number, what: string) => `Kiosk ${leader}, the leader, asks the others to accept ${what}.`,
+    acceptAgain: (leader: number, what: string) =>
+      `Kiosk ${leader} leads now. A promise reported ${what}, which may already be chosen, so it must propose the same again.`,
     accepted: (voter: number, what: string) => `Kiosk ${voter} has accepted ${what}. To be chosen, it takes a majority.`,
     chosenByVotes: (slot: number, votes: number, members: number) => `Slot ${slot} is chosen: ${votes} of ${members} accepted it.`,
-    chosen: (slot: number) => `Slot ${slot} is chosen: the leader says that a majority accepted it.`,
+    chosen: (slot: number) => `Slot ${slot} is chosen: the leader reports a majority.`,
     stable: 'The leader is stable, so there was no Prepare.',
+    covered: 'The last Prepare covers all slots, so there was no new one.',
     finishedSale: (slot: number, leader: number) =>
       `The sale in slot ${slot} is saved. The old leader left it open; kiosk ${leader} found it with Prepare, and finished it.`,
     finished: (slot: number, leader: number) =>
@@ -70,5 +73,32 @@ export const protocol = {
     answers: (kiosk: number) => `Kiosk ${kiosk} answers again.`,
     connected: (kiosk: number) => `The link to kiosk ${kiosk} is open.`,
     disconnected: (kiosk: number) => `The link to kiosk ${kiosk} has closed.`,
+  },
+};
+
+export const guide = {
+  title: 'Guide',
+  hide: 'Hide the guide',
+  done: (step: string) => `Done: ${step}`,
+  steps: {
+    buy: 'Buy with a stable leader',
+    rescue: 'Crash the leader during a sale',
+    majority: 'Lose the majority',
+    restart: 'Restart and catch up',
+    grow: 'Grow from three to five',
+  },
+  end: 'That was Multi-Paxos',
+  how: {
+    buy: (seller: number) => `Sell a ticket at kiosk ${seller}, and watch the messages here.`,
+    slowMotion: 'First turn on Slow motion, which gives you time for it.',
+    rescue: (leader: number, seller: number) =>
+      `Press Crash at kiosk ${leader}, but don’t confirm yet. Sell at kiosk ${seller}. Confirm as soon as “accept” appears here.`,
+    again: 'Watch the election. If the new leader finds no open sale, press Restart and try again.',
+    watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. Press Watch at kiosk ${kiosk}, and go on there.`,
+    majority: 'Crash other kiosks until fewer than half are left. Nothing can be chosen then.',
+    restart: 'Press Restart. The kiosks come back, and fetch the slots that they have missed.',
+    fullSpeed: 'Turn off Slow motion.',
+    grow: 'In another window, press Add kiosk, and add kiosk 4 and then 5. The log itself decides who votes.',
+    end: 'A sale takes one Accept. Only a new leader needs Prepare, to shut out the old one and finish its work.',
   },
 };
