@@ -10,7 +10,8 @@ import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
 import { call, execute } from './helpers/api';
-import { resultPanel, sell } from './helpers/clerk';
+import { button, press, resultPanel, sell } from './helpers/clerk';
+import { expectSameMessages, listMessages } from './helpers/diagram';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
 
 /** Runs the real `npm start`, as a first-time visitor would. */
@@ -75,8 +76,8 @@ async function expectTiled(pages: readonly Page[], width: number, height: number
     await expect
       .poll(() => page.evaluate(() => ({ x: screenX, y: screenY, width: outerWidth, height: outerHeight, zoom: devicePixelRatio })))
       .toEqual({ ...bounds, zoom: expect.closeTo(zoom, 1) });
-    for (const button of await page.locator('.tab, .demo-bar button, .key, .categories button, .sell-button').all())
-      await expect(button).toBeInViewport({ ratio: 0.99 });
+    for (const control of await page.locator('.tab, .demo-bar button, .key, .categories button, .sell-button').all())
+      await expect(control).toBeInViewport({ ratio: 0.99 });
     // A half window is meant for a mouse, so the rules for touch targets don't apply to it.
     if (!isHalf) await expectCleanLayout(page, `window ${index + 1}`);
   }
@@ -85,24 +86,23 @@ async function expectTiled(pages: readonly Page[], width: number, height: number
 test(
   'a visitor buys, prints, shows, crashes and unplugs the leader, and grows to five, without a terminal',
   ELECTRON_ONLY,
-  async ({ windowOf }, info) => {
+  async ({ windowOf }) => {
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
     const [buyPage, logPage, kiosksPage] = pages;
+    await demoButton(logPage, 'Show').click();
+    await demoButton(kiosksPage, 'Add kiosk').click();
     await expectTiled(pages, 1366, 768, 0.81);
     const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
     await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
     await expect(activity).toContainText('Kiosk 2 leads');
     // The log opens on the story. It names the new leader at once, and folds the reserves and shifts.
-    await expect(logPage.locator('.log-leader').first()).toHaveText(/^Kiosk 2 leads, in ballot \d+\.0\.2$/);
+    await expect(logPage.locator('.log-leader').first()).toHaveText(/^Kiosk 2 leads, in ballot \d+\.1\.2$/);
     await expect(logPage.locator('.log-rows')).toContainText('housekeeping');
     await expect(logPage.locator('.log-rows')).not.toContainText(/Take a reserve|Shift opened|Clerk demo/);
-    const animation = new Animation();
-    await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
     await sell(buyPage, 2);
     await expect(logPage.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
     await expect(logPage.locator('.log-state')).toContainText('1,198 of 1,200 left');
-    await animation.addFrame('Kiosk 1 sells two tickets.', 2, pages);
     const dialog = buyPage.getByRole('dialog');
     const printButton = dialog.getByRole('button', { name: 'Print', exact: true });
     const printBox = await printButton.boundingBox();
@@ -117,32 +117,24 @@ test(
     await expect(nextEvent).toHaveAttribute('aria-pressed', 'true');
     await buyPage.locator('.event').first().click();
     await expect(resultPanel(buyPage).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
-    await animation.addFrame('The sale is in the log of every kiosk.', 2, [logPage, buyPage, kiosksPage]);
     await checkThemes(kiosksPage, 'the demo');
 
     await demoButton(logPage, 'Crash').click();
-    await animation.addFrame('Now the leader, kiosk 2, crashes.', 2, [logPage, buyPage, kiosksPage]);
     await checkThemes(logPage, 'crash');
     // A stall may have changed the leader since the hand-over. Crashing a follower would not cause an election.
     if ((await call(logPage, 'view')).leader !== 2) await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
     await expect(kiosksPage.getByTestId('majority-bar')).toContainText('2 leads');
-    // The click may throw, because the page dies before it can acknowledge it.
-    await logPage
-      .getByRole('button', { name: 'Crash', exact: true })
-      .click()
-      .catch(() => undefined);
+    await confirmCrash(logPage);
     await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
-    await animation.addFrame('Kiosk 2 is gone. The other two elect a new leader …', 2.5, [kiosksPage, buyPage]);
     await sell(buyPage, 1);
     await expect(resultPanel(buyPage)).toContainText('Ticket 3');
-    await animation.addFrame('… and go on selling. No ticket is sold twice.', 2.5, [buyPage, kiosksPage]);
     const laterButton = dialog.getByRole('button', { name: 'Later' });
     await laterButton.click();
     await demoButton(kiosksPage, 'Restart').click();
     const restartedPage = await windowOf(2);
+    await demoButton(restartedPage, 'Show').click();
     await expect(restartedPage.locator('.log-state')).toContainText('1,197 of 1,200 left');
     const windows = [buyPage, restartedPage, kiosksPage];
-    await animation.addFrame('Kiosk 2 restarts and catches up.', 2, [restartedPage, buyPage, kiosksPage]);
 
     for (const kiosk of [4, 5]) {
       const addButton = kiosksPage.getByRole('button', { name: `Add kiosk ${kiosk}` });
@@ -150,7 +142,6 @@ test(
       await addButton.click();
       await expect(activity).toContainText(`Kiosk ${kiosk} joined`, { timeout: START_TIMEOUT_MS });
       windows.push(await windowOf(kiosk));
-      await animation.addFrame(`Kiosk ${kiosk} joins, and selling never stops.`, 2, windows.toReversed());
     }
     await expectTiled(windows, 1366, 768, 0.81);
     await expect(restartedPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
@@ -160,8 +151,6 @@ test(
     await sell(fifthPage, 1);
     await expect(resultPanel(fifthPage)).toContainText('Ticket 4');
     await fifthPage.getByRole('button', { name: 'Later' }).click();
-    await animation.addFrame('Five kiosks, one pool: kiosk 5 sells the next ticket.', 3.5, windows.toReversed());
-    await animation.save(info.outputPath('demo.gif'));
 
     await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
     await demoButton(buyPage, 'Unplug').click();
@@ -192,34 +181,118 @@ test(
   },
 );
 
-test(
-  'in slow motion a visitor crashes the leader in the middle of a sale, and the sale goes through',
-  ELECTRON_ONLY,
-  async ({ windowOf }) => {
-    const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
-    const [buyPage, logPage, leaderPage] = pages;
-    await expectTiled(pages, 1366, 768, 0.81);
-    await execute(logPage, { op: 'change', change: 'leader', kiosk: 3 });
-    await demoButton(logPage, 'Slow motion').click();
-    for (const page of pages) await expect(demoButton(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'true');
-    await checkThemes(buyPage, 'slow motion');
-    await demoButton(leaderPage, 'Crash').click();
-    await sell(buyPage, 1);
-    await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
-    await leaderPage
-      .getByRole('button', { name: 'Crash', exact: true })
-      .click()
-      .catch(() => undefined);
-    await expect(buyPage.getByTestId('majority-bar')).toContainText('2 of 3');
-    await expect(resultPanel(buyPage)).toContainText('Ticket 1');
+/** Confirms the open Crash dialog. The click may throw, because the page dies before it can acknowledge it. */
+function confirmCrash(page: Page): Promise<void> {
+  return page
+    .getByRole('button', { name: 'Crash', exact: true })
+    .click()
+    .catch(() => undefined);
+}
 
-    await demoButton(logPage, 'Restart').click();
-    const restartedSwitch = demoButton(await windowOf(3), 'Slow motion');
-    await expect(restartedSwitch).toHaveAttribute('aria-pressed', 'true');
-    await restartedSwitch.click();
-    await expect(demoButton(logPage, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
-  },
-);
+test('the guide leads through the story, and the diagram has what the other kiosks received', ELECTRON_ONLY, async ({ windowOf }, info) => {
+  const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
+  const [buyPage, page, leaderPage] = pages;
+  const guide = page.getByRole('region', { name: 'Guide' });
+  const sentence = page.getByTestId('protocol-sentence');
+  const expectTicks = (count: number) => expect(guide.locator('[data-done=true]')).toHaveCount(count);
+  /** Waits until the paused diagram has, from the message with the given text on, just what these windows' kiosks have recorded. */
+  const compareWith = (others: readonly Page[], since: string) =>
+    expect(async () => {
+      await press(page, 'Pause');
+      try {
+        for (const other of others) await expectSameMessages(page, 2, await call(other, 'trace', { after: 0 }), since);
+      } finally {
+        await press(page, 'Resume');
+      }
+    }).toPass({ timeout: START_TIMEOUT_MS });
+  const animation = new Animation();
+  await expectTiled(pages, 1366, 768, 0.81);
+  // Kiosk 3 leads first, unless it was slow to start.
+  if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
+  await expect(guide).toContainText('Sell a ticket at kiosk 1');
+  await expectTicks(0);
+  await checkThemes(page, 'the guide');
+  await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
+
+  await sell(buyPage, 2);
+  await press(buyPage, 'Later');
+  await expectTicks(1);
+  await expect(sentence).toContainText(/is chosen.*so there was no (Prepare|new one)/);
+  await compareWith([leaderPage], ': buy 2');
+  await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [page, buyPage, leaderPage]);
+
+  await press(page, 'Slow motion');
+  await expect(guide).toContainText('Press Crash at kiosk 3, but don’t confirm yet. Sell at kiosk 1.');
+  await checkThemes(page, 'slow motion');
+  await demoButton(leaderPage, 'Crash').click();
+  await sell(buyPage, 3);
+  // A visitor waits for the arrow, and then has 1.5 s. A busy machine may need the 3 s from the moment that the leader sends it.
+  const hasProposed = async () => listMessages(await call(leaderPage, 'trace', { after: 0 })).some((line) => / accept .*buy 3$/.test(line));
+  await expect.poll(hasProposed, { intervals: [50] }).toBe(true);
+  await confirmCrash(leaderPage);
+  await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
+  await animation.addFrame('In slow motion: the leader proposes a sale, and crashes.', 3.5, [page, buyPage], 0);
+  await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
+  await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 3, accepted in \d+\.2\.3/);
+  await animation.addFrame('The others hold an election. A promise reports the open sale …', 4, [page, buyPage], 0);
+  await expectTicks(2);
+  await expect(sentence).toContainText(/^The sale in slot \d+ is saved/);
+  await expect(resultPanel(buyPage)).toContainText('Tickets 3');
+  await press(buyPage, 'Later');
+  await animation.addFrame('… and the new leader finishes it. No sale is lost.', 4, [page, buyPage], 0);
+  await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
+
+  await expectTicks(2);
+  await demoButton(buyPage, 'Crash').click();
+  await confirmCrash(buyPage);
+  await expectTicks(3);
+  await expect(sentence).toHaveText('This kiosk reaches 1 of 3 kiosks. Without a majority, nothing can be chosen.');
+  await animation.addFrame('One kiosk of three is no majority, and chooses nothing.', 3, [page]);
+
+  await demoButton(page, 'Restart').click();
+  const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
+  await expectTicks(4);
+  await expect(thirdPage.locator('.log-state')).toContainText('1,195 of 1,200 left');
+  // A window that has restarted finds the ticks and the switch as they are.
+  await demoButton(firstPage, 'Watch').click();
+  await expect(firstPage.locator('.guide [data-done=true]')).toHaveCount(4);
+  await expect(button(firstPage, 'Slow motion')).toHaveAttribute('aria-pressed', 'true');
+  await press(firstPage, 'Slow motion');
+  await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
+  await demoButton(firstPage, 'Buy').click();
+  // A click hides the toast.
+  await sentence.click();
+  const windows = [page, firstPage, thirdPage];
+  await animation.addFrame('The others restart, and catch up.', 2.5, windows);
+
+  await demoButton(thirdPage, 'Add kiosk').click();
+  for (const kiosk of [4, 5]) {
+    await expectTicks(4);
+    await thirdPage.getByRole('button', { name: `Add kiosk ${kiosk}` }).click();
+    await expect(thirdPage.getByRole('region', { name: 'Latest activity' })).toContainText(`Kiosk ${kiosk} joined`, {
+      timeout: START_TIMEOUT_MS,
+    });
+    windows.push(await windowOf(kiosk));
+  }
+  await expectTicks(5);
+  await expect(guide).toContainText('That was Multi-Paxos');
+  await checkThemes(page, 'the guide in a half window');
+  await animation.addFrame('Kiosks 4 and 5 join, by an entry in the log.', 3, windows);
+  await press(page, 'Hide the guide');
+  await expect(guide).toBeHidden();
+  await execute(page, { op: 'change', change: 'leader', kiosk: 2 });
+  await expect(page.getByTestId('protocol-state')).toContainText('Leader');
+  await sell(windows[4]!, 4);
+  await press(windows[4]!, 'Later');
+  await expect(sentence).toContainText(/[345] of 5 accepted it/);
+  await compareWith(windows.slice(1), ': buy 4');
+  for (const part of await page.locator('.diagram-lane, .protocol-sentence, .protocol-slot:last-child, .diagram-row:last-child').all())
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  await animation.addFrame('Kiosk 5 sells. A majority is now three of five.', 4, windows);
+  await animation.save(info.outputPath('demo.gif'), page);
+  await press(page, 'Guide');
+  await expectTicks(5);
+});
 
 test.describe(() => {
   test.use({ desktop: '3840x2160' });

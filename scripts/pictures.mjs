@@ -16,7 +16,7 @@ const PICTURES_BY_TEST = {
   'axe finds nothing on any screen': ['sell', 'sales', 'reports', 'events', 'kiosks', 'log'],
   'an evening with': ['print', 'refunds', 'gate', 'shift'],
   'held tickets are sold': ['holds'],
-  'a visitor buys': ['demo.gif'],
+  'the guide leads': ['demo.gif'],
   'a finger is enough': ['keyboard'],
   'from the first start': ['first-screen', 'create', 'recovery-sheet', 'add-kiosk', 'join', 'backups', 'ready', 'stolen', 'restore'].map(
     (name) => `install-${name}`,

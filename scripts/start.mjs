@@ -21,6 +21,7 @@ import {
   lockDemo,
   makeDemoSite,
   renewSeason,
+  resetGuide,
   setDemoAside,
 } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
@@ -190,9 +191,9 @@ ${describeQuorum(members)}
 The buttons at the bottom of each window lead the way:
 
   Buy            choose a number, then Sell; the tickets are printed to a PDF
+  Watch          the messages of Paxos, live or in slow motion, with a guide through the story
   Show           the state and the committed log: every sale appears in every window
   Add kiosk      starts another kiosk and makes it a member
-  Slow motion    delays every message between the kiosks, so that you can crash the leader in the middle of a sale
   Unplug         cuts the kiosk off; it then sells only from its reserve, until you plug it in
   Crash          or close the window: that kills its process like a power cut; ${afterCrash}
   Restart        brings the kiosk back, and so does npm run kiosk -- 2
@@ -253,6 +254,7 @@ async function main() {
   if (isNew) log(`Made the demo site in ${demoFolder()}.`);
   await assertPortsFree(site);
   endSlowMotion();
+  resetGuide();
   // Import Vite only now, because a fresh clone did not have it before the set-up.
   const devArgs = options.dev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
   const display = isHeadless ? await startDisplay({ endsWithLastWindow: true }) : null;

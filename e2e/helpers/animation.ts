@@ -20,26 +20,30 @@ const UNCHANGED = 255;
 
 /** Records the README's animation, a captioned frame at a time. It does nothing unless `npm run pictures` runs the test. */
 export class Animation {
-  private readonly frames: { image: PNG; seconds: number }[] = [];
+  private readonly frames: { caption: string; seconds: number; windows: CapturedWindow[] }[] = [];
   private readonly isRecording = process.env.QK_PICTURES !== undefined;
 
-  /** Adds a picture of the windows at their places on the desktop. The first window is outlined. */
-  async addFrame(caption: string, seconds: number, pages: readonly Page[]): Promise<void> {
+  /**
+   * Adds a picture of the windows at their places on the desktop. The first window is outlined.
+   * @param waitMs a kiosk's view reaches its page up to a second late, and the picture should show all windows in the same state
+   */
+  async addFrame(caption: string, seconds: number, pages: readonly Page[], waitMs = 1_200): Promise<void> {
     if (!this.isRecording) return;
-    // A kiosk's view reaches its page up to a second late, and the picture should show all windows in the same state.
-    await pages[0]!.waitForTimeout(1_200);
+    await pages[0]!.waitForTimeout(waitMs);
     const windows = await Promise.all(pages.map(captureWindow));
-    const image = await pages[0]!.evaluate(drawDesktop, { caption, windows });
-    this.frames.push({ image: PNG.sync.read(Buffer.from(image, 'base64')), seconds });
+    this.frames.push({ caption, seconds, windows });
   }
 
-  /** Writes the frames as a GIF that loops. */
-  async save(file: string): Promise<void> {
+  /** Draws the frames in the given page, and writes them as a GIF that loops. */
+  async save(file: string, page: Page): Promise<void> {
     if (!this.isRecording) return;
-    const palette = quantize(new Uint8Array(Buffer.concat(this.frames.map(({ image }) => image.data))), UNCHANGED);
+    const frames: { image: PNG; seconds: number }[] = [];
+    for (const { seconds, ...frame } of this.frames)
+      frames.push({ image: PNG.sync.read(Buffer.from(await page.evaluate(drawDesktop, frame), 'base64')), seconds });
+    const palette = quantize(new Uint8Array(Buffer.concat(frames.map(({ image }) => image.data))), UNCHANGED);
     const gif = GIFEncoder();
     let previous: Uint8Array | undefined;
-    for (const { image, seconds } of this.frames) {
+    for (const { image, seconds } of frames) {
       const pixels = applyPalette(new Uint8Array(image.data), palette);
       const changes = pixels.map((colour, index) => (colour === previous?.[index] ? UNCHANGED : colour));
       // Disposal method 1 leaves a frame in place under the next one.
@@ -52,14 +56,21 @@ export class Animation {
   }
 }
 
-async function captureWindow(page: Page) {
+/** A window's picture, as a PNG in base64, and its place on the desktop. */
+interface CapturedWindow {
+  readonly data: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+async function captureWindow(page: Page): Promise<CapturedWindow> {
   // Playwright's own screenshots ignore the zoom.
   const { data } = await (await page.context().newCDPSession(page)).send('Page.captureScreenshot');
   return { data, ...(await page.evaluate(() => ({ x: screenX, y: screenY }))) };
 }
 
 /** Runs in a page, so that it can use the app's font. Returns a PNG in base64. */
-async function drawDesktop({ caption, windows }: { caption: string; windows: { data: string; x: number; y: number }[] }): Promise<string> {
+async function drawDesktop({ caption, windows }: { caption: string; windows: CapturedWindow[] }): Promise<string> {
   // The caption also covers the space left for the top row's title bars.
   const captionPx = 44;
   const canvas = Object.assign(document.createElement('canvas'), { width: screen.width, height: screen.height + captionPx });

@@ -46,6 +46,7 @@ import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
 import { withTimeout } from '../timeout';
 import { runConsoleLine } from './consoleLine';
+import type { Guide } from './guide';
 import type { OpenSales } from './openSales';
 import type { SettingsFile } from './settings';
 
@@ -74,6 +75,8 @@ export interface RouteDeps {
   readonly exportFolder: string;
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
+  /** The demo's guide, or null outside the demo. */
+  readonly guide: Pick<Guide, 'view' | 'setHidden'> | null;
   readonly desktop: Desktop;
   readonly lifecycle: KioskLifecycle;
   readonly getPrintDeps: () => PageDeps;
@@ -437,6 +440,9 @@ export function createRunningRoutes(deps: RouteDeps) {
       const areRunning = await Promise.all(ids.map((id) => isKioskRunning(dataFolder(site.id, id))));
       return ids.filter((_, index) => !areRunning[index]);
     }),
+    /** Returns the state of the demo's guide, or null outside the demo. */
+    guide: route(['kiosks'], noArgument, () => deps.guide?.view() ?? null),
+    setGuide: route(['kiosks'], z.enum(['shown', 'hidden']), (state) => deps.guide?.setHidden(state === 'hidden')),
     /** In the demo, starts another kiosk by writing a line to stdout, which scripts/start.mjs reads and acts on. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
       if (mode === 'demo') process.stdout.write(`start ${id}\n`);

@@ -14,6 +14,7 @@ import { type KioskArguments, type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog } from '../kiosk/failStop';
 import { type DocumentRenderer, type Drivers, type PrintQueue, ReceiptSpooler, type Spooler } from '../printing';
 import { getPrintFolder, PrintQueueStore, type SavedQueue } from '../printing/store';
+import { Guide } from '../routes/guide';
 import { OpenSales } from '../routes/openSales';
 import { createRouter, createRunningRoutes, createStartupRoutes, type Desktop, type KioskLifecycle, type Router } from '../routes/routes';
 import { SettingsFile } from '../routes/settings';
@@ -158,7 +159,7 @@ async function loadSavedData(folder: string, installation: Installation | null):
 
 function setupServices(
   kiosk: RunningKiosk,
-  { installation, mode, systemLanguage }: StartOptions,
+  { args, installation, mode, systemLanguage }: StartOptions,
   { settings, savedQueue }: SavedData,
   routes: StartupRoutes,
 ): void {
@@ -202,6 +203,7 @@ function setupServices(
     exportFolder: path.join(kiosk.dataFolder, 'exports'),
     queue,
     openSales: new OpenSales(kiosk, queue, () => void publisher.publish('openSales')),
+    guide: mode === 'demo' ? startGuide(kiosk, path.dirname(args.sitePath)) : null,
     desktop: {
       openPath: main.openPath,
       preloadPrintPage: main.preloadPrintPage,
@@ -217,6 +219,13 @@ function setupServices(
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
   kiosk.outbox.on('change', () => void publisher.publish('actions')).restore();
   kiosk.session.open();
+}
+
+function startGuide({ service, links, readyInfo: { kiosk } }: RunningKiosk, folder: string): Guide {
+  const onChange = () => void publisher.publish('guide');
+  const guide = new Guide({ folder, kiosk, listEvents: (after) => links.trace.listEvents(after), onChange, log });
+  service.subscribe((view) => void guide.onView(view));
+  return guide;
 }
 
 /** Publishes the print queue to the page: at once when a job starts or ends or a printer changes, and otherwise after a delay. */

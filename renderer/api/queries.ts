@@ -18,7 +18,7 @@ export const queryClient = new QueryClient({
 notifyManager.setScheduler(queueMicrotask);
 
 /** Routes that never need refetching, because the main process pushes their changes to the page. */
-const PUSHED_ROUTES: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions', 'traceVersion'];
+const PUSHED_ROUTES: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions', 'traceVersion', 'guide'];
 /** Routes that are loaded before the first render and stay cached even while no screen uses them. */
 export const PRELOADED_ROUTES = ['view', 'settings', 'windowMode', 'checkout'] as const;
 

@@ -1,4 +1,4 @@
-import { CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
+import { ArrowRightLeft, CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
 import { type MouseEventHandler, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
@@ -8,19 +8,19 @@ import { useStoppedKiosks } from '../features/useStoppedKiosks';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { SlowMotionSwitch } from './SlowMotionSwitch';
 import type { Screen } from './screens';
 
-/** The screens that demonstrate the basic commands: buy, show and add_kiosk. */
+/** The screens that demonstrate the basic commands buy, show and add_kiosk, and the protocol behind them. */
 const DEMO_STEPS = [
   { screen: 'sell', icon: Ticket },
+  { screen: 'protocol', icon: ArrowRightLeft },
   { screen: 'log', icon: ScrollText },
   { screen: 'kiosks', icon: CirclePlus },
 ] as const;
 
-/** Returns the initial screen. Each demo window opens on a different screen, so that a sale in one shows up in another's log. */
+/** Returns the initial screen. The first three demo windows open on different ones, so that a sale in one shows up in the others. */
 export function getInitialScreen(kiosk: number): Screen {
-  return (windowMode() === 'demo' && DEMO_STEPS[kiosk - 1]?.screen) || 'sell';
+  return (windowMode() === 'demo' && kiosk <= 3 && DEMO_STEPS[kiosk - 1]?.screen) || 'sell';
 }
 
 /** The demo's toolbar. Its buttons guide the user through buying tickets, viewing the log, and adding, unplugging or crashing a kiosk. */
@@ -44,7 +44,6 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
           onClick={() => (step.screen === screen ? toast(demo.how[step.screen]) : onNavigate(step.screen))}
         />
       ))}
-      {windowMode() === 'demo' && <SlowMotionSwitch isOn={view.isSlowMotion} />}
       {windowMode() === 'demo' && (
         <Step
           icon={view.isUnplugged ? Plug : Unplug}

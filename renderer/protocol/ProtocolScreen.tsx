@@ -1,13 +1,17 @@
-import { Pause, Play } from 'lucide-react';
+import { ListChecks, Pause, Play, Snail } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { TracedSlot } from '../../shared/commands/trace';
 import { isMember } from '../../shared/readiness/members';
+import { notify } from '../api/call';
+import { useRoute, windowMode } from '../api/queries';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { Button, IconButton } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { Diagram } from './Diagram';
+import { Guide } from './Guide';
 import { isAboutSlot, listLanes, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
@@ -42,6 +46,7 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
   const [paused, setPaused] = useState<Paused | null>(firstSlot === null ? null : { ...current, slot: firstSlot });
   /** The newest event in sight while the diagram is scrolled back. */
   const [lastSeenSeq, setLastSeenSeq] = useState(Number.POSITIVE_INFINITY);
+  const guide = useRoute('guide').data;
   const scroller = useRef<HTMLElement>(null);
   const { trace, leader, slot } = paused ?? current;
   const { events, kiosk: self } = trace;
@@ -50,7 +55,7 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
   const lanes = listLanes([self, ...view.kiosks.filter(isMember).map(({ id }) => id)], rows);
 
   useLayoutEffect(() => {
-    [...scroller.current!.querySelectorAll('[data-marked]')].at(-1)?.scrollIntoView({ block: 'end' });
+    scrollToMarkedRows(scroller.current!);
   }, []);
   const onScroll = () => {
     const element = scroller.current!;
@@ -85,6 +90,16 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
             {texts.state(texts.roles[trace.role], trace.ballot)}
           </p>
         </div>
+        {guide?.isHidden && <IconButton icon={ListChecks} label={messages.guide.title} onClick={() => notify('setGuide', 'shown')} />}
+        {windowMode() === 'demo' && (
+          <Button
+            icon={Snail}
+            aria-pressed={view.isSlowMotion}
+            onClick={ignoreDoubleTap(() => notify('setSlowMotion', view.isSlowMotion ? 'off' : 'on'))}
+          >
+            {messages.demo.slowMotion.name}
+          </Button>
+        )}
         <Button
           kind={paused === null ? undefined : 'primary'}
           icon={paused === null ? Pause : Play}
@@ -93,6 +108,7 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
           {paused === null ? texts.pause : texts.resume}
         </Button>
       </div>
+      {guide?.isHidden === false && <Guide done={guide.done} view={view} />}
       <Diagram
         ref={scroller}
         rows={rows}
@@ -117,6 +133,13 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
       </section>
     </>
   );
+}
+
+/** Scrolls to the rows around the one in which the marked slot is chosen. Later rows may mention it too, such as a page of the log. */
+function scrollToMarkedRows(scroller: HTMLElement): void {
+  let row = scroller.querySelector('[data-marked][data-type="chosen"]') ?? scroller.querySelector('[data-marked]');
+  while (row?.nextElementSibling?.hasAttribute('data-marked')) row = row.nextElementSibling;
+  row?.scrollIntoView({ block: 'end' });
 }
 
 function SlotCard({ slot, text, isChosen, voters }: TracedSlot) {

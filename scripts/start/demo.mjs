@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
@@ -53,13 +53,22 @@ export function makeDemoSite() {
   }
   // With this flag, the windows start with a signed-in clerk and an open shift.
   const settings = readJson(site);
-  if (settings.demo !== true) writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
+  if (settings.demo !== true) {
+    // The guide crashes the leader. So kiosk 3, which only shows the log, leads first, and then kiosk 2, which shows the protocol.
+    for (const kiosk of settings.kiosks) if (DEMO_KIOSKS.includes(kiosk.id)) kiosk.priority = kiosk.id - 1;
+    writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
+  }
   return { site, isNew: !existed };
 }
 
 /** Switches slow motion off. The switch is a file, as in main/driver/slowMotion.ts. */
 export function endSlowMotion() {
   rmSync(path.join(demoFolder(), 'slow-motion'), { force: true });
+}
+
+/** Takes back the ticks of the guide. They are files, as in main/routes/guide.ts. */
+export function resetGuide() {
+  for (const name of readdirSync(demoFolder())) if (name.startsWith('guide-run-')) rmSync(path.join(demoFolder(), name), { force: true });
 }
 
 /** Reports whether another version has written a data folder of the demo site, so that this version would refuse it. */

@@ -86,6 +86,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   setCable: { roles: 'kiosks', validArgument: 'out' },
   setSlowMotion: { roles: 'kiosks', validArgument: 'on' },
   stoppedKiosks: { roles: 'kiosks', validArgument: undefined },
+  guide: { roles: 'kiosks', validArgument: undefined },
+  setGuide: { roles: 'kiosks', validArgument: 'hidden' },
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };
 

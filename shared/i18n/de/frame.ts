@@ -182,6 +182,7 @@ export const demo: Catalogue['demo'] = {
   title: 'Zum Ausprobieren',
   label: 'Demo',
   sell: { name: 'Kaufen', hint: 'und drucken' },
+  protocol: { name: 'Zusehen', hint: 'bei Paxos' },
   log: { name: 'Anzeigen', hint: 'Stand, Protokoll' },
   kiosks: { name: 'Erweitern', hint: 'um einen Kiosk' },
   crash: { name: 'Absturz', hint: 'simulieren' },
@@ -189,12 +190,11 @@ export const demo: Catalogue['demo'] = {
   plugIn: { name: 'Verbinden', hint: 'mit dem Netz' },
   slowMotion: {
     name: 'Zeitlupe',
-    on: 'ist an',
-    off: 'ist aus',
     waiting: 'In Zeitlupe brauchen die Kioske einige Sekunden, um sich zu einigen.',
   },
   how: {
     sell: 'Oben die Anzahl wählen, dann auf „Verkaufen“ tippen.',
+    protocol: 'Jeder Pfeil ist eine Nachricht, die dieser Kiosk gesendet oder empfangen hat.',
     log: 'Oben steht der aktuelle Stand, darunter das Protokoll.',
     kiosks: 'Oben einen Kiosk aufnehmen, der noch kein Mitglied ist.',
   },

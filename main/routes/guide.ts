@@ -1,0 +1,95 @@
+import { existsSync, type FSWatcher, watch } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import path from 'node:path';
+import { GUIDE_STEPS, type GuideStep, type GuideView } from '../../shared/api/guide';
+import type { KioskView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
+import type { TraceEvent } from '../../shared/commands/trace';
+import { createDurably } from '../storage/files';
+
+/** The story ends when the site has this many members. */
+const GROWN_MEMBER_COUNT = 5;
+
+export interface GuideDeps {
+  /** The folder of the demo site. */
+  readonly folder: string;
+  readonly kiosk: KioskId;
+  /** Returns this kiosk's protocol events after the one with the given number. */
+  readonly listEvents: (after: number) => readonly TraceEvent[];
+  readonly onChange: () => void;
+  readonly log: (line: string) => void;
+}
+
+/**
+ * The demo's guide. Each kiosk ticks off the steps that it sees happen. The story crashes kiosks, so the ticks are files in the site's
+ * folder, where every window finds them. `npm start` deletes those named `guide-run-*` (scripts/start/demo.mjs).
+ */
+export class Guide {
+  private version = 0;
+  private lastSeq = 0;
+  /** Whether this kiosk has been able to sell since it started or was plugged in. */
+  private wasSelling = false;
+  /** Whether this kiosk has run before since `npm start`. */
+  private readonly hasRestarted: boolean;
+  private readonly startSaved: Promise<void>;
+  private readonly watcher: FSWatcher;
+
+  constructor(private readonly deps: GuideDeps) {
+    this.hasRestarted = existsSync(this.file(`run-started-${deps.kiosk}`));
+    this.startSaved = this.save(`run-started-${deps.kiosk}`);
+    this.watcher = watch(deps.folder, { persistent: false }, (_, name) => {
+      if (name?.startsWith('guide-') === false) return;
+      this.version += 1;
+      deps.onChange();
+    }).on('error', () => this.close());
+  }
+
+  view(): GuideView {
+    const done = GUIDE_STEPS.filter((step) => existsSync(this.file(`run-${step}`)));
+    return { version: this.version, isHidden: existsSync(this.file('hidden')), done };
+  }
+
+  /** Hides or shows the guide in all windows. That lasts beyond the next `npm start`. */
+  setHidden(isHidden: boolean): Promise<void> {
+    return isHidden ? this.save('hidden') : rm(this.file('hidden'), { force: true });
+  }
+
+  /** Ticks off what has happened since the last call. Call it with each new view of the kiosk. */
+  async onView(view: KioskView): Promise<void> {
+    const steps = new Set<GuideStep>();
+    for (const event of this.deps.listEvents(this.lastSeq)) {
+      this.lastSeq = event.seq;
+      if (event.kind !== 'chosen' || !event.hasSale) continue;
+      if (event.finished?.isSale) steps.add('rescue');
+      // A kiosk that catches up has cast no vote, and the sales that it fetches may be old.
+      else if (event.voters.length > 0) steps.add('buy');
+    }
+    const members = view.kiosks.filter(({ membership }) => membership === 'member');
+    const linkedCount = members.filter(({ isConnected }) => isConnected).length;
+    const isSelling = view.connection === 'selling';
+    this.wasSelling ||= isSelling;
+    // An unplugged kiosk knows nothing about the others, which may well have a majority.
+    if (view.isUnplugged) this.wasSelling = false;
+    if (this.wasSelling && !isSelling && 2 * linkedCount <= members.length) steps.add('majority');
+    if (this.hasRestarted && isSelling && view.kiosks.some(({ isSelf, lag }) => isSelf && lag === 0)) steps.add('restart');
+    if (members.length >= GROWN_MEMBER_COUNT) steps.add('grow');
+    await this.startSaved;
+    for (const step of steps) await this.save(`run-${step}`);
+  }
+
+  close(): void {
+    this.watcher.close();
+  }
+
+  /** Creates a file, unless another kiosk has done so. */
+  private async save(name: string): Promise<void> {
+    if (existsSync(this.file(name))) return;
+    await createDurably(this.file(name), '').catch(({ code, message }: NodeJS.ErrnoException) => {
+      if (code !== 'EEXIST') this.deps.log(`the guide could not be saved: ${message}`);
+    });
+  }
+
+  private file(name: string): string {
+    return path.join(this.deps.folder, `guide-${name}`);
+  }
+}
