@@ -28,13 +28,16 @@ export function useTrace(role: string): LiveTrace | null {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` and `role` say when to read again
   useEffect(() => {
     const read = async () => {
-      // A read is refused only if the clerk has lost access, and the screen then closes.
-      const response = await call('trace', { after: lastSeq.current }).catch(() => null);
-      if (response === null) return;
+      const after = lastSeq.current;
+      const news = await call('trace', { after });
+      // When a rush is over, read all that the kiosk has kept, which fills the gaps.
+      const isRushOver = isSkipping && !hasGap(after, news.events);
+      const response = isRushOver ? await call('trace', { after: 0 }) : news;
       lastSeq.current = Math.max(lastSeq.current, response.events.at(-1)?.seq ?? 0);
-      setTrace((old) => addToTrace(old, response));
+      setTrace((old) => addToTrace(isRushOver ? null : old, response));
     };
-    const timer = setTimeout(read, isSkipping ? SKIPPING_INTERVAL_MS : 0);
+    // A read is refused only if the clerk has lost access, and the screen then closes.
+    const timer = setTimeout(() => read().catch(() => undefined), isSkipping ? SKIPPING_INTERVAL_MS : 0);
     return () => clearTimeout(timer);
   }, [version, role, isSkipping && trace]);
   return trace;
@@ -45,8 +48,12 @@ export function addToTrace(old: LiveTrace | null, response: TraceResponse): Live
   const oldEvents = old?.events ?? [];
   const lastSeq = oldEvents.at(-1)?.seq ?? 0;
   const added = response.events.filter(({ seq }) => seq > lastSeq);
-  const isSkipping = lastSeq > 0 && (added.at(-1)?.seq ?? lastSeq) - lastSeq > added.length;
+  const isSkipping = lastSeq > 0 && hasGap(lastSeq, added);
   return { ...response, events: added.length === 0 ? oldEvents : dropOldest([...oldEvents, ...added]), isSkipping };
+}
+
+function hasGap(after: number, events: readonly TraceEvent[]): boolean {
+  return (events.at(-1)?.seq ?? after) - after > events.length;
 }
 
 function dropOldest(events: readonly TraceEvent[]): TraceEvent[] {
