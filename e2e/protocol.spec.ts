@@ -84,6 +84,7 @@ test('at 200 sales a second the diagram skips and says so, and the election befo
   const { page } = await cluster.openSite(1);
   await cluster.makeLeader(1);
   const { slot } = await buy(cluster, 2);
+  const { ballot } = await cluster.status(1);
   await goToScreen(page, 'Protocol');
   const connection = await cluster.connect(2);
   const sales: Promise<unknown>[] = [];
@@ -113,7 +114,8 @@ test('at 200 sales a second the diagram skips and says so, and the election befo
   await press(page, 'Go');
   await expect(page.locator('.log-slot', { hasText: new RegExp(`^${slot + 100}$`) })).toBeVisible();
   await expect(button(page, `Show the messages of slot ${slot + 100}`)).toHaveCount(0);
-  await goToScreen(page, 'Protocol');
-  await press(page, 'Pause');
-  await expect(page.locator('.diagram-row[data-type=leader]').last()).toBeAttached();
+  await page.getByRole('textbox', { name: 'Go to slot' }).fill(String(slot));
+  await press(page, 'Go', `Show the election of ballot ${ballot}`);
+  await expect(page.locator('[data-marked][data-type=promise]').first()).toContainText(`ballot ${ballot}`);
+  await expect(page.locator('[data-marked][data-type=candidate]')).toBeInViewport();
 });

@@ -119,6 +119,7 @@ describe('the trace', () => {
     expect(listLines().slice(0, election.length)).toEqual(election);
     expect(listLines().filter((line) => line.includes('skipped'))).toHaveLength(1);
     expect(trace.listKeptSlots()).toContainEqual([2, 2]);
+    expect(trace.listKeptBallots()).toEqual(['2.0.2']);
     expect(trace.listEvents(100, 5).map(({ text }) => text.slice(-4))).toEqual(['9995', '9996', '9997', '9998', '9999']);
 
     for (let round = 3; round < 1_000; round += 1) trace.onReceived(1, { t: 'prepare', ballot: ballotOf(round, 1), fromSlot: 2 });

@@ -183,6 +183,13 @@ export class Trace extends EventEmitter<{ change: [] }> {
     });
   }
 
+  /** Returns the ballots whose Prepare is still kept. */
+  listKeptBallots(): string[] {
+    return this.listRecords().flatMap(({ record }) =>
+      record.kind === 'message' && record.message.t === 'prepare' ? formatBallot(record.message.ballot) : [],
+    );
+  }
+
   private listRecords(): KeptRecord[] {
     const oldest = (this.seq + 1) % RECENT_EVENTS_MAX;
     // `flat` drops the hole at index 0, which stays empty until the ring is full.

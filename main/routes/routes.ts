@@ -284,8 +284,11 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     /** Changes whenever `trace` has something new. It is pushed once after each call of `trace`. */
     traceVersion: route(['kiosks'], noArgument, () => ({ version: kiosk.links.trace.version })),
-    /** Returns the ranges of slots whose messages `trace` still has. */
-    tracedSlots: route(['kiosks'], noArgument, () => kiosk.links.trace.listKeptSlots()),
+    /** Returns the ranges of slots and the ballots whose messages `trace` still has. */
+    traceTopics: route(['kiosks'], noArgument, () => ({
+      slots: kiosk.links.trace.listKeptSlots(),
+      ballots: kiosk.links.trace.listKeptBallots(),
+    })),
     markIncidentsSeen: route(
       MANAGER_PERMISSIONS,
       z.strictObject({ marks: seenMarksSchema.refine((marks) => marks.length > 0) }),

@@ -3,7 +3,7 @@ import { lazy, Suspense, useRef, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { isInProgress, type PrintChoice } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import type { Slot } from '../../shared/ballot';
+import type { TraceTopic } from '../../shared/commands/trace';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { getSiteTime } from '../api/clock';
@@ -174,10 +174,10 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   const membershipChange = useMembershipChange(screen === 'kiosks');
   const [flow, setFlow] = useState<Flow | null>(null);
   const [incidentsOpen, setIncidentsOpen] = useState(false);
-  /** The slot whose messages the Protocol screen opens on. It is forgotten when the clerk leaves that screen. */
-  const [tracedSlot, setTracedSlot] = useState<Slot | null>(null);
+  /** What the Protocol screen opens on. It is forgotten when the clerk leaves that screen. */
+  const [traceTopic, setTraceTopic] = useState<TraceTopic | null>(null);
   useEffect(() => {
-    if (screen !== 'protocol') setTracedSlot(null);
+    if (screen !== 'protocol') setTraceTopic(null);
   }, [screen]);
   const consoleState = useConsole(screen === 'console');
   /** The printer for automatic printing, or undefined if the print dialog is shown first. */
@@ -278,9 +278,9 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
                   activity={activity}
                   onFlowChange={setFlow}
                   consoleState={consoleState}
-                  tracedSlot={tracedSlot}
-                  onTrace={(slot) => {
-                    setTracedSlot(slot);
+                  traceTopic={traceTopic}
+                  onTrace={(topic) => {
+                    setTraceTopic(topic);
                     setScreen('protocol');
                   }}
                   onSell={(event, hold) => {

@@ -1,7 +1,7 @@
 import { type ComponentProps, lazy } from 'react';
 import type { PrintQueueView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import type { Slot } from '../../shared/ballot';
+import type { TraceTopic } from '../../shared/commands/trace';
 import { ClerksScreen } from '../clerks/ClerksScreen';
 import type { ConsoleState } from '../console/useConsole';
 import { EventsScreen } from '../events/EventsScreen';
@@ -35,9 +35,9 @@ interface OtherScreenProps {
   readonly change: ChangeController;
   readonly activity: readonly KioskActivity[];
   readonly consoleState: ConsoleState;
-  /** The slot whose messages the Protocol screen opens on, as `onTrace` has set it. */
-  readonly tracedSlot: Slot | null;
-  readonly onTrace: (slot: Slot) => void;
+  /** What the Protocol screen opens on, as `onTrace` has set it. */
+  readonly traceTopic: TraceTopic | null;
+  readonly onTrace: (topic: TraceTopic) => void;
   readonly onFlowChange: (flow: Flow) => void;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
@@ -80,7 +80,7 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'log':
       return <LogScreen view={view} freshness={freshness} onPrint={onPrint} onTrace={props.onTrace} />;
     case 'protocol':
-      return <ProtocolScreen view={view} slot={props.tracedSlot} />;
+      return <ProtocolScreen view={view} topic={props.traceTopic} />;
     case 'console':
       return <ConsoleScreen log={consoleState} view={view} />;
   }

@@ -7,7 +7,7 @@ import { describeCommand, describePrintRun, describeResult, eventName, type Site
 import { isConflictNote } from '../features/notes';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
@@ -24,7 +24,7 @@ interface LogRowProps {
   readonly site: SiteContext;
   readonly onPrint: (sale: string) => void;
   readonly onDetails: (entries: readonly LogEntryView[]) => void;
-  /** Shows the messages of the row's last slot. It is null if they are no longer kept. */
+  /** Shows the messages of the row's last slot, or of its election. It is null if they are no longer kept. */
   readonly onTrace: (() => void) | null;
 }
 
@@ -64,7 +64,7 @@ function SlotLink({ slot, onTrace, children }: Pick<LogRowProps, 'slot' | 'onTra
   return (
     <button type="button" className="log-trace flex-column" aria-label={messages.protocol.showSlot(slot)} onClick={onTrace}>
       {children}
-      <ArrowRightLeft />
+      <ArrowRightLeft className="log-trace-icon" />
     </button>
   );
 }
@@ -129,21 +129,28 @@ export function PrintRunRow({ from, to, entries, site, onDetails, onTrace }: Pri
 }
 
 /** The row before the first entry of a ballot. */
-export function LeaderRow({ ballot }: { ballot: string }) {
+export function LeaderRow({ ballot, onTrace }: Pick<LogRowProps, 'onTrace'> & { ballot: string }) {
   return (
     <>
       <Crown aria-hidden="true" />
       {messages.log.newBallot(findBallotLeader(ballot)!, ballot)}
+      {onTrace !== null && (
+        <IconButton kind="quiet" icon={ArrowRightLeft} label={messages.protocol.showElection(ballot)} onClick={onTrace} />
+      )}
     </>
   );
 }
 
 /** A row that collapses the demo's housekeeping, so that sales and leaders stand out. Its button shows the individual commands. */
-export function HousekeepingRow({ from, to, entries, onDetails }: Pick<PrintRunRowProps, 'from' | 'to' | 'entries' | 'onDetails'>) {
+export function HousekeepingRow({ from, to, entries, onDetails, onTrace }: Omit<PrintRunRowProps, 'site'>) {
   const slots = from === to ? String(to) : `${from}–${to}`;
   return (
     <>
-      <span className="log-slot numeric">{slots}</span>
+      <span className="log-slot numeric">
+        <SlotLink slot={to} onTrace={onTrace}>
+          {slots}
+        </SlotLink>
+      </span>
       <span className="log-routine quiet">{messages.log.housekeeping}</span>
       <span className="log-actions flex-row">
         {entries.length > to - from && (

@@ -4,6 +4,7 @@ import { type CSSProperties, type FormEvent, useRef, useState, useSyncExternalSt
 import type { LogEntryView } from '../../shared/api/log';
 import type { KioskView } from '../../shared/api/service';
 import { findBallotLeader, type Slot } from '../../shared/ballot';
+import type { TraceTopic } from '../../shared/commands/trace';
 import type { EventState } from '../../shared/domain/events';
 import { isMember } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
@@ -50,8 +51,8 @@ interface LogScreenProps {
   readonly view: KioskView;
   readonly freshness: Freshness | null;
   readonly onPrint: (sale: string) => void;
-  /** Opens the Protocol screen on the messages of a slot. */
-  readonly onTrace: (slot: Slot) => void;
+  /** Opens the Protocol screen on the messages of a slot or an election. */
+  readonly onTrace: (topic: TraceTopic) => void;
 }
 
 /** The Log screen: the state of the site, followed by the committed log, newest first. Only the visible rows are rendered. */
@@ -139,16 +140,18 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
     setMissingSlot(null);
     list.current?.scrollTo({ top: 0 });
   };
-  const tracedSlots = useRoute('tracedSlots').data ?? [];
+  const { slots: tracedSlots = [], ballots: tracedBallots = [] } = useRoute('traceTopics').data ?? {};
   const traceSlot = (slot: Slot) => (tracedSlots.some(([first, last]) => first <= slot && slot <= last) ? () => onTrace(slot) : null);
   const renderRow = (slots: RowSlots) => {
     const { from, to, group, newBallot } = slots;
-    if (newBallot !== undefined) return <LeaderRow ballot={newBallot} />;
+    if (newBallot !== undefined)
+      return <LeaderRow ballot={newBallot} onTrace={tracedBallots.includes(newBallot) ? () => onTrace(newBallot) : null} />;
     if (group === undefined)
       return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} onTrace={traceSlot(to)} />;
     if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
     const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
-    if (group === HOUSEKEEPING) return <HousekeepingRow from={from} to={to} entries={entries} onDetails={setDetails} />;
+    if (group === HOUSEKEEPING)
+      return <HousekeepingRow from={from} to={to} entries={entries} onDetails={setDetails} onTrace={traceSlot(to)} />;
     return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} onTrace={traceSlot(to)} />;
   };
   const failure = pages.error ?? search.error;

@@ -1,10 +1,11 @@
 import { Crown } from 'lucide-react';
 import { type CSSProperties, memo, type ReactNode, type Ref } from 'react';
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { KioskId } from '../../shared/ballot';
+import type { TraceTopic } from '../../shared/commands/trace';
 import { messages } from '../messages';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
-import { isAboutSlot, type Row } from './rows';
+import { isAbout, type Row } from './rows';
 
 /** The colour of a message: phase 1, phase 2, or trouble. All others are grey. */
 const TONES: Readonly<Record<string, string>> = {
@@ -27,8 +28,8 @@ interface DiagramProps {
   readonly lanes: readonly KioskId[];
   readonly self: KioskId;
   readonly leader: KioskId | null;
-  /** The slot whose rows are highlighted, if any. */
-  readonly slot: Slot | null;
+  /** The slot or election whose rows are highlighted, if any. */
+  readonly topic: TraceTopic | null;
   readonly timeZone: string;
   /** The element that scrolls. Its `scrollTop` is 0 at the newest row, and negative above it. */
   readonly ref: Ref<HTMLElement>;
@@ -36,7 +37,7 @@ interface DiagramProps {
 }
 
 /** A sequence diagram: a line for each kiosk, and time running down. */
-export function Diagram({ rows, lanes, self, leader, slot, timeZone, ref, onScroll }: DiagramProps) {
+export function Diagram({ rows, lanes, self, leader, topic, timeZone, ref, onScroll }: DiagramProps) {
   const texts = messages.protocol;
   const laneList = lanes.join();
   return (
@@ -65,7 +66,7 @@ export function Diagram({ rows, lanes, self, leader, slot, timeZone, ref, onScro
                 receivers={row.receivers.join()}
                 lanes={laneList}
                 self={self}
-                isMarked={slot !== null && isAboutSlot(row.event, slot)}
+                isMarked={topic !== null && isAbout(row.event, topic)}
                 timeZone={timeZone}
               />
             ))}

@@ -1,8 +1,8 @@
 import { ListChecks, Pause, Play, Snail } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { KioskId, Slot } from '../../shared/ballot';
-import type { TracedSlot } from '../../shared/commands/trace';
+import type { KioskId } from '../../shared/ballot';
+import type { TracedSlot, TraceTopic } from '../../shared/commands/trace';
 import { isMember } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { useRoute, windowMode } from '../api/queries';
@@ -12,7 +12,7 @@ import { Button, IconButton } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
-import { isAboutSlot, listLanes, toRows } from './rows';
+import { isAbout, listLanes, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
 
@@ -23,8 +23,8 @@ const SCROLL_TOLERANCE_PX = 4;
 
 interface ProtocolScreenProps {
   readonly view: KioskView;
-  /** The slot whose messages to show first, or null to start live. */
-  readonly slot: Slot | null;
+  /** The slot or election whose messages to show first, or null to start live. */
+  readonly topic: TraceTopic | null;
 }
 
 /** The Protocol screen: the messages that this kiosk has sent and received, what they mean, and its last slots. */
@@ -33,22 +33,22 @@ export function ProtocolScreen(props: ProtocolScreenProps) {
   return <div className="protocol pane">{trace !== null && <Protocol {...props} live={trace} />}</div>;
 }
 
-/** What the screen showed when it was paused, and the slot that it was opened for. */
+/** What the screen showed when it was paused, and the topic that it was opened for. */
 interface Paused {
   readonly trace: LiveTrace;
   readonly leader: KioskId | null;
-  readonly slot: Slot | null;
+  readonly topic: TraceTopic | null;
 }
 
-function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live: LiveTrace }) {
+function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { live: LiveTrace }) {
   const texts = messages.protocol;
-  const current = { trace: live, leader: view.kiosks.find(({ isLeader }) => isLeader)?.id ?? null, slot: null };
-  const [paused, setPaused] = useState<Paused | null>(firstSlot === null ? null : { ...current, slot: firstSlot });
+  const current = { trace: live, leader: view.kiosks.find(({ isLeader }) => isLeader)?.id ?? null, topic: null };
+  const [paused, setPaused] = useState<Paused | null>(firstTopic === null ? null : { ...current, topic: firstTopic });
   /** The newest event in sight while the diagram is scrolled back. */
   const [lastSeenSeq, setLastSeenSeq] = useState(Number.POSITIVE_INFINITY);
   const guide = useRoute('guide').data;
   const scroller = useRef<HTMLElement>(null);
-  const { trace, leader, slot } = paused ?? current;
+  const { trace, leader, topic } = paused ?? current;
   const { events, kiosk: self } = trace;
   const allRows = useMemo(() => toRows(events), [events]);
   const rows = paused === null ? allRows.slice(-LIVE_ROWS) : allRows;
@@ -71,7 +71,7 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
     setPaused(null);
   };
   const describe = () => {
-    if (slot !== null && !events.some((event) => isAboutSlot(event, slot))) return texts.notKept(slot);
+    if (topic !== null && !events.some((event) => isAbout(event, topic))) return texts.notKept;
     if (paused === null && live.isSkipping) return texts.tooFast;
     if (paused === null && view.connection !== 'starting' && view.memberCount > 0 && 2 * view.reachableMemberCount <= view.memberCount)
       return texts.say.noMajority(view.reachableMemberCount, view.memberCount);
@@ -115,7 +115,7 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
         lanes={lanes}
         self={self}
         leader={leader}
-        slot={slot}
+        topic={topic}
         timeZone={view.site.timeZone}
         onScroll={onScroll}
       />
@@ -135,7 +135,7 @@ function Protocol({ view, slot: firstSlot, live }: ProtocolScreenProps & { live:
   );
 }
 
-/** Scrolls to the rows around the one in which the marked slot is chosen. Later rows may mention it too, such as a page of the log. */
+/** Scrolls to the marked rows: for a slot, those around the one in which it is chosen. Later rows, such as a page of the log, may be marked too. */
 function scrollToMarkedRows(scroller: HTMLElement): void {
   let row = scroller.querySelector('[data-marked][data-type="chosen"]') ?? scroller.querySelector('[data-marked]');
   while (row?.nextElementSibling?.hasAttribute('data-marked')) row = row.nextElementSibling;

@@ -1,5 +1,5 @@
-import type { KioskId, Slot } from '../../shared/ballot';
-import type { TraceEvent } from '../../shared/commands/trace';
+import type { KioskId } from '../../shared/ballot';
+import type { TraceEvent, TraceTopic } from '../../shared/commands/trace';
 
 /** After a pause of this length, the diagram shows the time. */
 const PAUSE_MS = 5_000;
@@ -43,7 +43,10 @@ export function listLanes(kiosks: readonly KioskId[], rows: readonly Row[]): Kio
   return [...new Set([...kiosks, ...others])].sort((a, b) => a - b);
 }
 
-export function isAboutSlot(event: TraceEvent, slot: Slot): boolean {
+/** Reports whether an event is about a slot, or belongs to the election of a ballot. */
+export function isAbout(event: TraceEvent, topic: TraceTopic): boolean {
+  if (typeof topic === 'string')
+    return 'ballot' in event && event.ballot === topic && (event.kind !== 'message' || ['prepare', 'promise'].includes(event.type));
   const slots = 'slots' in event ? event.slots : undefined;
-  return slots !== undefined && slots[0] <= slot && slot <= slots[1];
+  return slots !== undefined && slots[0] <= topic && topic <= slots[1];
 }

@@ -1,7 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { ChosenEvent, MessageEvent, TraceEvent } from '../../shared/commands/trace';
 import { messages } from '../messages';
-import { isAboutSlot } from './rows';
+import { isAbout } from './rows';
 
 /** Events that are no further apart than this belong to one story, even in slow motion. */
 const STORY_MS = 15_000;
@@ -83,7 +83,7 @@ function describeMessage(event: MessageEvent & TraceEvent, earlier: readonly Tra
 
 /** Reports whether an event is a promise in the given ballot that reports the given slot. */
 function isPromiseOf(event: TraceEvent, ballot: string, slot: Slot): event is MessageEvent & TraceEvent {
-  return event.kind === 'message' && event.type === 'promise' && event.ballot === ballot && isAboutSlot(event, slot);
+  return event.kind === 'message' && event.type === 'promise' && event.ballot === ballot && isAbout(event, slot);
 }
 
 /** Reports whether there has been a Prepare in the STORY_MS before an event, and nothing has been chosen since. */

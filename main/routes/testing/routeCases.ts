@@ -43,7 +43,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   log: { roles: 'kiosks', validArgument: { from: 1, limit: 10 } },
   trace: { roles: 'kiosks', validArgument: { after: 0 } },
   traceVersion: { roles: 'kiosks', validArgument: undefined },
-  tracedSlots: { roles: 'kiosks', validArgument: undefined },
+  traceTopics: { roles: 'kiosks', validArgument: undefined },
   markIncidentsSeen: { roles: 'kiosks clerks', validArgument: { marks: [{ at: 2, serial: 7 }] } },
   membershipChanges: { roles: 'kiosks', validArgument: undefined },
   invitation: { roles: 'kiosks', validArgument: undefined },

@@ -19,7 +19,8 @@ export const protocol: Catalogue['protocol'] = {
   missed: 'keine Antwort',
   skipped: (count) => `${count} ausgelassen`,
   tooFast: 'Zu viele Nachrichten zum Zeichnen, die meisten werden ausgelassen. Zum Lesen anhalten.',
-  notKept: (slot) => `Die Nachrichten zu Eintrag ${slot} sind nicht mehr gespeichert.`,
+  notKept: 'Diese Nachrichten sind nicht mehr gespeichert.',
+  showElection: (ballot) => `Wahl zu Runde ${ballot} anzeigen`,
   showSlot: (slot) => `Nachrichten zu Eintrag ${slot} anzeigen`,
   notes: {
     chosen: 'beschlossen',

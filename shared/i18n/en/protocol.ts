@@ -19,7 +19,8 @@ export const protocol = {
   missed: 'no answer',
   skipped: (count: number) => `${count} skipped`,
   tooFast: 'Too many messages to draw, so most are skipped. Pause to read some.',
-  notKept: (slot: number) => `The messages of slot ${slot} are no longer kept.`,
+  notKept: 'Those messages are no longer kept.',
+  showElection: (ballot: string) => `Show the election of ballot ${ballot}`,
   showSlot: (slot: number) => `Show the messages of slot ${slot}`,
   notes: {
     chosen: 'chosen',
