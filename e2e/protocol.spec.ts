@@ -52,6 +52,8 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   await page.locator('.diagram-scroll').hover();
   await page.mouse.wheel(0, -300);
   await expect(button(page, 'Resume')).toBeVisible();
+  await expect.poll(() => page.locator('.diagram-row').count()).toBeGreaterThan(40);
+  expect(await page.locator('.diagram-scroll').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(-400);
   const arrows = await readArrows(page);
   const trace = (await cluster.runClient(1, ['trace'])).responses[0] as unknown as TraceResponse;
   expect(arrows.length).toBeGreaterThan(100);

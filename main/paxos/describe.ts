@@ -19,7 +19,8 @@ export function describeMessage<A extends App = AnyApp>(
     case 'promise': {
       const entries = describeSlots(message.entries, (entry) => `${describe(entry.value)}, accepted in ${formatBallot(entry.ballot)}`);
       const more = message.nextSlot === undefined ? '' : `; more from slot ${message.nextSlot}`;
-      return `${ballot}, commit index ${message.commitIndex}, ${entries || 'nothing accepted above it'}${more}`;
+      const nothing = `nothing accepted from slot ${Math.max(message.fromSlot, message.commitIndex + 1)}`;
+      return `${ballot}, commit index ${message.commitIndex}, ${entries || nothing}${more}`;
     }
     case 'accept':
       return `${ballot}, commit index ${message.commitIndex}, ${describeSlots(message.entries, ({ value }) => describe(value))}`;

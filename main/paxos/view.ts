@@ -84,13 +84,13 @@ export interface ReplicaComponents {
 }
 
 export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Millis): ReplicaView {
-  const { core, heartbeats, bootstrapper, learner, role } = deps;
+  const { core, heartbeats, bootstrapper, learner } = deps;
   const { newest } = core.log.configurations;
   return {
     role: determineRole(deps),
     hasHealthyLeader: heartbeats.hasHealthyLeader(),
     ballot: core.promised,
-    leader: role !== 'follower' ? core.config.self.node : findLeader(deps),
+    leader: findLeader(deps),
     canPropose,
     faults: listFaults(deps),
     reachesMajority: heartbeats.reachesMajority(),
@@ -148,7 +148,8 @@ function findReportedFault({ delay, behind }: Fitness, isLinkSlow: boolean): Fau
   return isLinkSlow ? 'link' : behind ? 'behind' : null;
 }
 
-function findLeader({ core, heartbeats }: ReplicaComponents): NodeId | null {
+function findLeader({ core, heartbeats, role }: ReplicaComponents): NodeId | null {
+  if (role !== 'follower') return role === 'leader' ? core.config.self.node : null;
   if (heartbeats.hasHealthyLeader()) return core.promised.node;
   return heartbeats.servingNeighbour()?.peer.node ?? null;
 }

@@ -137,9 +137,10 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
 
 /** Scrolls to the marked rows: for a slot, those around the one in which it is chosen. Later rows, such as a page of the log, may be marked too. */
 function scrollToMarkedRows(scroller: HTMLElement): void {
-  let row = scroller.querySelector('[data-marked][data-type="chosen"]') ?? scroller.querySelector('[data-marked]');
+  const chosen = scroller.querySelector('[data-marked][data-type="chosen"]');
+  let row = chosen ?? scroller.querySelector('[data-marked]');
   while (row?.nextElementSibling?.hasAttribute('data-marked')) row = row.nextElementSibling;
-  row?.scrollIntoView({ block: 'end' });
+  row?.scrollIntoView({ block: chosen === null ? 'center' : 'end' });
 }
 
 function SlotCard({ slot, text, isChosen, voters }: TracedSlot) {

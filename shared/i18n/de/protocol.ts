@@ -33,7 +33,7 @@ export const protocol: Catalogue['protocol'] = {
   lastSlots: 'Einträge und Stimmen',
   accepted: 'akzeptiert',
   votes: (kiosks) => `Hier gesehene Stimmen: ${kiosks}`,
-  votesHint: 'Nur der Hauptkiosk sieht alle.',
+  votesHint: 'Nur der Hauptkiosk sieht alle. Eine Runde lautet Zähler.Priorität.Kiosk. Bis zum „commit index“ steht alles fest.',
   slots: (first, last) => (first === last ? `Eintrag ${first}` : `die Einträge ${first} bis ${last}`),
   say: {
     nothing: 'Noch keine Nachrichten. Sie erscheinen hier, sobald etwas verkauft wird.',
@@ -91,7 +91,8 @@ export const guide: Catalogue['guide'] = {
     slowMotion: 'Zuerst die Zeitlupe einschalten, damit genug Zeit bleibt.',
     rescue: (leader, seller) =>
       `An Kiosk ${leader} „Absturz“ drücken, noch nicht bestätigen. An Kiosk ${seller} verkaufen. Bestätigen, sobald hier „accept“ erscheint.`,
-    again: 'Auf den neuen Hauptkiosk warten. Findet er keinen offenen Verkauf, „Neustart“ drücken und es erneut versuchen.',
+    again:
+      'Auf den neuen Hauptkiosk warten. Fehlt danach der Haken, kam der Absturz zu früh oder zu spät: „Neustart“ drücken und es erneut versuchen.',
     watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
     majority: 'Andere Kioske abstürzen lassen, bis weniger als die Hälfte läuft. Dann wird nichts mehr beschlossen.',
     restart: '„Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',

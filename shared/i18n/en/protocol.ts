@@ -33,7 +33,7 @@ export const protocol = {
   lastSlots: 'Last slots and votes',
   accepted: 'accepted',
   votes: (kiosks: string) => `Votes seen here: ${kiosks}`,
-  votesHint: 'Only the leader sees all votes.',
+  votesHint: 'Only the leader sees all votes. A ballot reads round.priority.kiosk. All slots up to the commit index are chosen.',
   slots: (first: number, last: number) => (first === last ? `slot ${first}` : `slots ${first} to ${last}`),
   say: {
     nothing: 'No messages yet. They appear here as soon as something is sold.',
@@ -94,7 +94,7 @@ export const guide = {
     slowMotion: 'First turn on Slow motion, which gives you time for it.',
     rescue: (leader: number, seller: number) =>
       `Press Crash at kiosk ${leader}, but don’t confirm yet. Sell at kiosk ${seller}. Confirm as soon as “accept” appears here.`,
-    again: 'Watch the election. If the new leader finds no open sale, press Restart and try again.',
+    again: 'Watch the election. If this step is not ticked off then, the crash came too early or too late: press Restart and try again.',
     watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. Press Watch at kiosk ${kiosk}, and go on there.`,
     majority: 'Crash other kiosks until fewer than half are left. Nothing can be chosen then.',
     restart: 'Press Restart. The kiosks come back, and fetch the slots that they have missed.',
