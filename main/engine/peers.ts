@@ -405,7 +405,9 @@ export class Peers {
   }
 
   /** Returns as much of a member's status as is believed, or null. */
-  private checkStatus({ relation }: Link, status: PeerStatus): PeerStatus | null {
+  private checkStatus({ relation }: Link, reported: PeerStatus): PeerStatus | null {
+    // The state of a member that is behind may be a thief's work, and a dispute about it would stop this kiosk's sales.
+    const status = relation.kind === 'behind' ? { ...reported, hash: undefined } : reported;
     const { promised } = status;
     // A member that is behind may have made its promise to a thief, who could then depose every leader through it.
     if (relation.kind === 'behind' && (status.commitIndex >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))

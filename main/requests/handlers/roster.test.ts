@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { requestSchema } from '../../../shared/api/requests';
 import type { Command } from '../../../shared/commands';
 import type { Outcome } from '../../engine';
@@ -9,7 +9,7 @@ import { batch, fakeEnrolment } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import { Submitter } from '../outbox';
 import type { HandlerDeps } from './handler';
-import { enrolKiosk, lockOutStolen, sendStolen } from './roster';
+import { enrolKiosk, lockOutStolen, sendStolen, syncKeyringWithLog } from './roster';
 
 const UID = 'uid00000';
 const KEYS = [1, 2, 3, 4].map(() => generateKeys());
@@ -24,7 +24,7 @@ function openKiosk() {
       : signEnrolment(UID, { kiosk: index + 1, ...derivePublicKeys(keys), by: index }, KEYS[index - 1]!.signing),
   );
   const keyring = new Keyring(UID, pins);
-  const site = { uid: UID, kiosks: pins.map(({ kiosk }) => ({ id: kiosk, name: '', host: '127.0.0.1', port: kiosk })) };
+  const site = { uid: UID, members: [1, 2, 3], kiosks: pins.map(({ kiosk }) => ({ id: kiosk, name: '', host: '127.0.0.1', port: kiosk })) };
   const apply = (command: Command): Outcome => ({ kind: 'applied', result: office.apply(batch(command))!, slot: null, own: true });
   const network = { respond: apply };
   const deps = {
@@ -58,7 +58,7 @@ function openKiosk() {
   };
   const enrol = (keys = generateKeys()) =>
     enrolKiosk({ ...derivePublicKeys(keys), name: 'Gate', host: 'gate', port: 1, clerk: 'ann' }, deps);
-  return { office, keyring, network, apply, enrol, steal };
+  return { office, keyring, network, apply, enrol, steal, deps };
 }
 
 const number = (kiosk: number) => ({ ok: true, enrolment: { kiosk } });
@@ -130,4 +130,15 @@ describe('entering a theft', () => {
     expect([await steal(2, 1), await steal(2, 33)]).toMatchObject([{ said: { code: 'stolen_self' } }, { said: { code: 'no_such_kiosk' } }]);
     expect(keyring.serialize().stolen).toEqual([]);
   });
+});
+
+it('a false log cannot give a first member other keys', async () => {
+  const { deps, keyring, office } = openKiosk();
+  const trueKeys = keyring.get(1);
+  const forge = (kiosk: number) => ({
+    enrolment: signEnrolment(UID, { kiosk, ...derivePublicKeys(generateKeys()), by: 3 }, KEYS[2]!.signing),
+  });
+  vi.spyOn(office.tickets.roster, 'enrolledKiosks', 'get').mockReturnValue([1, 9].map(forge) as never);
+  await syncKeyringWithLog(deps);
+  expect([keyring.get(1), keyring.trustLevel(9)]).toEqual([trueKeys, 'pinned']);
 });

@@ -83,7 +83,8 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
         [...enrolments, ...memberKeys],
         members.map(({ node }) => node),
       );
-    keyring.learnFromLog(enrolments);
+    // No true log gives a first member other keys. If a false one did, the true log would have nothing to put that right with.
+    keyring.learnFromLog(enrolments.filter(({ kiosk }) => !files.site.members.includes(kiosk)));
     keyring.pinMembers(memberKeys);
     keyring.markStolen(roster.stolenKiosks);
     if (gone !== null) keyring.setRetired(gone.retired, gone.dropped);

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
@@ -117,6 +118,18 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       expect(attack.hasRejoined).toBe(false);
     },
   );
+
+  it('starts no dispute about its state while it is behind', () => {
+    const { site, kiosk } = open();
+    const leader = site.kiosk(site.leader()!);
+    const { peers } = leader.engine!;
+    const { epochs } = kiosk.engine!.peers;
+    const situation = { self: kiosk.identity, members: [1], commitIndex: 1, round: 0, epochs };
+    const status = { ...listAttacks(situation).pong[0]!.status!, promised: ZERO_BALLOT, commitIndex: 1, hash: { slot: 1, hash: 'false' } };
+    leader.input({ type: 'connected', peer: { ...kiosk.member, supports: 1, observedVote: null }, epochs });
+    expect(peers.standing(ABSENT)).toBe('behind');
+    expect(peers.receive(kiosk.identity, { t: 'pong', heartbeatRound: 1, status })).toMatchObject({ status: { hash: undefined } });
+  });
 
   it('does not resend after a restart a request that he made in its name', () => {
     const attack = open();
