@@ -202,8 +202,17 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
   site.heal();
   // Let pending membership changes finish first, so that the next step can tell which kiosk is not needed for a majority.
   if (site.faults.changeRate + site.faults.wipeRate > 0) site.run(SAFETY_MS / 3);
-  const survivors = injectLastingFault(site, random, ids);
+  const listMembers = () => site.checker.members.map(({ node }) => node).join();
+  const members = listMembers();
+  let survivors = injectLastingFault(site, random, ids);
   site.run(SAFETY_MS / 3);
+  // A client may have repeated its change. The new members may need the very kiosk or link that the old ones could spare.
+  if (listMembers() !== members) {
+    site.heal();
+    for (const id of ids) site.start(id);
+    survivors = ids;
+    site.run(SAFETY_MS / 3);
+  }
   checkSellsEverywhere(site, survivors);
   return survivors;
 }
