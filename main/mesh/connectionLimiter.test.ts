@@ -18,7 +18,7 @@ let lastPort = 1_000;
 
 class FakeSocket extends EventEmitter {
   readonly remotePort = ++lastPort;
-  readonly readableLength = 1;
+  readableLength = 1;
   destroyed = false;
   meter: Meter | null = null;
   constructor(readonly remoteAddress: string) {
@@ -106,6 +106,20 @@ describe('the connection limiter', () => {
     expect(connect('10.0.0.1').speak()).toBe(true);
     vi.advanceTimersByTime(1_000);
     expect(countServed()).toBe(sockets.length);
+  });
+
+  it('reads little from a flood of connections that send much, even if none of them gets a turn', () => {
+    const { connect } = createLimiter();
+    vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(1_000);
+    let bytes = 0;
+    for (let index = 0; index < 1_000; index += 1) {
+      const socket = connect(`10.1.${index >> 8}.${index & 255}`);
+      if (socket.destroyed) continue;
+      socket.readableLength = 65_536;
+      bytes += socket.readableLength;
+      socket.speak();
+    }
+    expect(bytes).toBeLessThan(2_000_000);
   });
 
   it('lets connections finish on credit, but not without end', () => {

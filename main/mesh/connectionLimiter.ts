@@ -74,6 +74,7 @@ export class ConnectionLimiter {
       clearTimeout(connection.timer);
       connection.timer = setTimeout(close, CONNECT_TIMEOUT_MS);
       connection.meter = meter;
+      meter.chargeEarlyBytes(socket.readableLength);
       serveInTurn();
     });
     const serveInTurn = () => {

@@ -1,6 +1,7 @@
 import dgram from 'node:dgram';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { MessageChannel } from 'node:worker_threads';
 import type { KioskSpec } from '../../shared/domain/site';
 import { Budget } from '../budget';
 import { isLoopback, listLocalIpAddresses } from './addresses';
@@ -115,6 +116,17 @@ export async function searchKiosks(signal: AbortSignal, onFound: (address: Addre
   await socket.close();
 }
 
+const closedPort = new MessageChannel().port1;
+closedPort.close();
+
+/**
+ * Frees a packet's memory at once, by transferring it to nobody. Left to the garbage collector, a flood of large packets would cause a full
+ * collection every second, and each of those delays a sale.
+ */
+function free(packet: Buffer): void {
+  closedPort.postMessage(null, [packet.buffer as ArrayBuffer]);
+}
+
 /** A socket on the port of mDNS, which it shares with the machine's other programs. */
 class MdnsSocket {
   private readonly socket = dgram.createSocket({ type: 'udp4', reuseAddr: true });
@@ -131,7 +143,10 @@ class MdnsSocket {
     onPacket: (packet: Buffer, host: string) => void,
     onFailure: (error: Error) => void,
   ) {
-    this.socket.on('message', (packet, { address }) => onPacket(packet, address));
+    this.socket.on('message', (packet, { address }) => {
+      onPacket(packet, address);
+      if (packet.length > PACKET_BYTES) free(packet);
+    });
     this.socket.on('error', () => undefined);
     this.queue = once(this.socket.bind(MDNS_PORT), 'listening').then(() => (this.isBound = true), onFailure);
   }

@@ -1,6 +1,7 @@
 import { Budget, measureMs, startStopwatch } from '../budget';
 import {
   CONNECTION_COST_MS,
+  EARLY_BYTES_PER_MS,
   PACE_BURST_MS,
   PACE_MS_PER_SECOND,
   PACE_STEP_MAX_MS,
@@ -61,6 +62,11 @@ export class Meter {
     const { total, pace } = this.budget;
     if (this.spent !== null) return (-1_000 * pace.balance(this.source, this.group)) / PACE_MS_PER_SECOND;
     return this.isThrottled() ? (-1_000 * total.balance(THROTTLED, THROTTLED)) / UNAUTHENTICATED_MS_PER_SECOND : 0;
+  }
+
+  /** Charges for the bytes that were read before the connection's first turn, which it may never get. */
+  chargeEarlyBytes(bytes: number): void {
+    this.spend(Math.floor(bytes / EARLY_BYTES_PER_MS), 0);
   }
 
   /** Charges for a new connection, or returns false if the budget is used up. */
