@@ -32,6 +32,8 @@ export interface EngineConfig
   readonly keyring: {
     trustLevel(kiosk: KioskId): TrustLevel;
     isRetired(kiosk: KioskId): boolean;
+    /** The slot as of which `isRetired` answers. */
+    readonly slot: Slot;
     /** The thefts that a manager reported at this kiosk. */
     readonly reportedThefts: readonly KioskId[];
   };

@@ -49,7 +49,7 @@ export class Peers {
   /** When each kiosk was last to be added at this one. The request itself fails at once if there is no majority. */
   private readonly invitedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
-  /** Whether this kiosk's log is new enough to say who is retired. Until then it is replaying history, and goes by its keyring. */
+  /** Whether this kiosk is a member, or has caught up with a leader. Until then it is replaying history. */
   private isLogCurrent = false;
 
   constructor(private readonly deps: EngineDeps) {}
@@ -108,11 +108,15 @@ export class Peers {
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
   }
 
-  /** Returns the kiosks that the keyring should list, or null while this kiosk's log is too old to say. */
-  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[] } | null {
-    if (!this.isLogCurrent) return null;
+  /** Returns the kiosks that the keyring should list, and as of which slot, or null while this kiosk's log is too old to say. */
+  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[]; readonly slot: Slot } | null {
+    if (this.goesByKeyring) return null;
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
-    return { retired: kiosks.filter((kiosk) => !this.wasDropped(kiosk)), dropped: kiosks.filter((kiosk) => this.wasDropped(kiosk)) };
+    return {
+      retired: kiosks.filter((kiosk) => !this.wasDropped(kiosk)),
+      dropped: kiosks.filter((kiosk) => this.wasDropped(kiosk)),
+      slot: this.deps.tickets().epochs.at(-1)?.slot ?? 0,
+    };
   }
 
   /**
@@ -125,10 +129,12 @@ export class Peers {
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
-    // Go by the epochs. The rest of the state may be forged, but to forge an epoch is to diverge from the others.
-    return (
-      !this.isLogCurrent || this.isInvitedHere(from) || !state.epochs.some(({ slot, barred }) => slot > applied && barred.includes(from))
-    );
+    if (this.isInvitedHere(from)) return true;
+    // Go by the epochs. The rest of the state may be forged, but to forge an epoch is to diverge from the others. They bar only kiosks of
+    // the log, and say nothing about a key that such a kiosk has signed.
+    const { keyring } = this.deps.config;
+    const knownSlot = this.goesByKeyring ? keyring.slot : applied;
+    return keyring.trustLevel(from) === 'pinned' && !state.epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(from));
   }
 
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
@@ -358,10 +364,15 @@ export class Peers {
     return memberships[lastIndex + 1]?.kind === 'recovery';
   }
 
+  /** Whether the keyring knows more than the log. It may know that a kiosk which the log has retired so far was added again. */
+  private get goesByKeyring(): boolean {
+    return !this.isLogCurrent && this.deps.tickets().applied < Math.max(1, this.deps.config.keyring.slot);
+  }
+
   /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */
   private isRetired(kiosk: KioskId): boolean {
     const { config, tickets } = this.deps;
-    if (!this.isLogCurrent) return config.keyring.isRetired(kiosk);
+    if (this.goesByKeyring) return config.keyring.isRetired(kiosk);
     if (findSignerStanding(tickets(), kiosk) !== 'retired') return false;
     return !this.isMember(kiosk) || config.keyring.isRetired(kiosk) || this.wasDropped(kiosk);
   }

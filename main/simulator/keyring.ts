@@ -1,4 +1,4 @@
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { TrustLevel } from '../../shared/domain/enrolment';
 
 /** A keyring without keys. It survives crashes and the loss of the data folder. Every kiosk is pinned unless `levels` says otherwise. */
@@ -6,6 +6,7 @@ export class SimulatedKeyring {
   readonly levels = new Map<KioskId, TrustLevel>();
   readonly reportedThefts: KioskId[] = [];
   retired: readonly KioskId[] = [];
+  slot: Slot = 0;
 
   trustLevel(kiosk: KioskId): TrustLevel {
     return this.levels.get(kiosk) ?? 'pinned';

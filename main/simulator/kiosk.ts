@@ -369,7 +369,8 @@ export class SimulatedKiosk {
     const pinned = [...tickets.members.map(({ node }) => node), ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk)];
     for (const kiosk of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
     for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
-    keyring.retired = this.engine!.peers.listRetired()?.retired ?? keyring.retired;
+    const { retired, slot } = this.engine!.peers.listRetired() ?? keyring;
+    Object.assign(keyring, { retired, slot });
   }
 
   private stop(why: StopReason): void {

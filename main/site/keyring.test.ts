@@ -133,6 +133,12 @@ describe('a retirement', () => {
     expect(show(keyring, five)).toBe('5 vouched');
   });
 
+  it('is saved, and given to a joining kiosk, with the slot as of which it is known', () => {
+    const keyring = makeKeyring();
+    keyring.setRetired([2], [], 40);
+    expect([makeKeyring(keyring.serialize()).slot, makeKeyring(keyring.export()).slot]).toEqual([40, 40]);
+  });
+
   it('spares the members that it has enrolled', () => {
     const keyring = makeKeyring({ retired: [2] });
     keyring.pinMembers([four.enrolment, enrol(3, one).enrolment]);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type KioskId, kioskIdSchema } from '../../shared/ballot';
+import { type KioskId, kioskIdSchema, type Slot } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
@@ -18,6 +18,8 @@ export const savedKeyringSchema = z.strictObject({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either, but a kiosk that rejoins may find the true log there. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** The slot of the log at which `retired` and `dropped` were last known to be right. */
+  slot: z.int().min(0).optional(),
   /**
    * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
    */
@@ -48,6 +50,8 @@ export class Keyring {
   private reported: readonly KioskId[];
   private retired: readonly KioskId[];
   private dropped: readonly KioskId[];
+  /** The slot as of which this keyring says who is retired. */
+  slot: Slot;
 
   constructor(
     readonly uid: string,
@@ -61,6 +65,7 @@ export class Keyring {
     this.reported = saved.reported ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
+    this.slot = saved.slot ?? 0;
   }
 
   /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
@@ -161,9 +166,10 @@ export class Keyring {
     for (const enrolment of enrolments) if (this.getPinned(enrolment.kiosk) === undefined) this.logPins.set(enrolment.kiosk, enrolment);
   }
 
-  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = []): void {
+  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], slot: Slot = 0): void {
     this.retired = retired;
     this.dropped = dropped;
+    this.slot = slot;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -199,7 +205,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { reportedThefts, retired, dropped } = this;
+    const { reportedThefts, retired, dropped, slot } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -207,6 +213,7 @@ export class Keyring {
       ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
+      ...(slot === 0 ? {} : { slot }),
     };
   }
 
@@ -260,6 +267,7 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     reported: saved.flatMap(({ reported = [] }) => reported),
     retired: saved.flatMap(({ retired = [] }) => retired),
     dropped: saved.flatMap(({ dropped = [] }) => dropped),
+    slot: Math.max(0, ...saved.map(({ slot = 0 }) => slot)),
   });
 }
 

@@ -87,7 +87,7 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
     keyring.learnFromLog(enrolments.filter(({ kiosk }) => !files.site.members.includes(kiosk)));
     keyring.pinMembers(memberKeys);
     keyring.markStolen(roster.stolenKiosks);
-    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped);
+    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, gone.slot);
   });
 }
 

@@ -5,7 +5,6 @@ import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
-import { toSnapshotPage } from '../../paxos/snapshots';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, toBatch } from '../attacks';
@@ -161,51 +160,60 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     Object.assign(state, { membership: attack.kiosk.tickets.memberships });
     Object.assign(state.roster, { current: { ...state.roster.state(), stolen: [] } });
     forge(state, attack);
-    const snapshot = state.snapshot();
     const { applied } = attack.kiosk.tickets;
-    attack.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
-    for (const [part, { bytes }] of snapshot.parts.entries()) attack.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
-    attack.site.run(200);
+    attack.giveSnapshot(state);
+    expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
     expect(attack.kiosk.tickets.applied).toBe(applied);
   });
 
-  it.each([false, true])('passes on no false end of the true log if it has also lost its data; with an epoch: %s', (hasEpoch) => {
-    const attack = new Attack(key, 'a kiosk that has missed the news');
-    const { site, kiosk } = attack;
-    kiosk.isExposed = true;
-    site.crash(ABSENT);
-    site.wipe(ABSENT, true);
-    site.start(ABSENT);
-    attack.link();
-    attack.send({ t: 'epochs', ...claimToBeAhead(site.kiosk(1).engine!.peers.epochs), wantsResponse: false });
-    const { records } = site.kiosk(1).disk;
-    const log = new Map(records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [[record.slot, record.value]] : [])));
-    const values = [...log.values(), toBatch(addManager(1)), ...(hasEpoch ? [falseEpoch(attack)] : [])];
-    attack.givePages(values);
-    // While it replays the log, it goes by its keyring. That does not list the retirement, and only a theft ends his link at once.
-    expect(kiosk.tickets.applied === values.length).toBe(key === 'retired');
-    expect(kiosk.tickets.roster.isStolen(200)).toBe(hasEpoch && key === 'retired');
-    // In the morning, one member is switched on before the others.
-    for (const other of [2, 3, 4]) site.crash(other);
-    site.heal();
-    site.run(5_000);
-    // The others would propose another value for a slot that it has committed, and it would stop.
-    site.crash(ABSENT);
-    for (const other of [2, 3, 4]) site.start(other);
-    sell(site, 1);
-    expect([attack.listForgeries(), site.kiosk(1).tickets.clerks.size]).toEqual([[], 0]);
-  });
-
-  it('refuses his snapshot if it bars him, because he could have added anything', () => {
-    const attack = open();
-    const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
-    state.apply(state.applied + 1, toBatch(addManager(1)));
-    const snapshot = state.snapshot();
-    attack.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
-    expect(attack.received.at(-1)).toMatchObject({ t: 'snapshot-request' });
-    for (const [part, { bytes }] of snapshot.parts.entries()) attack.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
-    attack.site.run(200);
-    expect(attack.kiosk.tickets.clerks.size).toBe(0);
+  describe.each([
+    ['a member that was off', ABSENT, false],
+    ['a member that has also lost its data', ABSENT, true],
+    ['a spare kiosk from the site file', KEYS.listed, true],
+  ] as const)('%s takes no false end of the true log, and passes none on', (_, victim, isEmpty) => {
+    it.each(['pages', 'a snapshot', 'a snapshot from a key that he has signed and asked to add'] as const)('in %s', (means) => {
+      const attack = new Attack(key, 'a kiosk that has missed the news');
+      const { site } = attack;
+      attack.victim = victim;
+      const { kiosk } = attack;
+      kiosk.isExposed = true;
+      site.crash(victim);
+      if (isEmpty) site.wipe(victim, victim === ABSENT);
+      site.isolate(victim, true);
+      site.start(victim);
+      site.run(2_000);
+      const { records } = site.kiosk(1).disk;
+      const log = new Map(
+        records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [[record.slot, record.value]] : [])),
+      );
+      const values = [...log.values(), toBatch(addManager(1)), falseEpoch(attack)];
+      const state = new Tickets();
+      for (const value of values) state.apply(state.applied + 1, value);
+      const claimEpochs = () => {
+        attack.link();
+        attack.send({ t: 'epochs', ...claimToBeAhead(site.kiosk(1).engine!.peers.epochs), wantsResponse: false });
+      };
+      claimEpochs();
+      if (means === 'pages') attack.givePages(values.slice(kiosk.tickets.applied));
+      else {
+        if (means !== 'a snapshot') {
+          const request = asThief(attack, { op: 'change', change: { kind: 'add', kiosk: KEYS.vouched } });
+          vi.spyOn(Forwarder.prototype, 'listAdditions').mockReturnValue([request]);
+          attack.key = 'vouched';
+          claimEpochs();
+        }
+        attack.giveSnapshot(state);
+      }
+      expect(kiosk.tickets.clerks.size).toBe(0);
+      // In the morning, one member is switched on before the others.
+      for (const other of [2, 3, 4]) site.crash(other);
+      site.heal();
+      site.run(5_000);
+      for (const other of [2, 3, 4]) site.start(other);
+      sell(site, 1);
+      waitUntil(site, () => kiosk.tickets.hash === site.kiosk(1).tickets.hash);
+      expect([attack.listForgeries(), site.kiosk(1).tickets.clerks.size]).toEqual([[], 0]);
+    });
   });
 });
 
@@ -262,6 +270,21 @@ it('a site elects a leader again once the members that have used up the rounds a
   }
   waitUntil(site, () => site.view(1).members.length === 3);
   for (const kiosk of honest) sell(site, kiosk);
+});
+
+it.each([1_000, 20])('a spare kiosk joins under a leader that was once retired, with a snapshot every %i slots', (snapshotEvery) => {
+  const site = openSite(1, { kiosks: 4, snapshotEvery, keep: 5 });
+  site.crash(4);
+  site.wipe(4);
+  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
+  waitUntil(site, () => site.kiosk(1).keyring.isRetired(3));
+  addKiosks(site, 1, [3]);
+  execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 3 } });
+  waitUntil(site, () => site.leader() === 3);
+  site.start(4);
+  addKiosks(site, 3, [4]);
+  sell(site, 4);
+  expect(site.kiosk(4).engine!.peers.standing(3)).toBe('member');
 });
 
 it('a kiosk remembers a retirement over a power cut, even if that was the last thing that the site did', () => {

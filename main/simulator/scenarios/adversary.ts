@@ -3,6 +3,8 @@ import type { Command } from '../../../shared/commands';
 import { RIGHTS, type Statement } from '../../engine';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
+import { toSnapshotPage } from '../../paxos/snapshots';
+import type { Tickets } from '../../tickets';
 import { claimToBeAhead, FORGED, listAttacks, showsData } from '../attacks';
 import { Random } from '../random';
 import { awaitResult, execute, openSite, sell, waitUntil } from './harness';
@@ -19,14 +21,14 @@ export const ABSENT = 5;
 /** A site of five that has had seven members, and an attacker who talks to one of its kiosks. */
 export class Attack {
   readonly site;
-  readonly victim: number;
+  victim: number;
   /** The true log, by slot. */
   readonly log = new Map<number, Value>();
   /** What the attacker was sent. */
   readonly received: Message[] = [];
 
   constructor(
-    readonly key: Key,
+    public key: Key,
     readonly target: Target,
   ) {
     const site = openSite(1, { initialMembers: 7, kiosks: 9, keep: 5, snapshotEvery: 1_000 });
@@ -83,6 +85,14 @@ export class Attack {
     const first = this.kiosk.tickets.applied + 1;
     const entries = values.map((value, index) => ({ slot: first + index, ballot: { round: 1, priority: 0, ...this.self }, value }));
     for (const _ of values) this.send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot, generation: 1, recovery: '' });
+  }
+
+  /** Offers the victim a snapshot of this state, and sends all its parts. */
+  giveSnapshot(state: Tickets): void {
+    const snapshot = state.snapshot();
+    this.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
+    for (const [part, { bytes }] of snapshot.parts.entries()) this.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
+    this.site.run(200);
   }
 
   /** Returns the true entries that the victim has missed. */
