@@ -55,6 +55,14 @@ export function tlsOptions({ link, certificate }: Omit<LinkKeys, 'chain'>) {
   } as const;
 }
 
+const clientContexts = new WeakMap<LinkKeys, tls.SecureContext>();
+
+/** A context is made once for all connections, because making one costs about as much as a handshake. */
+function getClientContext(keys: LinkKeys): tls.SecureContext {
+  if (!clientContexts.has(keys)) clientContexts.set(keys, tls.createSecureContext(tlsOptions(keys)));
+  return clientContexts.get(keys)!;
+}
+
 /**
  * Opens a TLS connection, and resolves when the handshake is done. At that point no data has been sent, and the peer is not yet trusted.
  * Any later error closes the socket and is not thrown.
@@ -67,7 +75,7 @@ export async function connectTls({ host, port, keys, protocol, signal, meter }: 
   signal.addEventListener('abort', destroy);
   tcpSocket.on('error', destroy).once('close', () => signal.removeEventListener('abort', destroy));
   await once(tcpSocket, 'connect', { signal });
-  const options = { ...tlsOptions(keys), ...(protocol === undefined ? {} : { ALPNProtocols: [protocol] }) };
+  const options = { secureContext: getClientContext(keys), rejectUnauthorized: false, ...(protocol && { ALPNProtocols: [protocol] }) };
   if (keys.chain.length > 0) tcpSocket.write(encodeChainRecord(keys.chain));
   const { socket, readPeerKey, limitBytes } = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
   await new Promise((resolve, reject) => {
