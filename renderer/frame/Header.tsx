@@ -8,7 +8,6 @@ import { LANGUAGES } from '../../shared/i18n/languages';
 import { useNow } from '../api/clock';
 import { useSettings } from '../api/useSettings';
 import { AgreementDots } from '../features/AgreementDots';
-import { isOffline } from '../features/offline';
 import { messages, useLanguage } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
 import { IconButton } from '../ui/Button';
@@ -17,6 +16,7 @@ import { SegmentedControl, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
 import { Initials } from '../ui/Initials';
 import { ClerkMenu, describeShift } from './ClerkMenu';
+import { describeConnection, nameConnection } from './connectionText';
 import { HeaderNotices } from './NoticeRows';
 import { hasNoClerks, type Notice } from './notices';
 import type { Page } from './screens';
@@ -126,25 +126,13 @@ function ConnectionStatus({ view, offlineText }: Pick<HeaderProps, 'view' | 'off
       <Icon className="majority-icon" />
       <div>
         <strong className="flex-row strip">
-          {status === 'offline' ? offlineText : messages.majority[status]}
+          {status === 'offline' ? offlineText : nameConnection(view)}
           {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
         <span className="majority-detail numeric">{describeConnection(view)}</span>
       </div>
     </div>
   );
-}
-
-function describeConnection(view: KioskView): string {
-  if (view.notSellingCause?.kind === 'stolen') return messages.majority.stolen;
-  if (view.role === 'removed') return messages.majority.notMember;
-  if (view.role === 'faulty') return messages.majority.startAgain;
-  if (view.connection === 'starting') return messages.majority.connecting;
-  const unreportedCount = view.reserve?.unreported.length ?? 0;
-  if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);
-  const leaderText = view.leader === null ? messages.majority.noLeader : messages.majority.leader(view.leader);
-  const detail = view.notSellingCause?.kind === 'stalled' ? messages.majority.stalled : leaderText;
-  return `${messages.majority.reached(view.reachableMemberCount, view.memberCount)} · ${detail}`;
 }
 
 const LOCK_MINUTE_OPTIONS = [1, 5, 15, 0] as const;

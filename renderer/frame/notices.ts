@@ -19,6 +19,7 @@ import { messages } from '../messages';
 import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
+import { nameConnection } from './connectionText';
 import type { Page } from './screens';
 
 /** A notice for the header of the window. */
@@ -71,7 +72,7 @@ export function listStateNotices(
     notices.push({
       id: 'why',
       kind: 'waiting',
-      title: view.role === 'learner' && !view.hasLostData ? messages.state.learner : messages.majority[view.connection],
+      title: view.role === 'learner' && !view.hasLostData ? messages.state.learner : nameConnection(view),
       text: freshness?.confirmed === false ? `${reason}. ${messages.state.lastKnown(freshness.ageSeconds)}` : reason,
       ...remedy,
     });

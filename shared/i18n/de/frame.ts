@@ -61,7 +61,9 @@ export const majority: Catalogue['majority'] = {
   connecting: 'verbindet sich mit den anderen Kiosken',
   selling: 'Verkauf läuft',
   waiting: 'Wartet auf Mehrheit',
+  waitingFor: { electing: 'Wählt Hauptkiosk', stalled: 'Wartet auf Antwort', fetching: 'Holt auf' },
   cut_off: 'Getrennt',
+  reconnecting: 'verbindet sich wieder',
   removed: 'Entfernt',
   notMember: 'nicht mehr Teil des Standorts',
   stolen: 'als gestohlen eingetragen',
@@ -70,7 +72,7 @@ export const majority: Catalogue['majority'] = {
   reached: (n, total) => `${n} von ${total} ${total === 1 ? 'Kiosk' : 'Kiosken'}`,
   leader: (id) => `Hauptkiosk ${id}`,
   noLeader: 'kein Hauptkiosk',
-  stalled: 'zu langsam',
+  stalled: 'Antworten kommen zu spät',
 };
 
 export const state: Catalogue['state'] = {

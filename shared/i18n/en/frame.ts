@@ -60,7 +60,9 @@ export const majority = {
   connecting: 'connecting to the other kiosks',
   selling: 'Selling',
   waiting: 'Waiting for majority',
+  waitingFor: { electing: 'Electing a leader', stalled: 'Waiting for answers', fetching: 'Catching up' },
   cut_off: 'Cut off',
+  reconnecting: 'reconnecting',
   removed: 'Removed',
   notMember: 'no longer part of the site',
   stolen: 'marked as stolen',
@@ -69,7 +71,7 @@ export const majority = {
   reached: (n: number, total: number) => `${n} of ${total} ${total === 1 ? 'kiosk' : 'kiosks'}`,
   leader: (id: number) => `kiosk ${id} leads`,
   noLeader: 'no leader',
-  stalled: 'too slow',
+  stalled: 'answers come too late',
 };
 
 export const state = {

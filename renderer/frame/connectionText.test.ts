@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import type { KioskView } from '../../shared/api/service';
+import { describeConnection, nameConnection } from './connectionText';
+
+const waiting = (kind: string) => ({ connection: 'waiting', notSellingCause: { kind } });
+const OFFLINE = { reserve: { alone: true, unreported: [] } };
+
+it.each([
+  ['Selling: 3 of 3 kiosks · kiosk 2 leads', {}],
+  ['Selling: 2 of 3 kiosks', { reachableMemberCount: 2, leader: null }],
+  ['Electing a leader: 2 of 3 kiosks', { ...waiting('electing'), reachableMemberCount: 2 }],
+  ['Waiting for answers: 3 of 3 kiosks · kiosk 2 leads', waiting('stalled')],
+  ['Catching up: 3 of 3 kiosks · kiosk 2 leads', waiting('fetching')],
+  ['Waiting for majority: 2 of 4 kiosks · no leader', { ...waiting('no_majority'), reachableMemberCount: 2, memberCount: 4 }],
+  ['Cut off: 1 of 3 kiosks · no leader', { ...waiting('no_majority'), ...OFFLINE, reachableMemberCount: 1, leader: null }],
+  ['Cut off: reconnecting', { ...waiting('electing'), ...OFFLINE }],
+  ['Cut off: answers come too late', { ...waiting('stalled'), ...OFFLINE }],
+])('the header says "%s"', (text, fields) => {
+  const view = { connection: 'selling', reachableMemberCount: 3, memberCount: 3, leader: 2, ...fields } as KioskView;
+  expect(`${nameConnection(view)}: ${describeConnection(view)}`).toBe(text);
+});

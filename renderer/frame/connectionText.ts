@@ -1,0 +1,34 @@
+import type { KioskView } from '../../shared/api/service';
+import { isOffline } from '../features/offline';
+import { messages } from '../messages';
+import { sellingStatus } from '../sell/sellCheck';
+
+function reachesMajority({ reachableMemberCount, memberCount }: KioskView): boolean {
+  return 2 * reachableMemberCount > memberCount;
+}
+
+/** Names the kiosk's state, unless it sells offline. A kiosk that has its majority says what else it waits for. */
+export function nameConnection(view: KioskView): string {
+  const status = sellingStatus(view);
+  const cause = view.notSellingCause?.kind;
+  if (status === 'waiting' && reachesMajority(view) && (cause === 'electing' || cause === 'stalled' || cause === 'fetching'))
+    return messages.majority.waitingFor[cause];
+  return messages.majority[status === 'offline' ? 'cut_off' : status];
+}
+
+/** Returns the line below the name of the state. It leaves out what would seem to contradict that name. */
+export function describeConnection(view: KioskView): string {
+  const texts = messages.majority;
+  const cause = view.notSellingCause?.kind;
+  if (cause === 'stolen') return texts.stolen;
+  if (view.role === 'removed') return texts.notMember;
+  if (view.role === 'faulty') return texts.startAgain;
+  if (view.connection === 'starting') return texts.connecting;
+  const unreportedCount = view.reserve?.unreported.length ?? 0;
+  if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);
+  if (isOffline(view) && reachesMajority(view)) return cause === 'stalled' ? texts.stalled : texts.reconnecting;
+  const reached = texts.reached(view.reachableMemberCount, view.memberCount);
+  if (!reachesMajority(view)) return `${reached} · ${texts.noLeader}`;
+  // In an election, the view's leader is only a candidate. A kiosk that sells through another one does not know who leads.
+  return cause === 'electing' || view.leader === null ? reached : `${reached} · ${texts.leader(view.leader)}`;
+}
