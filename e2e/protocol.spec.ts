@@ -72,6 +72,11 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   await expect(sentence(page)).toContainText(`Slot ${slot} is chosen`);
   await auditScreen(page, 'messages of a slot');
 
+  // The newest slots are in sight without scrolling, but the sentence is still about the one that was asked for.
+  await goToScreen(page, 'Log');
+  await press(page, `Show the messages of slot ${slot + 2}`);
+  await expect(sentence(page)).toContainText(`Slot ${slot + 2} is chosen`);
+
   await saveSettings(page, { language: 'de' });
   await page.reload();
   await goToScreen(page, 'Protocol');

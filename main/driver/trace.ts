@@ -175,10 +175,10 @@ export class Trace extends EventEmitter<{ change: [] }> {
     }));
   }
 
-  /** Returns the ranges of slots whose values are in a message that is still kept. They may overlap. */
+  /** Returns the ranges of slots whose Accept is still kept. They may overlap. A slot that was only fetched has no votes to show. */
   listKeptSlots(): SlotRange[] {
     return this.listRecords().flatMap(({ record }) => {
-      const slots = record.kind === 'message' && 'entries' in record.message ? findSlots(record.message) : undefined;
+      const slots = record.kind === 'message' && record.message.t === 'accept' ? findSlots(record.message) : undefined;
       return slots === undefined ? [] : [slots];
     });
   }

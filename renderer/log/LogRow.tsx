@@ -24,7 +24,7 @@ interface LogRowProps {
   readonly site: SiteContext;
   readonly onPrint: (sale: string) => void;
   readonly onDetails: (entries: readonly LogEntryView[]) => void;
-  /** Shows the messages of the row's last slot, or of its election. It is null if they are no longer kept. */
+  /** Shows the messages of the row's slots, or of its election. It is null if they are no longer kept. */
   readonly onTrace: (() => void) | null;
 }
 

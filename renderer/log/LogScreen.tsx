@@ -141,18 +141,18 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
     list.current?.scrollTo({ top: 0 });
   };
   const { slots: tracedSlots = [], ballots: tracedBallots = [] } = useRoute('traceTopics').data ?? {};
-  const traceSlot = (slot: Slot) => (tracedSlots.some(([first, last]) => first <= slot && slot <= last) ? () => onTrace(slot) : null);
   const renderRow = (slots: RowSlots) => {
     const { from, to, group, newBallot } = slots;
     if (newBallot !== undefined)
       return <LeaderRow ballot={newBallot} onTrace={tracedBallots.includes(newBallot) ? () => onTrace(newBallot) : null} />;
+    const traceSlots = tracedSlots.some(([first, last]) => first <= to && from <= last) ? () => onTrace([from, to]) : null;
     if (group === undefined)
-      return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} onTrace={traceSlot(to)} />;
+      return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} onTrace={traceSlots} />;
     if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
     const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
     if (group === HOUSEKEEPING)
-      return <HousekeepingRow from={from} to={to} entries={entries} onDetails={setDetails} onTrace={traceSlot(to)} />;
-    return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} onTrace={traceSlot(to)} />;
+      return <HousekeepingRow from={from} to={to} entries={entries} onDetails={setDetails} onTrace={traceSlots} />;
+    return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} onTrace={traceSlots} />;
   };
   const failure = pages.error ?? search.error;
   const error = failure && toDisplayError(failure);

@@ -12,7 +12,7 @@ import { Button, IconButton } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
-import { isAbout, listLanes, toRows } from './rows';
+import { findOutcome, listLanes, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
 
@@ -54,8 +54,11 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   const rows = paused === null ? allRows.slice(-LIVE_ROWS) : allRows;
   const lanes = listLanes([self, ...view.kiosks.filter(isMember).map(({ id }) => id)], rows);
 
+  const outcome = topic === null ? undefined : findOutcome(events, topic);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the screen has a topic only when it opens
   useLayoutEffect(() => {
-    scrollToMarkedRows(scroller.current!);
+    if (outcome !== undefined) scrollToMarkedRows(scroller.current!, outcome.seq);
   }, []);
   const onScroll = () => {
     const element = scroller.current!;
@@ -71,12 +74,12 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
     setPaused(null);
   };
   const describe = () => {
-    if (topic !== null && !events.some((event) => isAbout(event, topic))) return texts.notKept;
+    if (topic !== null && outcome === undefined) return texts.notKept;
     if (paused === null && live.isSkipping) return texts.tooFast;
     if (paused === null && view.connection !== 'starting' && view.memberCount > 0 && 2 * view.reachableMemberCount <= view.memberCount)
       return texts.say.noMajority(view.reachableMemberCount, view.memberCount);
     return describeNewest(
-      events.filter(({ seq }) => seq <= lastSeenSeq),
+      events.filter(({ seq }) => seq <= (outcome?.seq ?? lastSeenSeq)),
       self,
     );
   };
@@ -108,7 +111,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
           {paused === null ? texts.pause : texts.resume}
         </Button>
       </div>
-      {guide?.isHidden === false && <Guide done={guide.done} view={view} />}
+      {guide?.isHidden === false && topic === null && <Guide done={guide.done} view={view} />}
       <Diagram
         ref={scroller}
         rows={rows}
@@ -135,12 +138,11 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   );
 }
 
-/** Scrolls to the marked rows: for a slot, those around the one in which it is chosen. Later rows, such as a page of the log, may be marked too. */
-function scrollToMarkedRows(scroller: HTMLElement): void {
-  const chosen = scroller.querySelector('[data-marked][data-type="chosen"]');
-  let row = chosen ?? scroller.querySelector('[data-marked]');
-  while (row?.nextElementSibling?.hasAttribute('data-marked')) row = row.nextElementSibling;
-  row?.scrollIntoView({ block: chosen === null ? 'center' : 'end' });
+/** Shows the marked rows from their beginning, as far as that leaves the row of the given event in sight. */
+function scrollToMarkedRows(scroller: HTMLElement, seq: number): void {
+  const rows = [...scroller.querySelectorAll<HTMLElement>('[data-marked]')];
+  rows[0]?.scrollIntoView({ block: 'start' });
+  rows.find((row) => Number(row.dataset.seq) >= seq)?.scrollIntoView({ block: 'nearest' });
 }
 
 function SlotCard({ slot, text, isChosen, voters }: TracedSlot) {

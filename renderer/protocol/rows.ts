@@ -43,10 +43,16 @@ export function listLanes(kiosks: readonly KioskId[], rows: readonly Row[]): Kio
   return [...new Set([...kiosks, ...others])].sort((a, b) => a - b);
 }
 
-/** Reports whether an event is about a slot, or belongs to the election of a ballot. */
+/** Reports whether an event is about one of some slots, or belongs to the election of a ballot. */
 export function isAbout(event: TraceEvent, topic: TraceTopic): boolean {
   if (typeof topic === 'string')
     return 'ballot' in event && event.ballot === topic && (event.kind !== 'message' || ['prepare', 'promise'].includes(event.type));
   const slots = 'slots' in event ? event.slots : undefined;
-  return slots !== undefined && slots[0] <= topic && topic <= slots[1];
+  return slots !== undefined && slots[0] <= topic[1] && topic[0] <= slots[1];
+}
+
+/** Returns the event that settles a topic: its last slot is chosen, or its ballot wins. If this kiosk saw none, another event stands in. */
+export function findOutcome(events: readonly TraceEvent[], topic: TraceTopic): TraceEvent | undefined {
+  const about = events.filter((event) => isAbout(event, topic));
+  return about.findLast(({ kind }) => kind === 'chosen' || kind === 'leader') ?? about[0];
 }

@@ -83,7 +83,7 @@ function describeMessage(event: MessageEvent & TraceEvent, earlier: readonly Tra
 
 /** Reports whether an event is a promise in the given ballot that reports the given slot. */
 function isPromiseOf(event: TraceEvent, ballot: string, slot: Slot): event is MessageEvent & TraceEvent {
-  return event.kind === 'message' && event.type === 'promise' && event.ballot === ballot && isAbout(event, slot);
+  return event.kind === 'message' && event.type === 'promise' && event.ballot === ballot && isAbout(event, [slot, slot]);
 }
 
 /** Reports whether there has been a Prepare in the STORY_MS before an event, and nothing has been chosen since. */

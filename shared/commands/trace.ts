@@ -19,8 +19,8 @@ export type TraceRequest = z.infer<typeof requestSchema>;
 /** The first and the last of some slots. */
 export type SlotRange = readonly [Slot, Slot];
 
-/** What a row of the log leads to: a slot, or the election of a ballot such as "2.0.1". */
-export type TraceTopic = Slot | string;
+/** What a row of the log leads to: its slots, or the election of a ballot such as "2.0.1". */
+export type TraceTopic = SlotRange | string;
 
 /** A message that this kiosk has sent or received. */
 export interface MessageEvent {
