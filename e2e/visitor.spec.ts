@@ -11,7 +11,7 @@ import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
 import { call, execute } from './helpers/api';
 import { button, press, resultPanel, sell } from './helpers/clerk';
-import { expectSameMessages, listMessages } from './helpers/diagram';
+import { expectSameMessages } from './helpers/diagram';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
 
 /** Runs the real `npm start`, as a first-time visitor would. */
@@ -222,14 +222,12 @@ test('the guide leads through the story, and the diagram has what the other kios
   await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [page, buyPage, leaderPage]);
 
   await press(page, 'Slow motion');
-  await expect(guide).toContainText('Press Crash at kiosk 3, but don’t confirm yet. Sell at kiosk 1.');
+  await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. Sell a ticket at kiosk 1');
   await checkThemes(page, 'slow motion');
   await demoButton(leaderPage, 'Crash').click();
+  await press(leaderPage, 'Mid-sale');
+  await expect(leaderPage.getByRole('dialog')).toContainText('Now sell a ticket at another kiosk');
   await sell(buyPage, 3);
-  // A visitor waits for the arrow, and then has 1.5 s. A busy machine may need the 3 s from the moment that the leader sends it.
-  const hasProposed = async () => listMessages(await call(leaderPage, 'trace', { after: 0 })).some((line) => / accept .*buy 3$/.test(line));
-  await expect.poll(hasProposed, { intervals: [50] }).toBe(true);
-  await confirmCrash(leaderPage);
   await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
   await animation.addFrame('In slow motion: the leader proposes a sale, and crashes.', 3.5, [page, buyPage], 0);
   await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
@@ -243,6 +241,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
 
   await expectTicks(2);
+  await expect(guide).toContainText('Crash kiosk 1 too');
   await demoButton(buyPage, 'Crash').click();
   await confirmCrash(buyPage);
   await expectTicks(3);
@@ -260,15 +259,19 @@ test('the guide leads through the story, and the diagram has what the other kios
   await press(firstPage, 'Slow motion');
   await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
   await demoButton(firstPage, 'Buy').click();
-  // A click hides the toast.
-  await sentence.click();
+  await expect(page.getByTestId('toast')).toBeHidden();
   const windows = [page, firstPage, thirdPage];
   await animation.addFrame('The others restart, and catch up.', 2.5, windows);
 
   await demoButton(thirdPage, 'Add kiosk').click();
   for (const kiosk of [4, 5]) {
     await expectTicks(4);
-    await thirdPage.getByRole('button', { name: `Add kiosk ${kiosk}` }).click();
+    await expect(guide).toContainText(`At kiosk 3, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`);
+    // The button is in sight in the first window too, which has half its height once kiosk 4 runs.
+    await demoButton(firstPage, 'Add kiosk').click();
+    for (const other of [firstPage, thirdPage]) await expect(button(other, `Add kiosk ${kiosk}`)).toBeInViewport({ ratio: 0.99 });
+    await demoButton(firstPage, 'Buy').click();
+    await press(thirdPage, `Add kiosk ${kiosk}`);
     await expect(thirdPage.getByRole('region', { name: 'Latest activity' })).toContainText(`Kiosk ${kiosk} joined`, {
       timeout: START_TIMEOUT_MS,
     });

@@ -87,7 +87,7 @@ describe('the trace', () => {
     const value = batch([buy(1), buy(2)]);
     log.push({ slot: 2, ballot: SECOND, value });
     trace.onReceived(1, { t: 'accepted', ballot: FIRST, slots: [2] });
-    expect(trace.listLastSlots()).toEqual([{ slot: 2, text: 'buy 1 and 1 more', isChosen: false, voters: [] }]);
+    expect(trace.listLastSlots()).toEqual([{ slot: 2, text: 'buy 1 and 1 more', isSale: true, isChosen: false, voters: [] }]);
     trace.onDurable([{ t: 'accept', slot: 2, ballot: SECOND, value, commitIndex: 1 }]);
     trace.onReceived(1, { t: 'accepted', ballot: FIRST, slots: [2] });
     expect(trace.listLastSlots()[0]!.voters).toEqual([2]);

@@ -170,6 +170,7 @@ export class Trace extends EventEmitter<{ change: [] }> {
     return outlineEntries(entries).map(({ slot, ballot, value }) => ({
       slot,
       text: describeValueOutline(value),
+      isSale: isSale(value),
       isChosen: slot <= commitIndex,
       voters: this.listVoters(slot, ballot),
     }));

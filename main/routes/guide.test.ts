@@ -8,42 +8,62 @@ import { Guide } from './guide';
 const SALE = { kind: 'chosen', hasSale: true, voters: [1] };
 
 /** Starts the guide of a kiosk. `see` gives it a view in which the first `linked` of the members are connected, after some events. */
-function startGuide(kiosk: number) {
+function startGuide() {
   mkdirSync(tempPath(), { recursive: true });
   const events: object[] = [];
   const listEvents = (after: number) => events.map((event, index) => ({ ...event, seq: index + 1 }) as TraceEvent).slice(after);
   const onChange = vi.fn();
-  const guide = new Guide({ folder: tempPath(), kiosk, listEvents, onChange, log: expect.unreachable });
+  const guide = new Guide({ folder: tempPath(), listEvents, onChange, log: expect.unreachable });
   onTestFinished(() => guide.close());
-  const see = ({ linked = 3, members = 3, isUnplugged = false }, ...newEvents: object[]) => {
+  const see = ({ linked = 3, members = 3, isUnplugged = false, behind = 0 }, ...newEvents: object[]) => {
     events.push(...newEvents);
-    const kiosks = Array.from({ length: members }, (_, n) => ({ membership: 'member', isSelf: n === 0, isConnected: n < linked, lag: 0 }));
-    return guide.onView({ kiosks, isUnplugged, connection: 2 * linked > members ? 'selling' : 'cut_off' } as unknown as KioskView);
+    const kiosks = Array.from({ length: members }, (_, n) => ({
+      membership: 'member',
+      isConnected: n < linked,
+      commitIndex: n >= linked ? null : n === 1 ? 9 - behind : 9,
+    }));
+    const connection = 2 * linked > members ? 'selling' : 'cut_off';
+    return guide.onView({ kiosks, isUnplugged, connection, applied: 9 } as unknown as KioskView);
   };
   return { guide, see, onChange };
 }
 
 it('ticks off each step when it happens, for all windows', async () => {
-  const [first, second] = [startGuide(1), startGuide(2)];
+  const [first, second] = [startGuide(), startGuide()];
   await first.see({}, SALE);
   await second.see({}, SALE);
   expect(second.guide.view().done).toEqual(['buy']);
   await first.see({ linked: 2 }, { ...SALE, finished: { isSale: true } });
   await first.see({ linked: 1 });
+  // A majority is not enough: all kiosks must be back, and have caught up.
+  await first.see({ linked: 2 });
+  await first.see({ behind: 1 });
   expect(second.guide.view().done).toEqual(['buy', 'rescue', 'majority']);
-  await startGuide(2).see({});
+  await startGuide().see({});
+  await first.see({ linked: 4, members: 4 });
+  expect(second.guide.view().done).toEqual(['buy', 'rescue', 'majority', 'restart']);
   await first.see({ linked: 5, members: 5 });
   await first.guide.setHidden(true);
   expect(second.guide.view()).toMatchObject({ isHidden: true, done: ['buy', 'rescue', 'majority', 'restart', 'grow'] });
   await expect.poll(() => second.onChange).toHaveBeenCalled();
 });
 
-it('ticks off nothing for a first start, a fetched sale, another command or a pulled cable', async () => {
-  const { guide, see } = startGuide(1);
-  await see({ linked: 1 });
+it('ticks off nothing for a fetched sale or another command, and no step before its turn', async () => {
+  const { guide, see } = startGuide();
   await see({}, { ...SALE, voters: [] }, { ...SALE, hasSale: false, finished: { isSale: false } });
+  expect(guide.view().done).toEqual([]);
+  await see({}, SALE);
+  await see({ linked: 1 });
+  await see({});
+  expect(guide.view().done).toEqual(['buy']);
+});
+
+it('takes neither a start nor a pulled cable for the loss of the majority', async () => {
+  await startGuide().see({}, SALE, { ...SALE, finished: { isSale: true } });
+  const { guide, see } = startGuide();
+  await see({ linked: 1 });
+  await see({});
   await see({ linked: 1, isUnplugged: true });
   await see({ linked: 1 });
-  await see({ linked: 4, members: 4 });
-  expect(guide.view().done).toEqual([]);
+  expect(guide.view().done).toEqual(['buy', 'rescue']);
 });

@@ -3,7 +3,6 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { GUIDE_STEPS, type GuideStep, type GuideView } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
-import type { KioskId } from '../../shared/ballot';
 import type { TraceEvent } from '../../shared/commands/trace';
 import { createDurably } from '../storage/files';
 
@@ -13,7 +12,6 @@ const GROWN_MEMBER_COUNT = 5;
 export interface GuideDeps {
   /** The folder of the demo site. */
   readonly folder: string;
-  readonly kiosk: KioskId;
   /** Returns this kiosk's protocol events after the one with the given number. */
   readonly listEvents: (after: number) => readonly TraceEvent[];
   readonly onChange: () => void;
@@ -29,14 +27,9 @@ export class Guide {
   private lastSeq = 0;
   /** Whether this kiosk has been able to sell since it started or was plugged in. */
   private wasSelling = false;
-  /** Whether this kiosk has run before since `npm start`. */
-  private readonly hasRestarted: boolean;
-  private readonly startSaved: Promise<void>;
   private readonly watcher: FSWatcher;
 
   constructor(private readonly deps: GuideDeps) {
-    this.hasRestarted = existsSync(this.file(`run-started-${deps.kiosk}`));
-    this.startSaved = this.save(`run-started-${deps.kiosk}`);
     this.watcher = watch(deps.folder, { persistent: false }, (_, name) => {
       if (name?.startsWith('guide-') === false) return;
       this.version += 1;
@@ -54,7 +47,7 @@ export class Guide {
     return isHidden ? this.save('hidden') : rm(this.file('hidden'), { force: true });
   }
 
-  /** Ticks off what has happened since the last call. Call it with each new view of the kiosk. */
+  /** Ticks off what has happened since the last call, but no step before its turn. Call it with each new view of the kiosk. */
   async onView(view: KioskView): Promise<void> {
     const steps = new Set<GuideStep>();
     for (const event of this.deps.listEvents(this.lastSeq)) {
@@ -71,10 +64,12 @@ export class Guide {
     // An unplugged kiosk knows nothing about the others, which may well have a majority.
     if (view.isUnplugged) this.wasSelling = false;
     if (this.wasSelling && !isSelling && 2 * linkedCount <= members.length) steps.add('majority');
-    if (this.hasRestarted && isSelling && view.kiosks.some(({ isSelf, lag }) => isSelf && lag === 0)) steps.add('restart');
+    if (isSelling && members.every(({ commitIndex }) => commitIndex === view.applied)) steps.add('restart');
     if (members.length >= GROWN_MEMBER_COUNT) steps.add('grow');
-    await this.startSaved;
-    for (const step of steps) await this.save(`run-${step}`);
+    const { done } = this.view();
+    const open = GUIDE_STEPS.filter((step) => !done.includes(step));
+    const due = open.filter((_, index) => open.slice(0, index + 1).every((step) => steps.has(step)));
+    await Promise.all(due.map((step) => this.save(`run-${step}`)));
   }
 
   close(): void {

@@ -221,9 +221,9 @@ function setupServices(
   kiosk.session.open();
 }
 
-function startGuide({ service, links, readyInfo: { kiosk } }: RunningKiosk, folder: string): Guide {
+function startGuide({ service, links }: RunningKiosk, folder: string): Guide {
   const onChange = () => void publisher.publish('guide');
-  const guide = new Guide({ folder, kiosk, listEvents: (after) => links.trace.listEvents(after), onChange, log });
+  const guide = new Guide({ folder, listEvents: (after) => links.trace.listEvents(after), onChange, log });
   service.subscribe((view) => void guide.onView(view));
   return guide;
 }

@@ -13,11 +13,15 @@ interface ToastMessage {
   readonly file: string | undefined;
 }
 
-let showToast: ((message: ToastMessage) => void) | null = null;
+let showToast: ((message: ToastMessage | null) => void) | null = null;
 
 /** Shows the outcome of an action until the next tap. If the path of a saved `file` is given, the toast gets an Open button. */
 export function toast(content: ToastMessage['content'], file?: string): void {
   showToast?.({ content, file });
+}
+
+export function hideToast(): void {
+  showToast?.(null);
 }
 
 /** Displays the message passed to `toast()`. It floats above the screen, so the layout does not shift, and taps pass through it. */

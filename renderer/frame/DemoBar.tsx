@@ -3,11 +3,12 @@ import { type MouseEventHandler, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
+import { startKiosks } from '../features/startKiosks';
 import { toast } from '../features/Toast';
 import { useStoppedKiosks } from '../features/useStoppedKiosks';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { CrashDialog } from './CrashDialog';
 import type { Screen } from './screens';
 
 /** The screens that demonstrate the basic commands buy, show and add_kiosk, and the protocol behind them. */
@@ -28,10 +29,7 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const { demo } = messages;
   const stoppedKiosks = useStoppedKiosks(view);
-  const restart = () => {
-    for (const id of stoppedKiosks) notify('startKiosk', id);
-    toast(demo.starting(stoppedKiosks.join(', '), stoppedKiosks.length));
-  };
+  const restart = () => startKiosks(stoppedKiosks);
   return (
     <aside className="demo-bar strip not-printed" aria-label={demo.title}>
       <p className="demo-label bold">{demo.label}</p>
@@ -53,13 +51,7 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
       )}
       <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />
       {windowMode() === 'demo' && <Step icon={RotateCw} {...demo.restart} onClick={stoppedKiosks.length > 0 ? restart : undefined} />}
-      {confirmingCrash && (
-        <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setConfirmingCrash(false)}>
-          <p>{demo.crashText}</p>
-          {view.isUnplugged && <p className="dialog-warning">{demo.crashUnplugged}</p>}
-          <DialogActions confirm={demo.crash.name} danger onConfirm={() => notify('execute', { op: 'exit' })} />
-        </Dialog>
-      )}
+      {confirmingCrash && <CrashDialog view={view} onClose={() => setConfirmingCrash(false)} />}
     </aside>
   );
 }

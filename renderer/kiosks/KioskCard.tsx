@@ -5,7 +5,7 @@ import { SECOND_MS } from '../../shared/constants';
 import { isFailure } from '../../shared/domain/faults';
 import { isMember, isOnline } from '../../shared/readiness/members';
 import { notify } from '../api/call';
-import { toast } from '../features/Toast';
+import { startKiosks } from '../features/startKiosks';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import type { ChangeRequest } from './useMembershipChange';
@@ -80,10 +80,7 @@ function MainAction({
     if (!isConnected) notify('startKiosk', id);
     onChange({ op: 'add_kiosk', kiosk: id });
   };
-  const onStart = () => {
-    notify('startKiosk', id);
-    toast(messages.demo.starting(String(id), 1));
-  };
+  const onStart = () => startKiosks([id]);
   const onReadmit = () => onChange({ op: 'change', change: 'readmit', kiosk: id });
   const onLead = () => onChange({ op: 'change', change: 'leader', kiosk: id });
   const changeProps = (label: string, onClick: () => void) => ({

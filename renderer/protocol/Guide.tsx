@@ -41,12 +41,17 @@ function describeStep(step: GuideStep | undefined, view: KioskView): string {
       if (leader === undefined || seller === undefined || others.length < members.length - 1) return how.again;
       if (leader === self) return how.watchElsewhere(others.at(-1)!.id);
       return view.isSlowMotion ? how.rescue(leader, seller) : how.slowMotion;
-    case 'majority':
-      return how.majority;
+    case 'majority': {
+      const toCrash = others.slice(Math.floor(members.length / 2) - 1);
+      return toCrash.length === 0 ? how.restart : how.majority(toCrash.map(({ id }) => id).join(', '));
+    }
     case 'restart':
       return how.restart;
-    case 'grow':
-      return view.isSlowMotion ? `${how.fullSpeed} ${how.grow}` : how.grow;
+    case 'grow': {
+      // The window of kiosk 3 keeps its height when the others make room.
+      const grow = how.grow(self === 3 ? 2 : 3, view.kiosks.find((kiosk) => !isMember(kiosk))?.id ?? members.length);
+      return view.isSlowMotion ? `${how.fullSpeed} ${grow}` : grow;
+    }
     default:
       return how.end;
   }

@@ -1,4 +1,4 @@
-import { ListChecks, Pause, Play, Snail } from 'lucide-react';
+import { Pause, Play, Snail } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
@@ -8,7 +8,7 @@ import { notify } from '../api/call';
 import { useRoute, windowMode } from '../api/queries';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
-import { Button, IconButton } from '../ui/Button';
+import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
@@ -93,7 +93,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
             {texts.state(texts.roles[trace.role], trace.ballot)}
           </p>
         </div>
-        {guide?.isHidden && <IconButton icon={ListChecks} label={messages.guide.title} onClick={() => notify('setGuide', 'shown')} />}
+        {guide?.isHidden && <Button onClick={() => notify('setGuide', 'shown')}>{messages.guide.title}</Button>}
         {windowMode() === 'demo' && (
           <Button
             icon={Snail}

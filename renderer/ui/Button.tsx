@@ -17,10 +17,10 @@ export function Button({ kind, icon: Icon, className, children, ...props }: Butt
   );
 }
 
-/** A button that shows only an icon. Screen readers read its label. */
+/** A button that shows only an icon. Its label is its tooltip, and screen readers read it. */
 export function IconButton({ icon: Icon, label, kind, ...props }: Omit<ButtonProps, 'icon'> & { icon: LucideIcon; label: string }) {
   return (
-    <button type="button" className={kind ? `icon-button button-${kind}` : 'icon-button'} aria-label={label} {...props}>
+    <button type="button" className={kind ? `icon-button button-${kind}` : 'icon-button'} aria-label={label} title={label} {...props}>
       <Icon />
     </button>
   );

@@ -79,6 +79,7 @@ export interface TracedSlot {
   readonly slot: Slot;
   /** The slot's value in a few words. */
   readonly text: string;
+  readonly isSale: boolean;
   /** If this is false, this kiosk has accepted the value, but does not know yet whether it is chosen. */
   readonly isChosen: boolean;
   /** The kiosks whose votes this kiosk has seen. */

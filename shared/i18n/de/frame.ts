@@ -203,6 +203,9 @@ export const demo: Catalogue['demo'] = {
   crashTitle: (id) => `Kiosk ${id} abstürzen lassen?`,
   crashText:
     'Das beendet den Kiosk wie ein Stromausfall, genau wie das Schließen des Fensters. Kein Verkauf geht verloren, und die anderen verkaufen weiter, solange sie die Mehrheit haben.',
+  crashLater: 'Im Verkauf',
+  crashWaiting:
+    'Jetzt an einem anderen Kiosk ein Ticket verkaufen. Dieser stürzt ab, sobald er sein Accept gesendet hat, noch vor dem Beschluss.',
   crashUnplugged: 'Nach dem Neustart ist dieser Kiosk wieder mit dem Netz verbunden.',
   restart: { name: 'Neustart', hint: 'nach Absturz' },
   starting: (ids, n) => (n === 1 ? `Kiosk ${ids} startet.` : `Die Kioske ${ids} starten.`),

@@ -88,16 +88,15 @@ export const guide: Catalogue['guide'] = {
   end: 'Das war Multi-Paxos',
   how: {
     buy: (seller) => `An Kiosk ${seller} ein Ticket verkaufen und hier die Nachrichten verfolgen.`,
-    slowMotion: 'Zuerst die Zeitlupe einschalten, damit genug Zeit bleibt.',
+    slowMotion: 'Zuerst oben die Zeitlupe einschalten, um folgen zu können.',
     rescue: (leader, seller) =>
-      `An Kiosk ${leader} „Absturz“ drücken, noch nicht bestätigen. An Kiosk ${seller} verkaufen. Bestätigen, sobald hier „accept“ erscheint.`,
-    again:
-      'Auf den neuen Hauptkiosk warten. Fehlt danach der Haken, kam der Absturz zu früh oder zu spät: „Neustart“ drücken und es erneut versuchen.',
+      `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} ein Ticket verkaufen und hier zusehen.`,
+    again: 'Die Wahl verfolgen. Ist kein Verkauf offen, unten rechts „Neustart“ drücken und es erneut versuchen.',
     watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
-    majority: 'Andere Kioske abstürzen lassen, bis weniger als die Hälfte läuft. Dann wird nichts mehr beschlossen.',
-    restart: '„Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',
+    majority: (kiosks) => `Auch Kiosk ${kiosks} abstürzen lassen. Fehlt die Hälfte der Kioske oder mehr, wird nichts beschlossen.`,
+    restart: 'Unten rechts „Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',
     fullSpeed: 'Die Zeitlupe ausschalten.',
-    grow: 'In einem anderen Fenster „Erweitern“ drücken und Kiosk 4, dann 5 aufnehmen. Das Protokoll selbst bestimmt, wer abstimmt.',
+    grow: (at, kiosk) => `An Kiosk ${at} unten „Erweitern“ drücken und Kiosk ${kiosk} aufnehmen.`,
     end: 'Ein Verkauf braucht ein Accept. Prepare braucht nur ein neuer Hauptkiosk: Er schließt den alten aus und beendet dessen Arbeit.',
   },
 };

@@ -188,6 +188,8 @@ export const demo = {
   crashTitle: (id: number) => `Crash kiosk ${id}?`,
   crashText:
     'This kills the kiosk like a power cut. Closing its window does the same. No sale is lost, and the others keep selling as long as they have a majority.',
+  crashLater: 'Mid-sale',
+  crashWaiting: 'Now sell a ticket at another kiosk. This one crashes as soon as it has sent its Accept, before the sale is chosen.',
   crashUnplugged: 'When you restart this kiosk, it will be plugged in again.',
   restart: { name: 'Restart', hint: 'after a crash' },
   starting: (ids: string, n: number) => `Starting ${n === 1 ? 'kiosk' : 'kiosks'} ${ids}.`,

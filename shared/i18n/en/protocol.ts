@@ -91,15 +91,15 @@ export const guide = {
   end: 'That was Multi-Paxos',
   how: {
     buy: (seller: number) => `Sell a ticket at kiosk ${seller}, and watch the messages here.`,
-    slowMotion: 'First turn on Slow motion, which gives you time for it.',
+    slowMotion: 'First turn on Slow motion, above, so that you can follow it.',
     rescue: (leader: number, seller: number) =>
-      `Press Crash at kiosk ${leader}, but don’t confirm yet. Sell at kiosk ${seller}. Confirm as soon as “accept” appears here.`,
-    again: 'Watch the election. If this step is not ticked off then, the crash came too early or too late: press Restart and try again.',
+      `At kiosk ${leader}, the leader, press Crash and then Mid-sale. Sell a ticket at kiosk ${seller}, and watch here.`,
+    again: 'Watch the election. If no sale is open, press Restart at the bottom right, and try again.',
     watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. Press Watch at kiosk ${kiosk}, and go on there.`,
-    majority: 'Crash other kiosks until fewer than half are left. Nothing can be chosen then.',
-    restart: 'Press Restart. The kiosks come back, and fetch the slots that they have missed.',
+    majority: (kiosks: string) => `Crash kiosk ${kiosks} too. With half of the kiosks gone or more, nothing can be chosen.`,
+    restart: 'Press Restart, at the bottom right. The kiosks come back, and fetch the slots that they have missed.',
     fullSpeed: 'Turn off Slow motion.',
-    grow: 'In another window, press Add kiosk, and add kiosk 4 and then 5. The log itself decides who votes.',
+    grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`,
     end: 'A sale takes one Accept. Only a new leader needs Prepare, to shut out the old one and finish its work.',
   },
 };

@@ -1,0 +1,42 @@
+import { useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
+import { notify } from '../api/call';
+import { messages } from '../messages';
+import { useTrace } from '../protocol/useTrace';
+import { Button } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { useEffect } from '../ui/effects';
+
+const crash = () => notify('execute', { op: 'exit' });
+
+/** Crashes this kiosk. In slow motion, the leader can wait with that until it has proposed a sale, which nobody could time by hand. */
+export function CrashDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+  const { demo } = messages;
+  const [isWaiting, setWaiting] = useState(false);
+  const canWait = view.isSlowMotion && view.role === 'leader';
+  return (
+    <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={onClose}>
+      {canWait && isWaiting ? <CrashDuringSale role={view.role} /> : <p>{demo.crashText}</p>}
+      {view.isUnplugged && <p className="dialog-warning">{demo.crashUnplugged}</p>}
+      <DialogActions confirm={demo.crash.name} danger onConfirm={crash}>
+        {canWait && (
+          <Button kind="primary" disabled={isWaiting} onClick={() => setWaiting(true)}>
+            {demo.crashLater}
+          </Button>
+        )}
+      </DialogActions>
+    </Dialog>
+  );
+}
+
+function CrashDuringSale({ role }: { role: string }) {
+  const hasOpenSale = useTrace(role)?.slots.some(({ isSale, isChosen }) => isSale && !isChosen);
+  useEffect(() => {
+    if (hasOpenSale) crash();
+  }, [hasOpenSale]);
+  return (
+    <p className="dialog-warning" role="status">
+      {messages.demo.crashWaiting}
+    </p>
+  );
+}
