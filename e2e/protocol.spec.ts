@@ -21,7 +21,7 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   expect(await call(page, 'guide')).toBeNull();
   await buy(cluster, 2);
   const { slot: firstSlot } = await buy(cluster, 2, 2);
-  await expect(sentence(page)).toHaveText(new RegExp(`^Slot ${firstSlot} is chosen: [23] of 3 accepted it. The leader is stable`));
+  await expect(sentence(page)).toHaveText(new RegExp(`Slot ${firstSlot} is chosen: [23] of 3 accepted it. With a stable leader`));
   await expect(page.locator('.protocol-slot').last()).toContainText(`${firstSlot} buy 2chosen123`);
 
   await press(page, 'Pause');

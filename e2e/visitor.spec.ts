@@ -217,7 +217,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await sell(buyPage, 2);
   await press(buyPage, 'Later');
   await expectTicks(1);
-  await expect(sentence).toContainText(/is chosen.*so there was no (Prepare|new one)/);
+  await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
   await compareWith([leaderPage], ': buy 2');
   await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [page, buyPage, leaderPage]);
 
@@ -234,7 +234,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 3, accepted in \d+\.2\.3/);
   await animation.addFrame('The others hold an election. A promise reports the open sale …', 4, [page, buyPage], 0);
   await expectTicks(2);
-  await expect(sentence).toContainText(/^The sale in slot \d+ is saved/);
+  await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
   await expect(resultPanel(buyPage)).toContainText('Tickets 3');
   await press(buyPage, 'Later');
   await animation.addFrame('… and the new leader finishes it. No sale is lost.', 4, [page, buyPage], 0);
@@ -279,6 +279,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   }
   await expectTicks(5);
   await expect(guide).toContainText('That was Multi-Paxos');
+  await expect(sentence).toContainText('makes kiosks 1, 2, 3, 4, 5 the members');
   await checkThemes(page, 'the guide in a half window');
   await animation.addFrame('Kiosks 4 and 5 join, by an entry in the log.', 3, windows);
   await press(page, 'Hide the guide');

@@ -319,7 +319,10 @@ function describe(record: EventRecord) {
     }
     case 'chosen': {
       const { entries, ...event } = record;
-      return { ...event, text: describeRange(event.slots, entries) };
+      const change = entries
+        .flatMap(({ slot, value }) => (value.kind === 'configuration' ? { slot, members: value.members.map(({ node }) => node) } : []))
+        .at(-1);
+      return { ...event, ...(change && { change }), text: describeRange(event.slots, entries) };
     }
     case 'connected':
     case 'disconnected':

@@ -42,7 +42,8 @@ interface Paused {
 
 function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { live: LiveTrace }) {
   const texts = messages.protocol;
-  const current = { trace: live, leader: view.kiosks.find(({ isLeader }) => isLeader)?.id ?? null, topic: null };
+  // In an election, the view's leader is only a candidate.
+  const current = { trace: live, leader: view.notSellingCause?.kind === 'electing' ? null : view.leader, topic: null };
   const [paused, setPaused] = useState<Paused | null>(firstTopic === null ? null : { ...current, topic: firstTopic });
   /** The newest event in sight while the diagram is scrolled back. */
   const [lastSeenSeq, setLastSeenSeq] = useState(Number.POSITIVE_INFINITY);
@@ -74,10 +75,10 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
     setPaused(null);
   };
   const describe = () => {
-    if (topic !== null && outcome === undefined) return texts.notKept;
-    if (paused === null && live.isSkipping) return texts.tooFast;
+    if (topic !== null && outcome === undefined) return [texts.notKept];
+    if (paused === null && live.isSkipping) return [texts.tooFast];
     if (paused === null && view.connection !== 'starting' && view.memberCount > 0 && 2 * view.reachableMemberCount <= view.memberCount)
-      return texts.say.noMajority(view.reachableMemberCount, view.memberCount);
+      return [texts.say.noMajority(view.reachableMemberCount, view.memberCount)];
     return describeNewest(
       events.filter(({ seq }) => seq <= (outcome?.seq ?? lastSeenSeq)),
       self,
@@ -122,9 +123,11 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         timeZone={view.site.timeZone}
         onScroll={onScroll}
       />
-      <p className="protocol-sentence flex-row" data-testid="protocol-sentence">
-        {describe()}
-      </p>
+      <div className="protocol-sentence flex-column" data-testid="protocol-sentence">
+        {[...new Set(describe())].map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+      </div>
       <section className="protocol-slots" aria-label={texts.lastSlots}>
         <h3 className="label">{texts.lastSlots}</h3>
         <ol>

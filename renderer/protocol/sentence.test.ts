@@ -13,25 +13,49 @@ function toEvents(...events: object[]): TraceEvent[] {
 }
 
 describe('the sentence', () => {
-  const say = (...events: object[]) => describeNewest(toEvents(...events), 2);
+  const sayAll = (...events: object[]) => describeNewest(toEvents(...events), 2);
+  const say = (...events: object[]) => sayAll(...events).at(-1);
 
   it('passes over late votes and Commits', () => {
     expect(say(message(3, 2, 'accepted', SLOT), chosen(2), message(2, 3, 'commit'), message(1, 2, 'accepted', SLOT))).toBe(
-      'Slot 7 is chosen: 2 of 3 accepted it. The leader is stable, so there was no Prepare.',
+      'Slot 7 is chosen: 2 of 3 accepted it. With a stable leader, one round of Accept is enough.',
     );
   });
 
-  it('counts no votes at a follower, and calls no leader stable that has just been elected', () => {
-    expect(say(message(1, 2, 'prepare'), chosen(1))).toBe(
-      'Slot 7 is chosen: the leader reports a majority. The last Prepare covers all slots, so there was no new one.',
-    );
+  it('counts no votes at a follower', () => {
+    expect(say(chosen(1))).toMatch(/^Slot 7 is chosen: the leader reports a majority/);
+  });
+
+  it('says that a request goes to the leader only if it does', () => {
+    expect(say(chosen(1), message(2, 1, 'forward'))).toMatch(/^Kiosk 2 passes a request to kiosk 1/);
+    expect(say(chosen(1), { kind: 'disconnected', peer: 1 }, message(2, 3, 'forward'))).toBe('The link to kiosk 1 has closed.');
+    expect(say(chosen(1), message(3, 2, 'prepare'), message(2, 1, 'forward'))).toMatch(/^Kiosk 3 sends Prepare/);
+  });
+
+  it('keeps the election and the rescued sale while they are being read', () => {
+    const [election, rescue] = [/^Kiosk 3 sends Prepare/, /^The sale in slot 7 is saved/].map((text) => expect.stringMatching(text));
+    const story = [message(3, 2, 'prepare'), message(3, 2, 'prepare'), message(3, 2, 'accept', SLOT)];
+    expect(sayAll(...story)).toEqual([election, expect.stringContaining('accept slot 7')]);
+    story.push(chosen(3, { finished: { slot: 7, isSale: true } }) as never);
+    const next = (fields: object) => chosen(3, { slots: [8, 8], ...fields });
+    expect(sayAll(...story, next({}))).toEqual([election, rescue]);
+    expect(sayAll(...story, next({ hasSale: true }))).toEqual([rescue, expect.stringMatching(/^Slot 8/)]);
+    expect(sayAll(...story, next({ at: 60_000 }))).toEqual([expect.stringMatching(/^Slot 8/)]);
+  });
+
+  it('names the new members, and not the steps that follow', () => {
+    const change = (slot: number, ...members: number[]) => chosen(2, { change: { slot, members } });
+    const steps = [message(2, 3, 'barrier'), chosen(2, { slots: [8, 23] })];
+    expect(sayAll(change(7, 1, 2, 3, 4), ...steps, change(24, 1, 2, 3, 4, 5), ...steps)).toEqual([
+      'Slot 24 makes kiosks 1, 2, 3, 4, 5 the members, so a majority is 3. The log itself decides who votes.',
+    ]);
   });
 
   it('blames an election on a lost kiosk only if that one led', () => {
     const campaign = (peer: number) =>
       say(message(1, 2, 'commit'), { kind: 'disconnected', peer }, { kind: 'candidate', ballot: '2.0.2' }, message(2, 3, 'prepare'));
-    expect(campaign(1)).toMatch(/^Kiosk 2 stopped hearing kiosk 1\. It asks for promises in ballot 2\.0\.2/);
-    expect(campaign(3)).toMatch(/^Kiosk 2 asks for promises/);
+    expect(campaign(1)).toMatch(/^Kiosk 2 stopped hearing kiosk 1\. It sends Prepare for ballot 2\.0\.2/);
+    expect(campaign(3)).toMatch(/^Kiosk 2 sends Prepare/);
   });
 
   it('says why a new leader proposes an old value', () => {
@@ -41,8 +65,7 @@ describe('the sentence', () => {
     expect(say(...election, message(2, 3, 'accept', { slots: [8, 8] }))).toBe('Kiosk 2, the leader, asks the others to accept slot 8.');
   });
 
-  it('tells a finished sale and a fetched slot from an ordinary one', () => {
-    expect(say(chosen(2, { finished: { slot: 7, isSale: true } }), chosen(2, { slots: [8, 8] }))).toMatch(/^The sale in slot 7 is saved/);
+  it('tells a fetched slot from an ordinary one', () => {
     expect(say(message(1, 2, 'log-page'), chosen(1, { slots: [3, 7] }))).toBe('Kiosk 2 has fetched slots 3 to 7, chosen without it.');
   });
 });

@@ -5,17 +5,36 @@ import { isAbout } from './rows';
 
 /** Events that are no further apart than this belong to one story, even in slow motion. */
 const STORY_MS = 15_000;
-/** A slot that a new leader has finished is not displaced by those that are chosen this soon after it. */
-const FINISHED_MS = 1_000;
 const ROLES: readonly string[] = ['follower', 'candidate', 'leader'];
 
-/** Says in plain words what the newest of the events mean. It passes over those that add nothing, such as a vote that came too late. */
-export function describeNewest(events: readonly TraceEvent[], self: KioskId): string {
-  for (let index = events.length - 1; index >= 0; index -= 1) {
-    const sentence = describe(events[index]!, events.slice(0, index), self);
-    if (sentence !== null) return sentence;
-  }
-  return messages.protocol.say.nothing;
+/**
+ * Says in one or two sentences what the newest of the events mean. It passes over those that add nothing, such as a vote that came too
+ * late. The sentence about a key event stays above those that follow within STORY_MS, so that there is time to read it.
+ */
+export function describeNewest(events: readonly TraceEvent[], self: KioskId): string[] {
+  const since = (events.at(-1)?.at ?? 0) - STORY_MS;
+  const keyEvents = events.filter((event, index) => event.at > since && isKey(event, index, events));
+  const key = keyEvents.at(-1);
+  const describeEvent = (event: TraceEvent) => describe(event, events.slice(0, events.indexOf(event)), self);
+  // The outcome of a story is followed by its housekeeping, which is not worth a word.
+  const isNews = (event: TraceEvent) =>
+    key?.kind !== 'chosen' || event.seq <= key.seq || (event.kind === 'chosen' ? event.hasSale : isLoss(event));
+  const newest = events.findLast((event) => isNews(event) && describeEvent(event) !== null);
+  if (newest === undefined) return [messages.protocol.say.nothing];
+  const context =
+    newest !== key ? key : key.kind === 'chosen' && key.finished ? keyEvents.findLast(({ kind }) => kind !== 'chosen') : undefined;
+  return [context, newest].flatMap((event) => (event && describeEvent(event)) ?? []);
+}
+
+/** Reports whether an event begins an election, finishes an old leader's slot, or changes the members. */
+function isKey(event: TraceEvent, index: number, events: readonly TraceEvent[]): boolean {
+  if (event.kind === 'chosen') return event.finished !== undefined || event.change !== undefined;
+  if (event.kind !== 'message' || event.type !== 'prepare') return event.kind === 'candidate';
+  return events.findIndex((other) => 'ballot' in other && other.ballot === event.ballot) === index;
+}
+
+function isLoss(event: TraceEvent): boolean {
+  return event.kind === 'disconnected' || (event.kind === 'message' && event.isMissed === true);
 }
 
 function describe(event: TraceEvent, earlier: readonly TraceEvent[], self: KioskId): string | null {
@@ -48,8 +67,7 @@ function describeMessage(event: MessageEvent & TraceEvent, earlier: readonly Tra
   const isLate = to === self && earlier.findLast(({ kind }) => ROLES.includes(kind))?.kind !== 'candidate';
   switch (event.type) {
     case 'forward':
-      // A request that is sent again during an election must not displace its story.
-      return followsPrepare(event, earlier) ? null : say.forward(from, to);
+      return to === findStableLeader(earlier) ? say.forward(from, to) : null;
     case 'accept': {
       if (isChosen) return null;
       const promise = earlier.findLast((other) => isPromiseOf(other, ballot, slots![0]));
@@ -59,7 +77,8 @@ function describeMessage(event: MessageEvent & TraceEvent, earlier: readonly Tra
       return isChosen ? null : say.accepted(from, what);
     case 'prepare':
       // This kiosk's own campaign is described by the event that began it.
-      return from !== self ? say.prepare(from, ballot) : isLeading ? say.prepareAgain(from, to) : null;
+      if (from === self) return isLeading ? say.prepareAgain(from, to) : null;
+      return earlier.some((other) => 'ballot' in other && other.ballot === ballot) ? null : say.prepare(from, ballot);
     case 'promise':
       if (isLate) return null;
       return slots === undefined ? say.promise(from, to, ballot) : say.promiseWithSlots(from, to, what);
@@ -86,30 +105,31 @@ function isPromiseOf(event: TraceEvent, ballot: string, slot: Slot): event is Me
   return event.kind === 'message' && event.type === 'promise' && event.ballot === ballot && isAbout(event, [slot, slot]);
 }
 
-/** Reports whether there has been a Prepare in the STORY_MS before an event, and nothing has been chosen since. */
-function followsPrepare(event: TraceEvent, earlier: readonly TraceEvent[]): boolean {
-  const last = earlier.findLast((other) => other.kind === 'chosen' || (other.kind === 'message' && other.type === 'prepare'));
-  return last?.kind === 'message' && event.at - last.at < STORY_MS;
+/** Returns the kiosk that proposed the last chosen slot, unless an election has begun since. */
+function findStableLeader(earlier: readonly TraceEvent[]): KioskId | null {
+  const last = earlier.findLast((event) =>
+    event.kind === 'message' ? event.type === 'prepare' : event.kind === 'chosen' || event.kind === 'follower',
+  );
+  return last?.kind === 'chosen' ? last.leader : null;
 }
 
 function describeChosen(event: ChosenEvent & TraceEvent, earlier: readonly TraceEvent[], self: KioskId): string {
   const { say } = messages.protocol;
-  const rescue = [...earlier, event].findLast((other) => other.kind === 'chosen' && other.finished && event.at - other.at < FINISHED_MS);
-  if (rescue?.kind === 'chosen' && rescue.finished && rescue.leader !== null)
-    return (rescue.finished.isSale ? say.finishedSale : say.finished)(rescue.finished.slot, rescue.leader);
+  const { finished, change } = event;
+  if (finished && event.leader !== null) return (finished.isSale ? say.finishedSale : say.finished)(finished.slot, event.leader);
+  if (change) return say.members(change.slot, change.members.join(', '), Math.floor(change.members.length / 2) + 1);
   const previous = earlier.at(-1);
   if (event.leader === null || (previous?.kind === 'message' && previous.type === 'log-page' && previous.to === self))
     return event.slots[1] === 1 ? say.founded : say.fetched(self, messages.protocol.slots(...event.slots));
   const [, slot] = event.slots;
   const sentence = event.leader === self ? say.chosenByVotes(slot, event.voters.length, event.memberCount) : say.chosen(slot);
-  return `${sentence} ${followsPrepare(event, earlier) ? say.covered : say.stable}`;
+  return `${sentence} ${say.stable}`;
 }
 
 /** Returns the owner of the previous ballot, if this kiosk has just lost its link or missed its heartbeat. */
 function findLostLeader(campaign: TraceEvent, earlier: readonly TraceEvent[]): KioskId | null {
   const leading = earlier.findLast((event) => event.kind === 'message' && ['prepare', 'accept', 'commit'].includes(event.type));
   if (leading?.kind !== 'message') return null;
-  const isLoss = (event: TraceEvent) =>
-    event.kind === 'message' ? event.isMissed && event.to === leading.from : event.kind === 'disconnected' && event.peer === leading.from;
-  return earlier.some((event) => event.seq > leading.seq && campaign.at - event.at < STORY_MS && isLoss(event)) ? leading.from : null;
+  const isLeaderLost = (event: TraceEvent) => isLoss(event) && ('peer' in event ? event.peer : 'to' in event && event.to) === leading.from;
+  return earlier.some((event) => event.seq > leading.seq && campaign.at - event.at < STORY_MS && isLeaderLost(event)) ? leading.from : null;
 }

@@ -47,6 +47,8 @@ export interface ChosenEvent {
   /** How many members decide the last slot. */
   readonly memberCount: number;
   readonly hasSale: boolean;
+  /** Set if one of the slots has a new list of members. */
+  readonly change?: { readonly slot: Slot; readonly members: readonly KioskId[] };
   /** Set if this kiosk had seen the value of one of the slots in an earlier ballot: a new leader has finished it. */
   readonly finished?: { readonly slot: Slot; readonly isSale: boolean };
 }

@@ -46,18 +46,19 @@ export const protocol: Catalogue['protocol'] = {
     accepted: (voter, what) => `Kiosk ${voter} hat ${what} akzeptiert. Zum Beschluss braucht es eine Mehrheit.`,
     chosenByVotes: (slot, votes, members) => `Eintrag ${slot} ist beschlossen: ${votes} von ${members} haben ihn akzeptiert.`,
     chosen: (slot) => `Eintrag ${slot} ist beschlossen: Der Hauptkiosk meldet eine Mehrheit.`,
-    stable: 'Der Hauptkiosk ist derselbe, daher gab es kein Prepare.',
-    covered: 'Das letzte Prepare gilt für alle Einträge.',
+    stable: 'Solange der Hauptkiosk bleibt, genügt ein Accept.',
+    members: (slot, members, majority) =>
+      `Eintrag ${slot} macht die Kioske ${members} zu Mitgliedern, die Mehrheit ist also ${majority}. Das Protokoll bestimmt, wer abstimmt.`,
     finishedSale: (slot, leader) =>
       `Der Verkauf in Eintrag ${slot} ist gerettet. Er war noch offen; Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
     finished: (slot, leader) => `Eintrag ${slot} war noch offen. Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
     fetching: (kiosk, from) => `Kiosk ${kiosk} liegt zurück und holt beschlossene Einträge von Kiosk ${from}.`,
     fetched: (kiosk, what) => `Kiosk ${kiosk} hat ${what} nachgeholt.`,
     prepare: (candidate, ballot) =>
-      `Kiosk ${candidate} bittet um Zusagen für Runde ${ballot}, um frühere Hauptkioske auszuschließen und zu erfahren, was offen blieb.`,
+      `Kiosk ${candidate} sendet Prepare für Runde ${ballot}, um frühere Hauptkioske auszuschließen und zu erfahren, was offen blieb.`,
     prepareAfterLoss: (candidate, lost, ballot) =>
-      `Kiosk ${candidate} hört Kiosk ${lost} nicht mehr. Er bittet um Zusagen für Runde ${ballot}, um ihn auszuschließen und zu erfahren, was offen blieb.`,
-    prepareAgain: (leader, kiosk) => `Kiosk ${leader} führt schon und bittet auch Kiosk ${kiosk} um seine Zusage.`,
+      `Kiosk ${candidate} hört Kiosk ${lost} nicht mehr. Er sendet Prepare für Runde ${ballot}, um ihn auszuschließen und zu erfahren, was offen blieb.`,
+    prepareAgain: (leader, kiosk) => `Kiosk ${leader} führt schon und wiederholt sein Prepare, bis auch Kiosk ${kiosk} zugesagt hat.`,
     promise: (voter, candidate, ballot) =>
       `Kiosk ${voter} sagt Kiosk ${candidate} zu, Runden vor ${ballot} abzulehnen. Er hat keinen offenen Eintrag zu melden.`,
     promiseWithSlots: (voter, candidate, what) =>

@@ -47,8 +47,9 @@ export const protocol = {
     accepted: (voter: number, what: string) => `Kiosk ${voter} has accepted ${what}. To be chosen, it takes a majority.`,
     chosenByVotes: (slot: number, votes: number, members: number) => `Slot ${slot} is chosen: ${votes} of ${members} accepted it.`,
     chosen: (slot: number) => `Slot ${slot} is chosen: the leader reports a majority.`,
-    stable: 'The leader is stable, so there was no Prepare.',
-    covered: 'The last Prepare covers all slots, so there was no new one.',
+    stable: 'With a stable leader, one round of Accept is enough.',
+    members: (slot: number, members: string, majority: number) =>
+      `Slot ${slot} makes kiosks ${members} the members, so a majority is ${majority}. The log itself decides who votes.`,
     finishedSale: (slot: number, leader: number) =>
       `The sale in slot ${slot} is saved. The old leader left it open; kiosk ${leader} found it with Prepare, and finished it.`,
     finished: (slot: number, leader: number) =>
@@ -56,10 +57,11 @@ export const protocol = {
     fetching: (kiosk: number, from: number) => `Kiosk ${kiosk} is behind, and fetches chosen slots from kiosk ${from}.`,
     fetched: (kiosk: number, what: string) => `Kiosk ${kiosk} has fetched ${what}, chosen without it.`,
     prepare: (candidate: number, ballot: string) =>
-      `Kiosk ${candidate} asks for promises in ballot ${ballot}, to shut out older leaders and learn what they left open.`,
+      `Kiosk ${candidate} sends Prepare for ballot ${ballot}, to shut out older leaders and learn what they left open.`,
     prepareAfterLoss: (candidate: number, lost: number, ballot: string) =>
-      `Kiosk ${candidate} stopped hearing kiosk ${lost}. It asks for promises in ballot ${ballot}, to shut that one out and learn what it left open.`,
-    prepareAgain: (leader: number, kiosk: number) => `Kiosk ${leader} already leads, and asks kiosk ${kiosk} for its promise too.`,
+      `Kiosk ${candidate} stopped hearing kiosk ${lost}. It sends Prepare for ballot ${ballot}, to shut that one out and learn what it left open.`,
+    prepareAgain: (leader: number, kiosk: number) =>
+      `Kiosk ${leader} already leads, and repeats its Prepare until kiosk ${kiosk} has promised too.`,
     promise: (voter: number, candidate: number, ballot: string) =>
       `Kiosk ${voter} promises kiosk ${candidate} to refuse ballots below ${ballot}. It has no open slot to report.`,
     promiseWithSlots: (voter: number, candidate: number, what: string) =>
