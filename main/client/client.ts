@@ -111,9 +111,9 @@ export class Client {
         printed = null;
       } else if (printed !== null && printed.startedAt !== response.startedAt) printed = null;
       else {
-        const { kiosk, startedAt, events } = response;
+        const { startedAt, events } = response;
         if (printed === null || (json && events.length > 0)) await this.printResponse(line, response, NO_CURRENCY, json);
-        else if (events.length > 0) await this.print(formatTraceEvents(kiosk, events, after).join('\n'));
+        else if (events.length > 0) await this.print(formatTraceEvents(response, after).join('\n'));
         printed = { startedAt, seq: events.at(-1)?.seq ?? after };
       }
     }

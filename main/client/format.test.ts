@@ -59,6 +59,15 @@ describe('show', () => {
     expect(formatResponse(SHOW, 'USD')).toBe(text.join('\n'));
   });
 
+  it('folds the no-ops of a ballot that follow each other', () => {
+    const noOps = [3, 4, 5, 6].map((slot): LogEntryView => ({ slot, ballot: slot < 6 ? '1.0.2' : '2.0.1', kind: 'no-op', commands: [] }));
+    expect([...new LogTable(6, 'USD').formatRows(noOps)].slice(1)).toEqual([
+      '3     1.0.2   3 no-ops, up to slot 5',
+      '-     2.0.1   leader    kiosk 1 proposed the entries that follow',
+      '6     2.0.1   no-op',
+    ]);
+  });
+
   it('names the leader wherever the ballot changes, also between two pages, and keeps its columns in line', () => {
     const table = new LogTable(10_001, 'USD');
     const noOp = (slot: number, ballot: string): LogEntryView => ({ slot, ballot, kind: 'no-op', commands: [] });

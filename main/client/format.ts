@@ -36,7 +36,7 @@ function* formatShow(response: ShowResponse, currency: string): Generator<string
   yield* new LogTable(response.state.applied, currency).formatRows(response.log);
 }
 
-/** The log as `show` prints it: a head, a row for each entry, and a row that names the leader wherever the ballot changes. */
+/** The log as `show` prints it: a head, a row for each entry or run of no-ops, and a row that names the leader wherever the ballot changes. */
 export class LogTable {
   /** The ballot of the last entry so far. */
   private ballot: string | null = null;
@@ -48,14 +48,22 @@ export class LogTable {
 
   /** Yields the lines for the next entries. */
   *formatRows(entries: readonly LogEntryView[]): Generator<string> {
-    for (const entry of entries) {
+    for (let index = 0; index < entries.length; index += 1) {
+      const entry = entries[index]!;
       const { slot, ballot } = entry;
+      const isNoOp = (other?: LogEntryView) => other?.kind === 'no-op' && other.ballot === ballot;
+      while (isNoOp(entry) && isNoOp(entries[index + 1])) index += 1;
+      const last = entries[index]!.slot;
       const leader = findBallotLeader(ballot);
       if (this.ballot === null) yield this.formatRow('slot', 'ballot', `${'origin'.padEnd(ORIGIN_WIDTH)}  entry`);
       else if (ballot !== this.ballot && leader !== null)
         yield this.formatRow('-', ballot, `${'leader'.padEnd(ORIGIN_WIDTH)}  kiosk ${leader} proposed the entries that follow`);
       this.ballot = ballot;
-      yield this.formatRow(String(slot), ballot, describeEntry(entry, this.currency));
+      yield this.formatRow(
+        String(slot),
+        ballot,
+        last > slot ? `${last - slot + 1} no-ops, up to slot ${last}` : describeEntry(entry, this.currency),
+      );
     }
   }
 

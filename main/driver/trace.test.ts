@@ -35,7 +35,8 @@ function createTrace() {
   const trace = new Trace(2, paxos as unknown as Engine['paxos']);
   for (const peer of [1, 3]) trace.onConnected(peer);
   /** Returns the lines of `trace` without their times, and without the two links. */
-  const listLines = () => formatTraceEvents(2, trace.listEvents(2), 2).map((line) => line.replace(/^\S+Z {2}/, ''));
+  const listLines = () =>
+    formatTraceEvents({ kiosk: 2, timeZone: 'UTC', events: trace.listEvents(2) }, 2).map((line) => line.replace(/^[\d:.]+ {2}/, ''));
   return { trace, paxos, log, suspected, listLines };
 }
 
@@ -71,6 +72,18 @@ describe('the trace', () => {
     ]);
     const transcript = readFileSync(new URL('../paxos/transcripts/03-value-found-in-a-promise.txt', import.meta.url), 'utf8');
     expect(transcript).toContain(lines.slice(1, 3).join('\n').replace('buy', 'add'));
+  });
+
+  it('is printed in the site’s time, with a line for each day', () => {
+    const events = createTrace()
+      .trace.listEvents()
+      .map((event, index) => ({ ...event, at: Date.parse('2030-01-02T07:59:59.999Z') + 6 * index }));
+    expect(formatTraceEvents({ kiosk: 2, timeZone: 'America/Los_Angeles', events }, 0)).toEqual([
+      '(2030-01-01, America/Los_Angeles)',
+      '23:59:59.999  2       connected    kiosk 1',
+      '(2030-01-02, America/Los_Angeles)',
+      '00:00:00.005  2       connected    kiosk 3',
+    ]);
   });
 
   it('calls a slot finished only if the value that was found in it is the one that is chosen', () => {
@@ -109,7 +122,7 @@ describe('the trace', () => {
     beat(4, true);
     suspected.clear();
     beat(5, true);
-    expect(listLines()).toEqual(['2 -x 1  ping         heartbeat round 2', '1 -> 2  pong         heartbeat round 4']);
+    expect(listLines()).toEqual(['2 -x 1  ping         heartbeat round 2, no answer', '1 -> 2  pong         heartbeat round 4']);
   });
 
   it('keeps an election through any number of sales, and says what it has dropped', () => {

@@ -314,7 +314,7 @@ function describe(record: EventRecord) {
         ...('ballot' in message && { ballot: formatBallot(message.ballot) }),
         ...(slots && { slots }),
         ...(message.t === 'ping' && { isMissed: true as const }),
-        text: describeMessageOutline(message),
+        text: describeMessageOutline(message) + (message.t === 'ping' ? ', no answer' : ''),
       };
     }
     case 'chosen': {

@@ -16,7 +16,7 @@ function showResponse(request: Extract<Request, { op: 'show' }>, applied = LAST_
   const to = Math.min(from + limit - 1, from + PAGE_SIZE - 1, applied);
   const log = Array.from(
     { length: to - from + 1 },
-    (_, index): LogEntryView => ({ slot: from + index, ballot: '1.0.1', kind: 'no-op', commands: [] }),
+    (_, index): LogEntryView => ({ slot: from + index, ballot: '1.0.1', kind: 'batch', commands: [] }),
   );
   const state = { events: [], members: [1], leader: 1, applied, hash: '' };
   return { ok: true, op: 'show', confirmed: true, state, log, firstSlot, ...(to < applied ? { nextSlot: to + 1 } : {}) };
@@ -61,7 +61,17 @@ describe('a console line', () => {
   });
 
   it('prints the trace as text or as JSON', async () => {
-    const response = { ok: true, op: 'trace', kiosk: 2, startedAt: 0, role: 'leader', ballot: '2.0.2', slots: [], events: [] } as const;
+    const response = {
+      ok: true,
+      op: 'trace',
+      kiosk: 2,
+      startedAt: 0,
+      timeZone: 'UTC',
+      role: 'leader',
+      ballot: '2.0.2',
+      slots: [],
+      events: [],
+    } as const;
     const run = async (line: string) => (await runConsoleLine(async () => response, line, 'USD')).text;
     expect(await run('trace')).toBe('kiosk 2: leader, promised 2.0.2');
     expect(JSON.parse(await run('trace --json'))).toEqual(response);

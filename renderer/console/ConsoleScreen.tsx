@@ -71,7 +71,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
         {entries.map((entry) => (
           <div key={entry.key} className="console-entry">
             <p className="console-line">&gt; {entry.line}</p>
-            <pre className={entry.ok ? '' : 'console-refused'}>
+            <pre className={!entry.ok ? 'console-refused' : /^\s*trace\s*$/.test(entry.line) ? 'console-columns' : ''}>
               <Output text={entry.text ?? getWaitingText(entry.line, view)} timeZone={view.site.timeZone} />
             </pre>
           </div>

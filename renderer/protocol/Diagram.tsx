@@ -1,7 +1,7 @@
 import { Crown } from 'lucide-react';
 import { type CSSProperties, memo, type ReactNode, type Ref } from 'react';
 import type { KioskId } from '../../shared/ballot';
-import type { TraceTopic } from '../../shared/commands/trace';
+import { nameTraceEvent, type TraceTopic } from '../../shared/commands/trace';
 import { messages } from '../messages';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
@@ -99,15 +99,13 @@ const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
   const position = (kiosk: KioskId) => findPosition(lanes, kiosk);
   const breaks = [showsTime && formatTimestamp(event.at, timeZone), skippedCount > 0 && texts.skipped(skippedCount)].filter(Boolean);
   const ends = event.kind === 'message' ? [event.from, ...receivers].map(position) : [position('peer' in event ? event.peer : self)];
-  const type = event.kind === 'message' ? event.type : event.kind;
+  const type = nameTraceEvent(event);
   return (
     <li className="diagram-row" data-seq={lastSeq} data-type={type} data-tone={TONES[type]} data-marked={isMarked || undefined}>
       {breaks.length > 0 && <p className="diagram-break flex-row numeric">{breaks.join(' · ')}</p>}
       <Label centre={(Math.min(...ends) + Math.max(...ends)) / 2} isNote={event.kind !== 'message'}>
         {event.kind === 'message' && <span className="visually-hidden">{texts.arrow(event.from, receivers.join(', '))} </span>}
-        <strong>{event.kind === 'message' ? event.type : texts.notes[event.kind]}</strong>{' '}
-        {event.kind !== 'follower' && <span className="diagram-text">{event.text}</span>}
-        {event.kind === 'message' && event.isMissed && <strong> {texts.missed}</strong>}
+        <strong>{type}</strong> <span className="diagram-text">{event.text}</span>
       </Label>
       {event.kind === 'message' && (
         <svg className="diagram-arrows" aria-hidden="true">

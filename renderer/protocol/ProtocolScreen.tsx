@@ -155,7 +155,7 @@ function SlotCard({ slot, text, isChosen, voters }: TracedSlot) {
       <span className="truncate" title={text}>
         <strong className="numeric">{slot}</strong> {text}
       </span>
-      <span className="protocol-slot-state flex-row">{isChosen ? texts.notes.chosen : texts.accepted}</span>
+      <span className="protocol-slot-state flex-row">{isChosen ? texts.chosen : texts.accepted}</span>
       {voters.length > 0 && (
         <span
           className="protocol-voters flex-row"

@@ -94,6 +94,8 @@ export interface TraceResponse {
   readonly kiosk: KioskId;
   /** When the kiosk started, in ms since 1970. The numbers of the events begin again with each start. */
   readonly startedAt: number;
+  /** The site's time zone, in which the times are printed. */
+  readonly timeZone: string;
   readonly role: Role;
   /** The highest ballot that this kiosk has promised. */
   readonly ballot: string;
@@ -117,21 +119,36 @@ export const trace = {
     rejectExtraWords(otherWords, 'trace stands alone, or with --watch or --json');
     return { op: 'trace', watch: words.includes('--watch') || undefined, json: words.includes('--json') || undefined };
   },
-  formatResponse({ kiosk, role, ballot, events }: TraceResponse): string {
-    return [`kiosk ${kiosk}: ${role}, promised ${ballot}`, ...formatTraceEvents(kiosk, events, 0)].join('\n');
+  formatResponse(response: TraceResponse): string {
+    return [`kiosk ${response.kiosk}: ${response.role}, promised ${response.ballot}`, ...formatTraceEvents(response, 0)].join('\n');
   },
 } as const satisfies CommandDefinition;
 
+/** Returns the word that stands before an event's text, in `trace` and on the screen. */
+export function nameTraceEvent(event: TraceEvent): string {
+  return event.kind === 'message' ? event.type : event.kind;
+}
+
 /**
- * Formats a kiosk's events as lines, and says where some are left out.
+ * Formats a kiosk's events as lines, with the site's time of day. Lines in brackets give the date, and say where events are left out.
  * @param after the `seq` of the last event that was printed before these, or 0
  */
-export function formatTraceEvents(kiosk: KioskId, events: readonly TraceEvent[], after: number): string[] {
+export function formatTraceEvents(
+  { kiosk, timeZone, events }: Pick<TraceResponse, 'kiosk' | 'timeZone' | 'events'>,
+  after: number,
+): string[] {
+  // Sweden writes dates and times as ISO 8601 does.
+  const clock = new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'medium' });
+  const times = events.map(({ at }) => `${clock.format(at)}.${String(at % 1_000).padStart(3, '0')}`.split(' '));
   return events.flatMap((event, index) => {
+    const [date, time] = times[index]!;
+    const isNewDay = index === 0 ? after === 0 : date !== times[index - 1]![0];
     const skippedCount = event.seq - (events[index - 1]?.seq ?? after) - 1;
-    const [who, type] =
-      event.kind === 'message' ? [`${event.from} ${event.isMissed ? '-x' : '->'} ${event.to}`, event.type] : [String(kiosk), event.kind];
-    const line = `${new Date(event.at).toISOString()}  ${who.padEnd(6)}  ${type.padEnd(TYPE_WIDTH)}  ${event.text}`;
-    return skippedCount > 0 ? [`(${skippedCount} skipped)`, line] : line;
+    const who = event.kind === 'message' ? `${event.from} ${event.isMissed ? '-x' : '->'} ${event.to}` : String(kiosk);
+    return [
+      ...(skippedCount > 0 ? [`(${skippedCount} skipped)`] : []),
+      ...(isNewDay ? [`(${date}, ${timeZone})`] : []),
+      `${time}  ${who.padEnd(6)}  ${nameTraceEvent(event).padEnd(TYPE_WIDTH)}  ${event.text}`,
+    ];
   });
 }
