@@ -48,26 +48,28 @@ describe('trace --watch', () => {
     let [startedAt, seqs] = [1, [1, 2]];
     const handle = async ({ after }: { after: number }) => {
       const events = seqs.filter((seq) => seq > after).map((seq) => ({ seq, at: 0, kind: 'connected', text: `event ${seq}` }));
-      return { ok: true, op: 'trace', kiosk: 1, startedAt, role: 'leader', ballot: '1.0.1', events };
+      return { ok: true, op: 'trace', kiosk: 1, startedAt, timeZone: 'UTC', role: 'leader', ballot: '1.0.1', events };
     };
     endpoint = await startEndpoint(tempPath(), { handle } as unknown as KioskService);
     const lines: string[] = [];
     const output = new PassThrough().on('data', (chunk: Buffer) => lines.push(...String(chunk).trimEnd().split('\n')));
     const dataFolder = { ok: true, value: tempPath() } as const;
     void new Client({ json: false, dataFolder, startCommand: 'start it', output, printProgress: () => undefined }).run(1, 'trace --watch');
-    await expect.poll(() => lines.length).toBe(3);
+    await expect.poll(() => lines.length).toBe(4);
     seqs = [2, 5];
-    await expect.poll(() => lines.length).toBe(5);
+    await expect.poll(() => lines.length).toBe(6);
     [startedAt, seqs] = [2, [1]];
-    await expect.poll(() => lines.length).toBe(7);
+    await expect.poll(() => lines.length).toBe(9);
     const head = 'kiosk 1: leader, promised 1.0.1';
     expect(lines.map((line) => line.replace(/.* {2}/, ''))).toEqual([
       head,
+      '(1970-01-01, UTC)',
       'event 1',
       'event 2',
       '(2 skipped)',
       'event 5',
       head,
+      '(1970-01-01, UTC)',
       'event 1',
     ]);
   });
