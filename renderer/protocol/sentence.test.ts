@@ -43,6 +43,13 @@ describe('the sentence', () => {
     expect(sayAll(...story, next({ at: 60_000 }))).toEqual([expect.stringMatching(/^Slot 8/)]);
   });
 
+  it('ends an election with its winner, and forgets it with the next sale', () => {
+    const loser = { ballot: '2.0.1' };
+    const duel = [message(3, 2, 'prepare'), message(1, 2, 'prepare', loser), message(2, 1, 'reject', loser), message(3, 2, 'commit')];
+    expect(sayAll(...duel)).toEqual([expect.stringMatching(/^Kiosk 3 sends Prepare/), expect.stringMatching(/^Kiosk 3 leads/)]);
+    expect(sayAll(...duel, chosen(3, { hasSale: true }))).toEqual([expect.stringMatching(/^Slot 7 is chosen/)]);
+  });
+
   it('names the new members, and not the steps that follow', () => {
     const change = (slot: number, ...members: number[]) => chosen(2, { change: { slot, members } });
     const steps = [message(2, 3, 'barrier'), chosen(2, { slots: [8, 23] })];

@@ -5,6 +5,7 @@ import { isAbout } from './rows';
 
 /** Events that are no further apart than this belong to one story, even in slow motion. */
 const STORY_MS = 15_000;
+const PHASE_2: readonly string[] = ['accept', 'commit'];
 const ROLES: readonly string[] = ['follower', 'candidate', 'leader'];
 
 /**
@@ -13,7 +14,7 @@ const ROLES: readonly string[] = ['follower', 'candidate', 'leader'];
  */
 export function describeNewest(events: readonly TraceEvent[], self: KioskId): string[] {
   const since = (events.at(-1)?.at ?? 0) - STORY_MS;
-  const keyEvents = events.filter((event, index) => event.at > since && isKey(event, index, events));
+  const keyEvents = events.filter((event) => event.at > since && isKey(event, events));
   const key = keyEvents.at(-1);
   const describeEvent = (event: TraceEvent) => describe(event, events.slice(0, events.indexOf(event)), self);
   // The outcome of a story is followed by its housekeeping, which is not worth a word.
@@ -21,16 +22,20 @@ export function describeNewest(events: readonly TraceEvent[], self: KioskId): st
     key?.kind !== 'chosen' || event.seq <= key.seq || (event.kind === 'chosen' ? event.hasSale : isLoss(event));
   const newest = events.findLast((event) => isNews(event) && describeEvent(event) !== null);
   if (newest === undefined) return [messages.protocol.say.nothing];
+  // A sale with a stable leader has nothing to do with the election before it.
+  const isOver = key?.kind !== 'chosen' && events.some((event) => event.kind === 'chosen' && event.hasSale && event.seq > (key?.seq ?? 0));
+  if (isOver) return [describeEvent(newest)!];
   const context =
     newest !== key ? key : key.kind === 'chosen' && key.finished ? keyEvents.findLast(({ kind }) => kind !== 'chosen') : undefined;
   return [context, newest].flatMap((event) => (event && describeEvent(event)) ?? []);
 }
 
-/** Reports whether an event begins an election, finishes an old leader's slot, or changes the members. */
-function isKey(event: TraceEvent, index: number, events: readonly TraceEvent[]): boolean {
+/** Reports whether an event begins an election that this kiosk supports, finishes an old leader's slot, or changes the members. */
+function isKey(event: TraceEvent, events: readonly TraceEvent[]): boolean {
   if (event.kind === 'chosen') return event.finished !== undefined || event.change !== undefined;
   if (event.kind !== 'message' || event.type !== 'prepare') return event.kind === 'candidate';
-  return events.findIndex((other) => 'ballot' in other && other.ballot === event.ballot) === index;
+  const ofBallot = events.filter((other) => 'ballot' in other && other.ballot === event.ballot);
+  return ofBallot[0] === event && !ofBallot.some((other) => other.kind === 'message' && other.type === 'reject');
 }
 
 function isLoss(event: TraceEvent): boolean {
@@ -84,6 +89,11 @@ function describeMessage(event: MessageEvent & TraceEvent, earlier: readonly Tra
       return slots === undefined ? say.promise(from, to, ballot) : say.promiseWithSlots(from, to, what);
     case 'reject':
       return isLate ? null : say.reject(from, ballot);
+    case 'commit': {
+      // If the new leader has nothing to propose, its first Commit is all that a follower hears of the outcome.
+      const isFirst = !earlier.some((other) => other.kind === 'message' && other.ballot === ballot && PHASE_2.includes(other.type));
+      return isFirst && to === self ? say.leader(from, ballot) : null;
+    }
     case 'hand-over':
       return say.handOver(from, to);
     case 'barrier':
@@ -128,7 +138,7 @@ function describeChosen(event: ChosenEvent & TraceEvent, earlier: readonly Trace
 
 /** Returns the owner of the previous ballot, if this kiosk has just lost its link or missed its heartbeat. */
 function findLostLeader(campaign: TraceEvent, earlier: readonly TraceEvent[]): KioskId | null {
-  const leading = earlier.findLast((event) => event.kind === 'message' && ['prepare', 'accept', 'commit'].includes(event.type));
+  const leading = earlier.findLast((event) => event.kind === 'message' && ['prepare', ...PHASE_2].includes(event.type));
   if (leading?.kind !== 'message') return null;
   const isLeaderLost = (event: TraceEvent) => isLoss(event) && ('peer' in event ? event.peer : 'to' in event && event.to) === leading.from;
   return earlier.some((event) => event.seq > leading.seq && campaign.at - event.at < STORY_MS && isLeaderLost(event)) ? leading.from : null;

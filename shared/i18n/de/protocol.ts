@@ -50,7 +50,8 @@ export const protocol: Catalogue['protocol'] = {
       `Kiosk ${candidate} sendet Prepare für Runde ${ballot}, um frühere Hauptkioske auszuschließen und zu erfahren, was offen blieb.`,
     prepareAfterLoss: (candidate, lost, ballot) =>
       `Kiosk ${candidate} hört Kiosk ${lost} nicht mehr. Er sendet Prepare für Runde ${ballot}, um ihn auszuschließen und zu erfahren, was offen blieb.`,
-    prepareAgain: (leader, kiosk) => `Kiosk ${leader} führt schon und wiederholt sein Prepare, bis auch Kiosk ${kiosk} zugesagt hat.`,
+    prepareAgain: (leader, kiosk) =>
+      `Kiosk ${leader} führt schon und bittet auch Kiosk ${kiosk} um seine Zusage. Ein Prepare ohne Antwort wird wiederholt.`,
     promise: (voter, candidate, ballot) =>
       `Kiosk ${voter} sagt Kiosk ${candidate} zu, Runden vor ${ballot} abzulehnen. Er hat keinen offenen Eintrag zu melden.`,
     promiseWithSlots: (voter, candidate, what) =>
@@ -84,7 +85,7 @@ export const guide: Catalogue['guide'] = {
     slowMotion: 'Zuerst oben die Zeitlupe einschalten, um folgen zu können.',
     rescue: (leader, seller) =>
       `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} ein Ticket verkaufen und hier zusehen.`,
-    again: 'Die Wahl verfolgen. Ist kein Verkauf offen, unten rechts „Neustart“ drücken und es erneut versuchen.',
+    again: 'Die Wahl verfolgen. Findet sie keinen offenen Verkauf, unten rechts „Neustart“ drücken und es erneut versuchen.',
     watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
     majority: (kiosks) => `Auch Kiosk ${kiosks} abstürzen lassen. Fehlt die Hälfte der Kioske oder mehr, wird nichts beschlossen.`,
     restart: 'Unten rechts „Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',

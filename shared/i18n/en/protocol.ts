@@ -53,7 +53,7 @@ export const protocol = {
     prepareAfterLoss: (candidate: number, lost: number, ballot: string) =>
       `Kiosk ${candidate} stopped hearing kiosk ${lost}. It sends Prepare for ballot ${ballot}, to shut that one out and learn what it left open.`,
     prepareAgain: (leader: number, kiosk: number) =>
-      `Kiosk ${leader} already leads, and repeats its Prepare until kiosk ${kiosk} has promised too.`,
+      `Kiosk ${leader} already leads, and asks kiosk ${kiosk} for its promise too. An unanswered Prepare is sent again.`,
     promise: (voter: number, candidate: number, ballot: string) =>
       `Kiosk ${voter} promises kiosk ${candidate} to refuse ballots below ${ballot}. It has no open slot to report.`,
     promiseWithSlots: (voter: number, candidate: number, what: string) =>
@@ -88,7 +88,7 @@ export const guide = {
     slowMotion: 'First turn on Slow motion, above, so that you can follow it.',
     rescue: (leader: number, seller: number) =>
       `At kiosk ${leader}, the leader, press Crash and then Mid-sale. Sell a ticket at kiosk ${seller}, and watch here.`,
-    again: 'Watch the election. If no sale is open, press Restart at the bottom right, and try again.',
+    again: 'Watch the election. If it finds no open sale, press Restart at the bottom right, and try again.',
     watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. Press Watch at kiosk ${kiosk}, and go on there.`,
     majority: (kiosks: string) => `Crash kiosk ${kiosks} too. With half of the kiosks gone or more, nothing can be chosen.`,
     restart: 'Press Restart, at the bottom right. The kiosks come back, and fetch the slots that they have missed.',
