@@ -76,7 +76,7 @@ export class Status {
   ) {}
 
   onOpen(): void {
-    this.startingUntil = Math.min(this.startingUntil, performance.now() + STARTUP_GRACE_MS);
+    this.startingUntil = Math.min(this.startingUntil, this.deps.driver.now() + STARTUP_GRACE_MS);
   }
 
   /**
@@ -153,7 +153,7 @@ export class Status {
     const { self, files, engine, driver, links } = this.deps;
     const cluster = buildClusterView({
       replica: driver.view(),
-      isStarting: performance.now() < this.startingUntil,
+      isStarting: driver.now() < this.startingUntil,
       self,
       addresses: links.addresses,
       keyring: files.keyring,
