@@ -152,7 +152,7 @@ describe('the trace', () => {
     expect(listLines()).toEqual([
       '2 -> 1  forward      hold',
       '1 -> 2  log-page     slots 2-17: buy 3 and 255 more; 496 more slots',
-      '1 -> 2  snapshot-page  slot 9, part 0 of 2, from byte 0',
+      '1 -> 2  snapshot-page slot 9, part 0 of 2, from byte 0',
     ]);
     expect(trace.listKeptSlots(), 'fetched slots').toEqual([]);
     const kept = JSON.stringify(trace);

@@ -17,7 +17,9 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
             <li key={notice.key ?? notice.id} data-testid={notice.id}>
               <Icon className="icon-small" />
               <span className="truncate" role={notice.kind === 'problem' ? 'alert' : 'status'}>
-                {formatNotice(notice)} {notice.code !== undefined && <ErrorCode code={notice.code} />}
+                {notice.title}
+                <span className="notice-more">{formatNotice(notice).slice(notice.title.length)}</span>{' '}
+                {notice.code !== undefined && <ErrorCode code={notice.code} />}
               </span>
             </li>
           );

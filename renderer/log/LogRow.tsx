@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { findBallotLeader } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
-import { describeCommand, describePrintRun, describeResult, eventName, type SiteContext } from '../features/commandText';
+import { describeCommand, describePrintRun, describeResult, type SiteContext } from '../features/commandText';
 import { isConflictNote } from '../features/notes';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
@@ -181,7 +181,7 @@ function EntryText({ entry, site }: { entry: LogEntryView; site: SiteContext }):
     case 'no-op':
       return <EntryLabel quiet>{texts.noOp}</EntryLabel>;
     case 'founding':
-      return <EntryLabel>{texts.bootstrap(members, (entry.events ?? []).map(({ id }) => eventName(id, site)).join(', '))}</EntryLabel>;
+      return <EntryLabel>{texts.bootstrap(members, entry.events?.length ?? 0)}</EntryLabel>;
     case 'configuration':
       return (
         <EntryLabel>

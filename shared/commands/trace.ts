@@ -104,8 +104,8 @@ export interface TraceResponse {
   readonly events: readonly TraceEvent[];
 }
 
-/** The width of the column with a message's type, as in the transcripts. */
-const TYPE_WIDTH = 11;
+/** The width of the column with a message's type, as in the transcripts, but with the first of the two spaces after it. */
+const TYPE_WIDTH = 12;
 
 export const trace = {
   op: 'trace',
@@ -148,7 +148,7 @@ export function formatTraceEvents(
     return [
       ...(skippedCount > 0 ? [`(${skippedCount} skipped)`] : []),
       ...(isNewDay ? [`(${date}, ${timeZone})`] : []),
-      `${time}  ${who.padEnd(6)}  ${nameTraceEvent(event).padEnd(TYPE_WIDTH)}  ${event.text}`,
+      `${time}  ${who.padEnd(6)}  ${nameTraceEvent(event).padEnd(TYPE_WIDTH)} ${event.text}`,
     ];
   });
 }

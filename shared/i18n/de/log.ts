@@ -61,7 +61,7 @@ export const log: Catalogue['log'] = {
   detailsTitle: (slot) => `Eintrag ${slot}`,
   runTitle: (from, to) => `Einträge ${from} bis ${to}`,
   slotCount: (n) => `${n} Einträge`,
-  bootstrap: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
+  bootstrap: (members, n) => `Standort eröffnet von Kiosken ${members} mit ${n} ${n === 1 ? 'Veranstaltung' : 'Veranstaltungen'}`,
   noOp: 'Planmäßig übersprungen: Wechsel der Mitglieder oder des Hauptkiosks',
   time: 'Zeit: Verkaufsschluss, Ende einer Reservierung oder Korrektur einer falschen Zeit',
   configuration: (change, members, from) => `${change}: Mitglieder ${members}, in Kraft ab Eintrag ${from}`,

@@ -31,7 +31,7 @@ export const sell: Catalogue['sell'] = {
     sold_out: 'Diese Veranstaltung ist ausverkauft',
     closed: 'Diese Veranstaltung ist geschlossen',
     none_here: 'Hier keine mehr: an anderen Kiosk verweisen',
-    no_reserve: 'Andere nicht erreichbar; dafür kein Vorrat',
+    no_reserve: 'Getrennt; dafür kein Vorrat',
     line_not_here: 'Entfernen, was es hier nicht gibt',
     few_here: 'Der Vorrat reicht dafür nicht',
     hold_ended: 'Reservierung beendet: neu wählen',

@@ -61,7 +61,7 @@ export const log = {
   detailsTitle: (slot: number) => `Slot ${slot}`,
   runTitle: (from: number, to: number) => `Slots ${from} to ${to}`,
   slotCount: (n: number) => `${n} slots`,
-  bootstrap: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
+  bootstrap: (members: string, n: number) => `Site opened by kiosks ${members} with ${n} ${n === 1 ? 'event' : 'events'}`,
   noOps: (from: number, to: number) => `Slots ${from} to ${to} were skipped on purpose: new members or a new leader`,
   noOp: 'Skipped on purpose while the members or the leader changed',
   time: 'Time: sales or a hold ended, or a wrong time was corrected',

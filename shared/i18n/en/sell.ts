@@ -31,7 +31,7 @@ export const sell = {
     sold_out: 'This event is sold out',
     closed: 'This event is closed',
     none_here: 'None left here: try another kiosk',
-    no_reserve: 'Can’t reach others; event has no reserve',
+    no_reserve: 'Cut off; this event has no reserve',
     line_not_here: 'Remove what is not for sale here',
     few_here: 'Not that many left here: choose fewer',
     hold_ended: 'This hold has ended: choose again',
