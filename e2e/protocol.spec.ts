@@ -62,6 +62,7 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   await goToScreen(page, 'Console');
   const line = new RegExp(`1 -> 3  accept       ballot [\\d.]+, commit index \\d+, slot ${slot}: buy 7$`, 'm');
   expect(await runInConsole(page, 'trace')).toMatch(line);
+  await expect(page.locator('.console pre').last()).toHaveCSS('white-space', 'pre');
   expect((await cluster.runClient(1, ['trace'], { json: false })).stdout).toMatch(line);
 
   await goToScreen(page, 'Log');

@@ -211,6 +211,8 @@ test('the guide leads through the story, and the diagram has what the other kios
   if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
   await expect(guide).toContainText('Sell a ticket at kiosk 1');
   await expectTicks(0);
+  for (const text of await leaderPage.locator('.identity-name, .log-label').all())
+    expect(await text.evaluate((box) => box.scrollWidth <= box.clientWidth && box.scrollHeight < box.clientHeight + 5)).toBe(true);
   await checkThemes(page, 'the guide');
   await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
@@ -229,6 +231,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await expect(leaderPage.getByRole('dialog')).toContainText('Now sell a ticket at another kiosk');
   await sell(buyPage, 3);
   await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
+  await expect(guide).toContainText('Watch the election');
   await animation.addFrame('In slow motion: the leader proposes a sale, and crashes.', 3.5, [page, buyPage], 0);
   await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
   await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 3, accepted in \d+\.2\.3/);
