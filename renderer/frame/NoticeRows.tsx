@@ -18,7 +18,9 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
               <Icon className="icon-small" />
               <span className="truncate" role={notice.kind === 'problem' ? 'alert' : 'status'}>
                 {notice.title}
-                <span className="notice-more">{formatNotice(notice).slice(notice.title.length)}</span>{' '}
+                <span className={notice.id === 'offline' ? 'notice-more' : undefined}>
+                  {formatNotice(notice).slice(notice.title.length)}
+                </span>{' '}
                 {notice.code !== undefined && <ErrorCode code={notice.code} />}
               </span>
             </li>
