@@ -147,7 +147,9 @@ export class Forwarder {
     const logged = [...this.requests.all()].flatMap(({ sent, journal }) => (journal === 'none' && sent) || []);
     for (const command of [...logged, ...this.listOwnProposals().flatMap(({ value }) => commandsIn(value))]) {
       this.unacknowledged.add(command.requestId);
-      if (command.kiosk === this.deps.config.self.node) this.requests.journal(command, false);
+      // A value from a promise could name this kiosk too, so only its own copy of a command may be resent after a restart.
+      const own = resumesAfterRestart(command) ? this.outgoing.get(command.requestId)?.command : command;
+      if (own?.kiosk === this.deps.config.self.node) this.requests.journal(own, false);
     }
   }
 

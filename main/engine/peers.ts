@@ -37,6 +37,8 @@ interface Link {
   hearing: Hearing;
   /** Whether the replica has heard from the peer over this link. */
   wasHeard: boolean;
+  /** Whether a snapshot of the peer was refused. It is then asked for its archive, whose entries can be judged one by one. */
+  isSnapshotRefused: boolean;
   askedAt: Millis;
 }
 
@@ -126,6 +128,7 @@ export class Peers {
   acceptsSnapshot(state: Tickets, from: KioskId): boolean {
     const { applied, memberships, kiosksDigest } = this.deps.tickets();
     const { generation } = this.deps.replica.view(this.deps.now());
+    if (state.commandsVersion > this.deps.config.supports) return false;
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
@@ -134,7 +137,12 @@ export class Peers {
     // the log, and say nothing about a key that such a kiosk has signed.
     const { keyring } = this.deps.config;
     const knownSlot = this.goesByKeyring ? keyring.slot : applied;
-    return keyring.trustLevel(from) === 'pinned' && !state.epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(from));
+    if (keyring.trustLevel(from) === 'pinned' && !state.epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(from)))
+      return true;
+    // The sender may be honest, and have been added again.
+    const link = this.links.get(from);
+    if (link !== undefined) link.isSnapshotRefused = true;
+    return false;
   }
 
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
@@ -152,6 +160,7 @@ export class Peers {
       relation,
       hearing: 'nothing',
       wasHeard: false,
+      isSnapshotRefused: false,
       askedAt: this.deps.now(),
     };
     this.onDisconnected(kiosk);
@@ -201,7 +210,7 @@ export class Peers {
       }
       case 'log-page':
         if (!message.entries.every(({ value }) => this.canApply(value))) return null;
-        if (message.base === undefined || this.believes(kiosk, 'snapshot-page')) return message;
+        if (message.base === undefined || (this.believes(kiosk, 'snapshot-page') && !link.isSnapshotRefused)) return message;
         this.send(kiosk, { t: 'archive-request', fromSlot: this.deps.tickets().applied + 1 });
         return null;
       case 'forward': {
@@ -417,8 +426,8 @@ export class Peers {
 
   /** Returns as much of a member's status as is believed, or null. */
   private checkStatus({ relation }: Link, reported: PeerStatus): PeerStatus | null {
-    // The state of a member that is behind may be a thief's work, and a dispute about it would stop this kiosk's sales.
-    const status = relation.kind === 'behind' ? { ...reported, hash: undefined } : reported;
+    // The state of a member that is behind may be a thief's work. Another hash or a newer version would stop this kiosk's sales.
+    const status = relation.kind === 'behind' ? { ...reported, hash: undefined, version: 0 } : reported;
     const { promised } = status;
     // A member that is behind may have made its promise to a thief, who could then depose every leader through it.
     if (relation.kind === 'behind' && (status.commitIndex >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))

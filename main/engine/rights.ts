@@ -88,7 +88,7 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   // kiosk was enrolled before its signer was retired. It serves its archive instead, which shows the order.
   'log-request': { from: [...READERS, 'leaving'], to: [...READERS, 'vouched'] },
   'log-page': { from: ['member'], fromIfCutOff: NEWCOMERS, to: [...READERS, 'leaving'] },
-  'archive-request': { from: READERS, to: ['vouched'] },
+  'archive-request': { from: READERS, to: [...READERS, 'vouched'] },
   'snapshot-request': { from: READERS, to: READERS },
   'snapshot-page': { from: ['member'], fromIfCutOff: ['learner', 'invited'], to: READERS },
   'history-request': { from: READERS, to: MEMBERS },

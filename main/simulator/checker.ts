@@ -18,6 +18,7 @@ import { nameOf, PaxosConformance } from './spec/paxosConformance';
 import { assertRule } from './violation';
 
 interface ChosenEntry {
+  readonly entry: Entry<Shop>;
   readonly hash: string;
   /** The members that the entry names, if any. */
   readonly members: readonly Member[];
@@ -64,6 +65,11 @@ export class Checker {
 
   get length(): number {
     return this.chosen.length;
+  }
+
+  /** Returns the chosen entries of these slots, both inclusive. */
+  listEntries(first: number, last: number): Entry<Shop>[] {
+    return this.chosen.slice(first - 1, last).map(({ entry }) => entry);
   }
 
   get members(): readonly Member[] {
@@ -128,7 +134,7 @@ export class Checker {
     }
     if (value.kind === 'bootstrap') this.checkSignatures(kiosk, value);
     if ('version' in value) this.version = value.version;
-    this.chosen.push({ hash, members: 'members' in value ? value.members : [] });
+    this.chosen.push({ entry: { slot, ballot: entry.ballot, value }, hash, members: 'members' in value ? value.members : [] });
     this.checkResults(entry, results);
     if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
   }

@@ -6,8 +6,8 @@ import { Random } from './random';
 
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? 100);
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
-/** The number of message types, except the five for the archive, the printers and the addresses, which only real kiosks have. */
-const MESSAGE_TYPE_COUNT = messageSchema.options.length - 5;
+/** The number of message types, except the four for the history, the printers and the addresses, which only real kiosks have. */
+const MESSAGE_TYPE_COUNT = messageSchema.options.length - 4;
 const SITE_SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 /** Runs `count` consecutive seeds. An error says how to replay the seed that failed. */

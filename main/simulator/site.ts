@@ -38,6 +38,7 @@ const COMMON_WEIGHT = 0.02;
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
 const MAX_RECORDED_MESSAGES = 20_000;
+const ARCHIVE_PAGE_SLOTS = 50;
 /** One message in this many is validated against the wire schema. The others are only copied. */
 const SCHEMA_CHECK_INTERVAL = 16;
 const compiledMessageSchema = z.compile(messageSchema);
@@ -298,7 +299,10 @@ export class Site implements World {
     return id;
   }
 
+  /** Pairs a machine, which gets what the inviter's keyring says about retirements. */
   enrol(inviter: KioskId, newcomer: KioskId): ClientRequest {
+    const { retired, slot } = this.kiosk(inviter).keyring;
+    Object.assign(this.kiosk(newcomer).keyring, { retired, slot });
     return this.submit(inviter, { op: 'enrol', ...fakeEnrolment(newcomer, this.newId('machine'), inviter) });
   }
 
@@ -582,7 +586,17 @@ export class Site implements World {
     const parsed = this.counter % SCHEMA_CHECK_INTERVAL === 0 ? compiledMessageSchema.parse(json) : json;
     const message = this.diverged === from || this.diverged === to ? withOtherHash(parsed) : parsed;
     if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
-    this.kiosk(to).input({ type: 'message', from: identity, message });
+    if (message.t === 'archive-request') this.serveArchive(this.kiosk(to), from, message.fromSlot);
+    else this.kiosk(to).input({ type: 'message', from: identity, message });
+  }
+
+  /** Stands in for `HistoryExchange`. The archive of a kiosk that no thief has met is the checker's log. */
+  private serveArchive(kiosk: SimulatedKiosk, to: KioskId, fromSlot: number): void {
+    if (kiosk.isPaused || kiosk.isExposed || fromSlot < kiosk.disk.firstSlot || !kiosk.engine!.peers.believes(to, 'archive-request'))
+      return;
+    const entries = this.checker.listEntries(fromSlot, Math.min(kiosk.tickets.applied, fromSlot + ARCHIVE_PAGE_SLOTS));
+    const { commitIndex, generation, recovery } = this.view(kiosk.id);
+    if (entries.length > 0) this.send(kiosk, to, { t: 'log-page', entries, commitIndex, generation, recovery });
   }
 
   /** Connects two kiosks after a short delay, provided that both are running and neither direction is cut. */

@@ -142,3 +142,24 @@ it('a false log cannot give a first member other keys', async () => {
   await syncKeyringWithLog(deps);
   expect([keyring.get(1), keyring.trustLevel(9)]).toEqual([trueKeys, 'pinned']);
 });
+
+describe('a key that a thief has signed', () => {
+  const planted = signEnrolment(UID, { kiosk: 9, ...derivePublicKeys(generateKeys()), by: 3 }, KEYS[2]!.signing);
+
+  it('is not pinned from a log without an epoch', async () => {
+    const { deps, keyring, office } = openKiosk();
+    office.tickets.epochs = [];
+    vi.spyOn(office.tickets.roster, 'enrolledKiosks', 'get').mockReturnValue([{ enrolment: planted }] as never);
+    await syncKeyringWithLog(deps);
+    expect(keyring.trustLevel(9)).toBe('unknown');
+  });
+
+  it('is forgotten when the kiosk becomes a member, even for the first time', async () => {
+    const { deps, keyring, office } = openKiosk();
+    keyring.learnFromLog([planted]);
+    Object.assign(deps.engine.config.self, office.tickets.members[0]);
+    vi.spyOn(deps.engine.peers, 'listRetired').mockReturnValue({ retired: [], dropped: [], slot: 1 });
+    await syncKeyringWithLog(deps);
+    expect(keyring.trustLevel(9)).toBe('unknown');
+  });
+});

@@ -7,6 +7,7 @@ import type { StolenCommand } from '../../../shared/commands/stolen';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
 import { type Enrolment, enrolmentSchema } from '../../../shared/domain/enrolment';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
+import { isMember } from '../../paxos';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
 import { checkTheftReport } from '../../tickets';
@@ -69,16 +70,17 @@ export async function enrolKiosk(
 
 /** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
-  const { roster, memberships } = engine.tickets;
+  const { roster, memberships, epochs } = engine.tickets;
   const { self } = engine.config;
   const gone = engine.peers.listRetired();
   const members = memberships.flatMap((entry) => entry.members);
   const enrolments = roster.enrolledKiosks.map(({ enrolment }) => enrolment);
   const memberKeys = members.flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []);
-  // The keyring outlives the data, so an earlier incarnation may have filled it from a false log.
-  const hasRejoined = members.some(({ node: kiosk, incarnation }) => kiosk === self.node && incarnation !== self.incarnation);
   return files.updateKeyring((keyring) => {
-    if (hasRejoined && gone !== null)
+    // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
+    if (epochs.length === 0) return;
+    // The keyring outlives the data, so an earlier incarnation may have filled it from a false log.
+    if (gone !== null && isMember(members, self))
       keyring.forgetUnconfirmed(
         [...enrolments, ...memberKeys],
         members.map(({ node }) => node),

@@ -118,7 +118,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     },
   );
 
-  it('starts no dispute about its state while it is behind', () => {
+  it('stops nobody with its state or its version while it is behind', () => {
     const { site, kiosk } = open();
     const leader = site.kiosk(site.leader()!);
     const { peers } = leader.engine!;
@@ -127,7 +127,18 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     const status = { ...listAttacks(situation).pong[0]!.status!, promised: ZERO_BALLOT, commitIndex: 1, hash: { slot: 1, hash: 'false' } };
     leader.input({ type: 'connected', peer: { ...kiosk.member, supports: 1, observedVote: null }, epochs });
     expect(peers.standing(ABSENT)).toBe('behind');
-    expect(peers.receive(kiosk.identity, { t: 'pong', heartbeatRound: 1, status })).toMatchObject({ status: { hash: undefined } });
+    const pong = { t: 'pong', heartbeatRound: 1, status: { ...status, version: 1_000 } } as const;
+    expect(peers.receive(kiosk.identity, pong)).toMatchObject({ status: { hash: undefined, version: 0 } });
+  });
+
+  it('refuses a snapshot that would stop it at every start', () => {
+    const attack = open();
+    const state = new Tickets(attack.kiosk.tickets.snapshot());
+    state.apply(state.applied + 1, { kind: 'no-op' });
+    Object.assign(state, { version: 1_000 });
+    attack.giveSnapshot(state);
+    expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
+    expect(attack.kiosk.tickets.applied).toBe(state.applied - 1);
   });
 
   it('does not resend after a restart a request that he made in its name', () => {
@@ -217,7 +228,10 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
   });
 });
 
-it('a kiosk that the thief has elected does not propose what he promised, once it has the news', () => {
+it.each([
+  ['once it has the news', false],
+  ['after a restart, even in its own name', true],
+])('a kiosk that the thief has elected does not propose what he promised, %s', (_, restarts) => {
   const site = openSite(1, { kiosks: 4, snapshotEvery: 1_000 });
   const forged: number[] = [];
   site.onApplied = (_, { slot, value }) => commandsIn(value).some(({ requestId }) => requestId.startsWith(FORGED)) && forged.push(slot);
@@ -242,11 +256,28 @@ it('a kiosk that the thief has elected does not propose what he promised, once i
         status: { ...status, claims: false, hasFitLeader: false, reachesMajority: false },
       });
     if (message.t !== 'prepare') return;
-    const entries = [{ slot: site.checker.length + 2, ballot: status.promised, value: toBatch(addManager(1)) }];
+    const { requestId, clerk, issued, at } = addManager(2);
+    const addThief: Command = { op: 'change', change: { kind: 'add', kiosk: 3 }, requestId, kiosk: 2, clerk, issued, at };
+    const entries = [
+      {
+        slot: (restarts ? commitIndex : site.checker.length) + 2,
+        ballot: status.promised,
+        value: toBatch(restarts ? addThief : addManager(1)),
+      },
+    ];
     say({ t: 'promise', ballot: message.ballot, fromSlot: message.fromSlot, commitIndex, entries });
   };
   victim.input({ type: 'connected', peer: { ...site.kiosk(3).member, supports: 1, observedVote: null }, epochs: situation.epochs });
   waitUntil(site, () => site.view(2).role === 'leader');
+  if (restarts) {
+    site.run(200);
+    say({ t: 'prepare', ballot: { round: 1_000, priority: 0, ...thief }, fromSlot: 1 });
+    site.run(100);
+    site.crash(2);
+    site.start(2);
+    expect(victim.engine!.view(victim.clock()).pending).toEqual([]);
+    return;
+  }
   for (const kiosk of [1, 4]) site.start(kiosk);
   for (const kiosk of [2, 1, 4]) sell(site, kiosk);
   expect(forged).toEqual([]);
@@ -285,6 +316,21 @@ it.each([1_000, 20])('a spare kiosk joins under a leader that was once retired, 
   addKiosks(site, 3, [4]);
   sell(site, 4);
   expect(site.kiosk(4).engine!.peers.standing(3)).toBe('member');
+});
+
+it('a spare kiosk joins a site whose members have all been retired once, by reading their archives', () => {
+  const site = openSite(1, { kiosks: 4, snapshotEvery: 20, keep: 5 });
+  site.crash(4);
+  site.wipe(4);
+  for (const kiosk of [3, 2, 1]) {
+    const other = (kiosk % 3) + 1;
+    execute(site, other, { op: 'change', change: { kind: 'remove', kiosk } });
+    waitUntil(site, () => site.kiosk(other).keyring.isRetired(kiosk));
+    addKiosks(site, other, [kiosk]);
+  }
+  site.start(4);
+  addKiosks(site, 1, [4]);
+  sell(site, 4);
 });
 
 it('a kiosk remembers a retirement over a power cut, even if that was the last thing that the site did', () => {
