@@ -146,7 +146,7 @@ test.describe(() => {
     await page.getByRole('button', { name: 'Go', exact: true }).click();
     await expect(page.locator('.log-row', { hasText: '50000.1' })).toContainText('49999');
     await page.getByRole('button', { name: 'Oldest' }).click();
-    await expect(page.locator('.log-row').last()).toContainText('match');
+    await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1 with 1 event');
     await page.getByLabel('Go to slot').fill(String(ENTRY_COUNT + 1));
     await page.getByRole('button', { name: 'Go', exact: true }).click();
     await expect(page.getByTestId('slot-missed')).toHaveText(`There is no slot ${ENTRY_COUNT + 1}: this log has 1 to ${ENTRY_COUNT}.`);
