@@ -5,6 +5,7 @@ import type { KioskId } from '../../shared/ballot';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { formatReport } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
+import { noteDataFolder } from '../operator/localKiosks';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
 import { checkEmpty, checkSoldUpTo, type RestoreOptions, type RestoreResult, restore } from '../operator/restore';
 import { isUnfinished } from '../operator/source';
@@ -95,6 +96,7 @@ async function restoreWithNewKeys(
   const self = { id: kiosk, host: os.hostname(), port: BASE_PORT };
   const restored = unwrap(await restoreAsNewSite(inspected, { self, soldUpTo, data }));
   await writeKioskFiles(folder, restored);
+  await noteDataFolder(folder, kiosk, data);
   printRestoreResult(data, restored);
   const fingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${fingerprint}, backup code ${restored.keys.backupCode}`);

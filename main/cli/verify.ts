@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { messageFields } from '../../shared/i18n/messages';
-import { readRetiredKiosks } from '../operator/retiredKiosks';
+import { listLocalKiosks } from '../operator/localKiosks';
 import { demoSiteFile } from '../site/folders';
 import { readKeyring } from '../site/keyFiles';
 import { buildKeyring, type Keyring } from '../site/keyring';
@@ -27,9 +27,11 @@ export function defineSubcommand(command: Command, installedSite?: string): void
 async function verify(code: string, options: { readonly site?: string; readonly json?: true }): Promise<void> {
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
-  const keyring = buildKeyring(site, ...site.kiosks.map(({ id }) => unwrap(readKeyring(path.dirname(siteFile), id), USAGE_STATUS)));
+  const folder = path.dirname(siteFile);
+  const kiosks = new Set([...site.kiosks.map(({ id }) => id), ...listLocalKiosks(folder)]);
+  const keyring = buildKeyring(site, ...[...kiosks].map((kiosk) => unwrap(readKeyring(folder, kiosk), USAGE_STATUS)));
   const verification = verifyCode(code, keyring);
-  const result = (verification.ok && findSignerRefusal(verification.signer, keyring, path.dirname(siteFile))) || verification;
+  const result = (verification.ok && findSignerRefusal(verification.signer, keyring)) || verification;
   if (!result.ok) {
     const verdict = result.reason.endsWith('_signer') ? 'NOT CHECKED' : 'NOT VALID';
     print(options.json ? JSON.stringify(result) : `${verdict}: ${result.message}`);
@@ -44,9 +46,8 @@ async function verify(code: string, options: { readonly site?: string; readonly 
 }
 
 /** Only the log can tell whether a stolen or retired kiosk has issued a ticket, so its signature alone proves nothing. */
-function findSignerRefusal(signer: KioskId, keyring: Keyring, siteFolder: string) {
-  const trust = keyring.trustLevel(signer);
-  if (trust === 'stolen') return { ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', signer) } as const;
-  const isRetired = trust === 'lost' || readRetiredKiosks(siteFolder).kiosks.includes(signer);
-  return isRetired ? ({ ok: false, reason: 'retired_signer', ...messageFields('signer_retired', signer) } as const) : null;
+function findSignerRefusal(signer: KioskId, keyring: Keyring) {
+  if (keyring.isInGoodStanding(signer)) return null;
+  const standing = keyring.trustLevel(signer) === 'stolen' ? 'stolen' : 'retired';
+  return { ok: false, reason: `${standing}_signer`, ...messageFields(`signer_${standing}`, signer) } as const;
 }

@@ -14,7 +14,7 @@ import { SlowMotion } from '../driver/slowMotion';
 import { Engine, type StopReason } from '../engine';
 import { History } from '../history/history';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
-import { RetiredKiosksNote } from '../operator/retiredKiosks';
+import { noteDataFolder } from '../operator/localKiosks';
 import { Reports } from '../reports/reports';
 import { readCode, signCode } from '../requests/codes';
 import { listAddresses } from '../requests/handlers/invite';
@@ -91,6 +91,9 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
       readFences(folder),
       openBackOffFile(folder, log),
       openIncidentFile(folder, log),
+      noteDataFolder(path.dirname(sitePath), id, folder).catch(({ message }: Error) =>
+        log(`the data folder could not be noted: ${message}`),
+      ),
     ]);
     const kiosk = new Kiosk(options, files.value, folder, store, { fences, backOffFile, incidentFile });
     options.onCreated?.(kiosk);
@@ -120,7 +123,6 @@ class Kiosk implements DriverListener {
   private readonly incidents: Incidents;
   private readonly self: KioskSpec;
   private readonly files: SiteFiles;
-  private readonly retiredKiosks: RetiredKiosksNote;
   private readonly history: History;
   private readonly engine: Engine;
   private readonly driver: Driver;
@@ -160,12 +162,6 @@ class Kiosk implements DriverListener {
       onSiteChange: (site) => this.links.addresses.learnFromSite(site),
       log,
     });
-    this.retiredKiosks = new RetiredKiosksNote(
-      path.dirname(options.sitePath),
-      { kiosk: self.id, incarnation: store.incarnation },
-      dataFolder,
-      log,
-    );
     this.history = new History(store.archive, { slot, hash }, (error) => this.driver.fail(error));
     this.engine = new Engine(createEngineConfig(this.files, self, store, dataFolder), { ...persisted, fences });
     this.slowMotion = new SlowMotion(siteFiles.site.demo && !isInstalled() ? path.dirname(options.sitePath) : null);
@@ -407,7 +403,6 @@ class Kiosk implements DriverListener {
   /** Updates the keyring with the log's enrolments, thefts and retirements, and adds the enrolled kiosks' addresses to the address book. */
   private syncRoster(): void {
     void syncKeyringWithLog({ files: this.files, engine: this.engine });
-    this.retiredKiosks.update(this.engine.tickets);
     this.links.learnEnrolledAddresses();
   }
 
@@ -476,7 +471,7 @@ class Kiosk implements DriverListener {
     await this.metrics?.close();
     await this.links.close();
     await this.history.flush();
-    await Promise.all([driver.flushFences(), this.retiredKiosks.flush(), this.pins.flush(), this.incidents.flush()]);
+    await Promise.all([driver.flushFences(), this.pins.flush(), this.incidents.flush()]);
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
 }

@@ -149,7 +149,7 @@ class HistoryReader {
       );
     const header = this.source.header!;
     const check = checkSignature(header, trailer, this.anchor);
-    const isRetired = check.problem === null && this.anchor.retired.kiosks.includes(header.kiosk);
+    const isRetired = check.problem === null && this.anchor.believed?.includes(header.kiosk) === false;
     const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.anchor) : check.problem;
     this.signature = problem === null ? check.signature : 'not_checked';
     this.signer = check.signer;

@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -6,13 +6,15 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
-import { readKeys } from '../site/keyFiles';
+import { keysFolder, readKeys, writeKeyring } from '../site/keyFiles';
+import { EMPTY_KEYRING, type SavedKeyring } from '../site/keyring';
 import { derivePublicKeys, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite } from '../site/load';
+import { signTicketCode } from '../site/ticketCode';
 import { batch, buy } from '../tickets/fixtures';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackupFile } from './backupFile';
-import { RetiredKiosksNote, readRetiredKiosks } from './retiredKiosks';
+import { noteDataFolder } from './localKiosks';
 import { type BackupContents, forgeBackup } from './testing/forge';
 import { createTestSite, UID, writeDataFolder } from './testing/sold';
 import { loadTrustAnchor } from './trustAnchor';
@@ -26,16 +28,18 @@ let offlineSale: ReserveSale;
 const siteFolder = () => path.dirname(siteFile);
 const retiredKey = () => unwrap(readKeys(siteFolder(), 1)).signing;
 const audit = (name: string) => cli('audit', tempPath(name), '--site', siteFile);
-const openNote = (incarnation = 'incarnation2') =>
-  new RetiredKiosksNote(siteFolder(), { kiosk: 2, incarnation }, tempPath('data'), expect.unreachable);
+const saveKeyring = (fields: Partial<SavedKeyring>, kiosk = 2) => writeKeyring(siteFolder(), kiosk, { ...EMPTY_KEYRING, ...fields });
+
+function verify() {
+  const code = signTicketCode({ event: 'match', number: 9, sale: '9.1', secret: 1 }, { uid: UID, kiosk: 1, key: retiredKey() });
+  return cli('verify', code, '--site', siteFile);
+}
 
 /** Brings the files of kiosk 2 up to date. */
 async function save(): Promise<void> {
   await rm(tempPath('data'), { recursive: true, force: true });
   await writeDataFolder(tempPath('data'), office.entries);
-  const note = openNote();
-  note.update(office.tickets);
-  await note.flush();
+  await noteDataFolder(siteFolder(), 2, tempPath('data'));
 }
 
 beforeEach(async () => {
@@ -49,6 +53,7 @@ beforeEach(async () => {
   await writeBackupFile(tempPath('earlier'), header, Readable.from(office.entries), retiredKey(), null, [offlineSale]);
   office.setMembers(2);
   await save();
+  await saveKeyring({ retired: [1] });
 });
 
 const invent = (fields: Partial<ReserveSale>, number: number): ReserveSale => ({
@@ -76,7 +81,9 @@ const FORGERIES: Readonly<Record<string, (backup: BackupContents) => unknown>> =
   'an invented theft': ({ header }) => header.keyring.stolen.push(2),
 };
 
-describe('a backup of a retired kiosk', () => {
+describe.each(['retired', 'dropped', 'lost'] as const)('a backup of a kiosk that the keyring lists as %s', (list) => {
+  beforeEach(() => saveKeyring({ [list]: [1] }));
+
   it('stays valid if the kiosk made it as a member, also after its sales are imported and its reserve is written off', async () => {
     const verified = { status: 0, stdout: expect.stringMatching(/note: kiosk 1 is retired.*1 of these sales were made offline/s) };
     expect(await audit('earlier')).toMatchObject(verified);
@@ -100,12 +107,16 @@ describe('a backup of a retired kiosk', () => {
     }
   });
 
-  it('is not verified if a key that the retired kiosk has enrolled signs it', async () => {
+  it('is no better than its tickets, which `verify` does not accept', async () => {
+    expect(await verify()).toMatchObject({ status: 1, stdout: expect.stringMatching(/^NOT CHECKED: kiosk 1.* is retired/) });
+  });
+
+  it('is not verified if a key that the kiosk has enrolled signs it', async () => {
     await forgeBackup(tempPath('earlier'), tempPath('forged'), strangerKeys.signing, (backup) => {
       enrolStranger(backup);
       backup.header.kiosk = 99;
     });
-    expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('only kiosk 1 vouches for its signer') });
+    expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('kiosk 99 is RETIRED or not known here') });
   });
 
   it('is not verified by a kiosk that has lost its log, and a new machine takes even a forged one', async () => {
@@ -117,12 +128,30 @@ describe('a backup of a retired kiosk', () => {
   });
 });
 
-it('forgets a retirement when the kiosk is added again, but not while an old part of the log is replayed', async () => {
-  const note = openNote('rejoined');
-  note.update(new TestBoxOffice().tickets);
-  await note.flush();
-  expect(readRetiredKiosks(siteFolder()).kiosks).toEqual([1]);
-  office.setMembers(2, 1);
-  await save();
-  expect(readRetiredKiosks(siteFolder()).kiosks).toEqual([]);
+it('does not verify a backup whose signer a member has only vouched for, even with the fingerprint', async () => {
+  await saveKeyring({});
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), strangerKeys.signing, (backup) => {
+    enrolStranger(backup);
+    backup.header.kiosk = 99;
+  });
+  const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
+  for (const options of [[], ['--fingerprint', formatFingerprint(UID, root!)]])
+    expect(await cli('audit', tempPath('forged'), '--site', siteFile, ...options)).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('the keys of kiosk 99 is not known here'),
+    });
+});
+
+it('does not forget a retirement because the keyring is damaged', async () => {
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), FORGERIES['an added entry']!);
+  await writeFile(path.join(keysFolder(siteFolder(), 2), 'keyring.json'), 'damaged');
+  expect([(await audit('forged')).status, (await verify()).status]).toEqual([1, 2]);
+});
+
+it('goes by the newest keyring in the folder, because a kiosk can be added again', async () => {
+  await saveKeyring({ retired: [1], generation: 1, slot: 50 });
+  await saveKeyring({ generation: 1, slot: 90 }, 1);
+  expect(await verify()).toMatchObject({ status: 0 });
+  await saveKeyring({ dropped: [1], generation: 2, slot: 60 });
+  expect(await verify()).toMatchObject({ status: 1 });
 });

@@ -7,9 +7,13 @@ import { checkSigner, Tickets } from '../tickets';
 import type { BackupHeader, BackupTrailer } from './backupFile';
 import type { TrustAnchor } from './trustAnchor';
 
+const REMEDY =
+  '. Audit it at a member that is up to date. If it has always been in your hands, you can restore it with new keys (--site with a file that does not exist yet)';
+
 /**
- * Checks a backup that a retired kiosk has signed. Whoever has that kiosk's disk can sign anything, with any date, so everything in the
- * backup must be borne out by what this machine knows. The one exception is an offline sale from the kiosk's unsettled reserve.
+ * Checks a backup whose signer is not believed: it is retired, dropped, from before a restore, or only vouched for. Whoever has such a key
+ * can sign anything, with any date, so everything in the backup must be borne out by what this machine knows. The one exception is an
+ * offline sale from the kiosk's unsettled reserve.
  * @returns why the backup must not be trusted, or null
  */
 export async function checkRetiredBackup(
@@ -18,7 +22,7 @@ export async function checkRetiredBackup(
   offline: readonly ReserveSale[],
   anchor: TrustAnchor,
 ): Promise<string | null> {
-  const fail = (why: string) => `kiosk ${kiosk} is RETIRED, so whoever has its disk may have made this backup, and ${why}`;
+  const fail = (why: string) => `kiosk ${kiosk} is RETIRED or not known here, so a stranger may have made this backup: ${why}${REMEDY}`;
   const knownKeys = new Set(anchor.keyring.enrolments.map((enrolment) => canonicalJson(enrolment)));
   const [disputed] = [
     ...keyring.enrolments.filter((enrolment) => !knownKeys.has(canonicalJson(enrolment))).map((enrolment) => enrolment.kiosk),
@@ -26,19 +30,14 @@ export async function checkRetiredBackup(
   ];
   if (disputed !== undefined) return fail(`what it says about the keys of kiosk ${disputed} is not known here`);
   let problem: string | null = null;
-  for (const folder of anchor.retired.dataFolders) {
+  for (const folder of anchor.dataFolders) {
     const log = await readLog(folder, trailer.slots, offline.length > 0).catch(() => null);
     if (log === null) continue;
     const difference = log.hash === trailer.hash ? findInventedSale(log, kiosk, offline) : `its slots 1 to ${trailer.slots} are not those`;
     if (difference === null) return null;
     problem ??= fail(`${difference} in the log in ${folder}`);
   }
-  return (
-    problem ??
-    fail(
-      'this machine has no whole log to compare it with: audit it at a member. If it has always been in your hands, restore it with new keys (--site with a file that does not exist yet)',
-    )
-  );
+  return problem ?? fail('this machine has no whole log to compare it with');
 }
 
 interface OwnLog {

@@ -4,7 +4,7 @@ import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
-import { listLocalKiosks, type RetiredKiosks, readRetiredKiosks } from './retiredKiosks';
+import { findDataFolder, listLocalKiosks } from './localKiosks';
 
 /**
  * Trusted facts about a site, against which a backup's signature is checked. They must come from outside the backup, because anybody can
@@ -13,7 +13,13 @@ import { listLocalKiosks, type RetiredKiosks, readRetiredKiosks } from './retire
 export interface TrustAnchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
-  readonly retired: RetiredKiosks;
+  /**
+   * The kiosks whose signature is enough. Anybody else's backup must agree with the log in one of `dataFolders`. It is null on a machine
+   * that has no kiosk, and therefore can't know who belongs to the site now.
+   */
+  readonly believed: readonly KioskId[] | null;
+  /** The data folders of those believed kiosks that have run on this machine. */
+  readonly dataFolders: readonly string[];
   /** The site's fingerprint as printed on its recovery sheet, or null if the operator has not entered it. */
   readonly fingerprint: string | null;
   /** The code that decrypts the site's automatic backups, or null if no kiosk's key file could be read. */
@@ -23,21 +29,24 @@ export interface TrustAnchor {
 export const NO_TRUST_ANCHOR: TrustAnchor = {
   uid: null,
   keyring: EMPTY_KEYRING,
-  retired: { kiosks: [], dataFolders: [] },
+  believed: null,
+  dataFolders: [],
   fingerprint: null,
   backupCode: null,
 };
 
-/** Builds an anchor from a site file and from the kiosks' key folders beside it. Files that can't be read are skipped. */
+/** Builds an anchor from a site file and from the kiosks' key folders beside it. If a keyring can't be read, nobody is believed. */
 export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor {
-  const keyrings = listLocalKiosks(siteFolder)
-    .map((kiosk) => readKeyring(siteFolder, kiosk))
-    .flatMap((saved) => (saved.ok ? [saved.value] : []));
+  const saved = listLocalKiosks(siteFolder).map((kiosk) => readKeyring(siteFolder, kiosk));
+  const keyring = buildKeyring(site, ...saved.flatMap((result) => (result.ok ? [result.value] : [])));
+  const pinned = saved.every(({ ok }) => ok) ? keyring.listPinned() : [];
+  const believed = pinned.map(({ kiosk }) => kiosk).filter((kiosk) => keyring.isInGoodStanding(kiosk));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
   return {
     uid: site.uid,
-    keyring: buildKeyring(site, ...keyrings).export(),
-    retired: readRetiredKiosks(siteFolder),
+    keyring: keyring.export(),
+    believed: saved.length === 0 ? null : believed,
+    dataFolders: believed.flatMap((kiosk) => findDataFolder(siteFolder, kiosk) ?? []),
     fingerprint: null,
     backupCode: keys?.ok ? keys.value.backupCode : null,
   };
@@ -100,9 +109,6 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
   const stolenKiosk = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
   if (stolenKiosk !== undefined)
     return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
-  const enroller = pinIndex > 0 ? signer.chain[pinIndex]! : null;
-  if (enroller !== null && anchor.retired.kiosks.includes(enroller))
-    return fail(`only kiosk ${enroller} vouches for its signer, and is RETIRED: whoever has that disk may have made this backup`, signer);
   if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))
     return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the recovery sheet is another one`, signer);
   if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGE : FORGED_MESSAGE, signer);

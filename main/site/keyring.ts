@@ -18,7 +18,8 @@ export const savedKeyringSchema = z.strictObject({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either, but a kiosk that rejoins may find the true log there. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The slot of the log at which `retired` and `dropped` were last known to be right. */
+  /** The generation and slot of the log at which `retired` and `dropped` were last known to be right. */
+  generation: z.int().min(0).optional(),
   slot: z.int().min(0).optional(),
   /**
    * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
@@ -50,6 +51,7 @@ export class Keyring {
   private reported: readonly KioskId[];
   private retired: readonly KioskId[];
   private dropped: readonly KioskId[];
+  private generation: number;
   /** The slot as of which this keyring says who is retired. */
   slot: Slot;
 
@@ -65,6 +67,7 @@ export class Keyring {
     this.reported = saved.reported ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
+    this.generation = saved.generation ?? 0;
     this.slot = saved.slot ?? 0;
   }
 
@@ -75,6 +78,11 @@ export class Keyring {
 
   isRetired(kiosk: KioskId): boolean {
     return this.retired.includes(kiosk);
+  }
+
+  /** Reports whether a kiosk's signature is enough by itself: its key is pinned, and it is not retired, dropped, lost or stolen. */
+  isInGoodStanding(kiosk: KioskId): boolean {
+    return this.trustLevel(kiosk) === 'pinned' && !this.hasLeft(kiosk);
   }
 
   /** Returns a kiosk's enrolment, whether or not it is still trusted. */
@@ -166,10 +174,11 @@ export class Keyring {
     for (const enrolment of enrolments) if (this.getPinned(enrolment.kiosk) === undefined) this.logPins.set(enrolment.kiosk, enrolment);
   }
 
-  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], slot: Slot = 0): void {
+  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], slot: Slot = 0, generation = 0): void {
     this.retired = retired;
     this.dropped = dropped;
     this.slot = slot;
+    this.generation = generation;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -205,7 +214,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { reportedThefts, retired, dropped, slot } = this;
+    const { reportedThefts, retired, dropped, generation, slot } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -213,6 +222,7 @@ export class Keyring {
       ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
+      ...(generation === 0 ? {} : { generation }),
       ...(slot === 0 ? {} : { slot }),
     };
   }
@@ -260,14 +270,18 @@ export class Keyring {
 
 /** Returns a keyring with the keys that a site file pins, and with everything in the given saved keyrings. */
 export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
+  // A kiosk can be added again, so only the newest keyrings say who has left.
+  const isNewer = (a: SavedKeyring, b: SavedKeyring) => ((a.generation ?? 0) - (b.generation ?? 0) || (a.slot ?? 0) - (b.slot ?? 0)) > 0;
+  const newest = saved.filter((keyring) => !saved.some((other) => isNewer(other, keyring)));
   return new Keyring(site.uid, listPinnedEnrolments(site), {
     enrolments: saved.flatMap(({ enrolments }) => enrolments),
     stolen: saved.flatMap(({ stolen }) => stolen),
     lost: saved.flatMap(({ lost }) => lost),
     reported: saved.flatMap(({ reported = [] }) => reported),
-    retired: saved.flatMap(({ retired = [] }) => retired),
-    dropped: saved.flatMap(({ dropped = [] }) => dropped),
-    slot: Math.max(0, ...saved.map(({ slot = 0 }) => slot)),
+    retired: newest.flatMap(({ retired = [] }) => retired),
+    dropped: newest.flatMap(({ dropped = [] }) => dropped),
+    generation: newest[0]?.generation,
+    slot: newest[0]?.slot,
   });
 }
 

@@ -89,7 +89,7 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
     keyring.learnFromLog(enrolments.filter(({ kiosk }) => !files.site.members.includes(kiosk)));
     keyring.pinMembers(memberKeys);
     keyring.markStolen(roster.stolenKiosks);
-    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, gone.slot);
+    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, gone.slot, memberships.at(-1)!.generation);
   });
 }
 
