@@ -3,6 +3,8 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { AppError, appError, localized } from '../../shared/i18n/messages';
 import { tempPath } from '../../shared/testing/folder';
 import { cli } from '../cli/testing/run';
+import { writeKeyring } from '../site/keyFiles';
+import { EMPTY_KEYRING } from '../site/keyring';
 import { toFailure } from '../site/load';
 import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
 import * as backupModule from './backup';
@@ -87,6 +89,11 @@ describe('an automatic backup', () => {
     expect(await attemptsAfter(backups, HOUR_MS)).toBe(false);
     isOnline = true;
     expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, 1)]).toEqual([true, false]);
+  });
+
+  it('is still made by a kiosk that knows that it is retired', async () => {
+    await writeKeyring(tempPath('site'), 1, { ...EMPTY_KEYRING, retired: [1] });
+    expect((await startOnStick()).state).toMatchObject({ lastGoodAt: Date.now(), error: null });
   });
 
   it('is encrypted with the backup code, and replaces only its own old files', async () => {
