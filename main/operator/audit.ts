@@ -1,4 +1,5 @@
 import { formatPlainAmount } from '../../shared/domain/money';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { HistoryEnd } from './backupFile';
@@ -38,14 +39,14 @@ export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): P
   return compare(sources.map((source) => new HistoryReader(source, anchor)));
 }
 
-/** Verifies one history. Besides the result, it returns what the history records about the site, such as its members and keys. */
+/** Verifies one history. Besides the result, it returns the offline sales to restore, and what the history records about the site. */
 export async function auditOne(
   source: HistorySource,
   anchor: TrustAnchor,
-): Promise<{ result: AuditResult; metadata: SiteMetadata | null }> {
+): Promise<{ result: AuditResult; offlineSales: readonly ReserveSale[]; metadata: SiteMetadata | null }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
-  return { result: result!, metadata: reader.verifier.metadata };
+  return { result: result!, offlineSales: reader.offlineSales, metadata: reader.verifier.metadata };
 }
 
 async function compare(readers: readonly HistoryReader[]): Promise<readonly AuditResult[]> {
@@ -65,6 +66,7 @@ class HistoryReader {
   /** The entry read by the last call to `readSlot`. Undefined if this history has ended, or diverged at an earlier slot. */
   currentEntry: { readonly hash: unknown } | undefined;
   isReading = true;
+  offlineSales: readonly ReserveSale[] = [];
   readonly verifier = new HistoryVerifier();
   private finding: InvalidEntry | null = null;
   private signature: AuditResult['signature'];
@@ -127,7 +129,11 @@ class HistoryReader {
       this.problems.push(end.what);
       return;
     }
-    const { added, notes } = this.verifier.addOfflineSales(end.offline);
+    const { header } = this.source;
+    const isDoubted = header !== null && this.anchor.believed?.includes(header.kiosk) === false;
+    // A doubted signer may add sales from its reserve, but `gaveUp` would also cancel a sale of the log.
+    this.offlineSales = isDoubted ? end.offline.map(({ gaveUp: _, ...sale }) => sale) : end.offline;
+    const { added, notes } = this.verifier.addOfflineSales(this.offlineSales);
     this.offline = added;
     this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))), ...this.verifier.overbooking.map(toEnglish));
     for (const kiosk of this.verifier.reserveHolders)
@@ -142,14 +148,13 @@ class HistoryReader {
         `it ends at slot ${totals.slots}, but there is a snapshot of slot ${snapshot.slot}: the entries between are missing. A running kiosk fetches missing entries from the others; else somebody removed them`,
       );
     const { trailer } = end;
-    if (trailer === null) return;
+    if (header === null || trailer === null) return;
     if (trailer.slots !== totals.slots || trailer.hash !== totals.hash)
       this.problems.push(
         `it says that it ends at slot ${trailer.slots} with hash ${trailer.hash}, but it ends at slot ${totals.slots} with ${totals.hash}`,
       );
-    const header = this.source.header!;
     const check = checkSignature(header, trailer, this.anchor);
-    const isRetired = check.problem === null && this.anchor.believed?.includes(header.kiosk) === false;
+    const isRetired = check.problem === null && isDoubted;
     const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.anchor) : check.problem;
     this.signature = problem === null ? check.signature : 'not_checked';
     this.signer = check.signer;

@@ -59,8 +59,11 @@ describe('a backup', () => {
     expect((await readdir(tempPath())).sort()).toEqual(['data', 'site']);
   });
 
-  it('restores a kiosk whose next ballot is higher than all in the log', async () => {
-    const laterBallot = { round: 41, priority: 9, node: 9, incarnation: 'ffffffffffffffff' };
+  it.each([
+    ['is higher than all in the log', 41, 42],
+    ['the others still accept, even if a forger has used up the rounds', 2 ** 50, 2 ** 31 + 1],
+  ])('restores a kiosk whose next ballot %s', async (_, round, nextRound) => {
+    const laterBallot = { round, priority: 9, node: 9, incarnation: 'ffffffffffffffff' };
     await writeDataFolder(
       tempPath('data'),
       entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: laterBallot } : entry)),
@@ -72,7 +75,7 @@ describe('a backup', () => {
     // If the restore was killed half-way, this kiosk must not bootstrap a new site together with kiosks that have empty folders.
     expect(store.isRejoining).toBe(true);
     expect(promised).toEqual(ZERO_BALLOT);
-    expect(records).toMatchObject([{ t: 'promise', ballot: { round: 42, node: 1, incarnation: store.incarnation } }]);
+    expect(records).toMatchObject([{ t: 'promise', ballot: { round: nextRound, node: 1, incarnation: store.incarnation } }]);
     expect(snapshot).toMatchObject({ slot: LAST_SLOT + 1 });
   });
 

@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { BackupSummary } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
@@ -32,6 +33,7 @@ export interface InspectedBackup {
   readonly path: string;
   readonly code: string | null;
   readonly audit: AuditResult;
+  readonly offlineSales: readonly ReserveSale[];
   readonly metadata: SiteMetadata;
   readonly keyring: Keyring;
 }
@@ -49,7 +51,7 @@ export async function inspectBackup(
   const source = await openSource(backup, code);
   if (!source.ok) return source;
   const { uid, kiosk, header } = source.value;
-  const { result, metadata } = await auditOne(source.value, anchor);
+  const { result, offlineSales, metadata } = await auditOne(source.value, anchor);
   const problem = result.finding?.what ?? result.problems.find((text) => text !== NO_TRUST_ANCHOR_MESSAGE);
   if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', problem ?? ''));
 
@@ -77,7 +79,7 @@ export async function inspectBackup(
     sales: result.totals.sales,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
-  return { ok: true, value: { summary, path: backup, code, audit: result, metadata, keyring } };
+  return { ok: true, value: { summary, path: backup, code, audit: result, offlineSales, metadata, keyring } };
 }
 
 export interface NewSiteOptions {
@@ -97,7 +99,7 @@ export interface NewSiteOptions {
  * Existing data is never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, metadata, keyring }: InspectedBackup,
+  { summary, path: backup, code, audit, offlineSales, metadata, keyring }: InspectedBackup,
   { self, soldUpTo, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
@@ -126,7 +128,14 @@ export async function restoreAsNewSite(
     if (await isUnfinished(folder)) await rm(folder, { recursive: true });
     await makeFolder(folder, FOLDER_MODE);
     await writeDurably(marker, '');
-    const generation = await writeDataFolder({ data: folder, source: source.value, audit, self: { node: kiosk, ...member }, soldUpTo });
+    const generation = await writeDataFolder({
+      data: folder,
+      source: source.value,
+      audit,
+      offlineSales,
+      self: { node: kiosk, ...member },
+      soldUpTo,
+    });
     await rm(marker);
     await syncFolder(folder);
     return {

@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import type { Ballot } from '../../shared/ballot';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import { chooseRecoveryTime } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
@@ -18,6 +19,8 @@ import type { TrustAnchor } from './trustAnchor';
 /** A folder counts as empty if it contains only these files and folders. A new disk or a failed start can leave them behind. */
 const IGNORED_FILES = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
 const BATCH_SIZE = 1_000;
+/** No site holds this many elections. The hash chain does not cover ballots, so a forger could otherwise use up the rounds. */
+const RESTORED_ROUND_MAX = 2 ** 31;
 
 export interface RestoreOptions {
   readonly backup: string;
@@ -52,7 +55,7 @@ export async function restore(
   if (folderProblem !== null) return toFailure(folderProblem);
   const source = await openSourceWithSiteCode(backup, code, anchor.backupCode);
   if (!source.ok) return source;
-  const { result: audit } = await auditOne(source.value, anchor);
+  const { result: audit, offlineSales } = await auditOne(source.value, anchor);
   if (!isVerified(audit)) {
     const remedy = source.value.uid === anchor.uid ? 'use another one' : 'to restore that site, give --site a file that does not exist yet';
     return toFailure(`${formatReport(audit)}\nnothing was restored, because the backup is not verified; ${remedy}`);
@@ -66,7 +69,7 @@ export async function restore(
   const { id: kiosk, name, host, port, priority } = spec;
   const self = { node: kiosk, name, host, port, priority };
   try {
-    return { ok: true, value: await writeDataFolder({ data, source: reopened.value, audit, self, soldUpTo }) };
+    return { ok: true, value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, soldUpTo }) };
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     return toFailure(error.message);
@@ -99,6 +102,8 @@ interface WriteDataFolderOptions {
   /** The history to restore, which must not have been read yet. `audit` is the result of verifying it in an earlier pass. */
   readonly source: HistorySource;
   readonly audit: AuditResult;
+  /** The offline sales as the audit has counted them. */
+  readonly offlineSales: readonly ReserveSale[];
   readonly self: Omit<Member, 'incarnation'>;
   readonly soldUpTo: ReadonlyMap<string, number>;
 }
@@ -108,7 +113,14 @@ interface WriteDataFolderOptions {
  * incarnation of this kiosk the only member.
  * @throws StorageError
  */
-export async function writeDataFolder({ data, source, audit, self, soldUpTo }: WriteDataFolderOptions): Promise<RestoreResult> {
+export async function writeDataFolder({
+  data,
+  source,
+  audit,
+  offlineSales,
+  self,
+  soldUpTo,
+}: WriteDataFolderOptions): Promise<RestoreResult> {
   const { uid } = source;
   const entries = source.entries as AsyncGenerator<AppliedEntry, HistoryEnd>;
   // Open the store with `rejoin`, so that the folder can't be used to bootstrap a new site if the restore is interrupted.
@@ -148,7 +160,7 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: W
       at: chooseRecoveryTime(lastCommandAt, Date.now()),
       ...(heldBack.length === 0 ? {} : { heldBack }),
     };
-    const ballot: Ballot = { round: maxRound + 1, priority: self.priority, node: self.node, incarnation };
+    const ballot: Ballot = { round: Math.min(maxRound, RESTORED_ROUND_MAX) + 1, priority: self.priority, node: self.node, incarnation };
     const apply = (entryValue: Value) => {
       const results = tickets.apply(tickets.applied + 1, entryValue);
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
@@ -156,10 +168,10 @@ export async function writeDataFolder({ data, source, audit, self, soldUpTo }: W
     apply(value);
     // Import the offline sales after the recovery entry. If they came before it, they could conflict with entries that the old generation
     // committed after the backup was made.
-    for (const imports of planImports(tickets, end.offline)) apply(imports);
+    for (const imports of planImports(tickets, offlineSales)) apply(imports);
     await store.archive.append(batch);
     await store.saveSnapshot(tickets.snapshot());
-    // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all ballots in the restored history.
+    // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all honest ones in the restored history.
     await store.checkpoint([{ t: 'promise', ballot }]);
     return { generation, slot, heldBack: heldBackWithReserves, offline: audit.offline, notes: audit.notes };
   } finally {

@@ -142,6 +142,21 @@ it('does not verify a backup whose signer a member has only vouched for, even wi
     });
 });
 
+it('lets no offline sale in the backup of a retired kiosk cancel a sale of the log', async () => {
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ offline }) => {
+    offline.push(invent({ requestId: 'sale', gaveUp: true }, 2));
+  });
+  // An honest kiosk may have written this too, so the backup is valid, and both sales count.
+  const bothCount = { status: 0, stdout: expect.stringMatching(/3 sales: .* refunded for 0 tickets/) };
+  expect(await audit('forged')).toMatchObject(bothCount);
+  const restored = await cli('restore', tempPath('forged'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
+  expect(restored).toMatchObject({ status: 0 });
+  expect(await audit('new')).toMatchObject(bothCount);
+
+  await saveKeyring({});
+  expect(await audit('forged')).toMatchObject({ status: 0, stdout: expect.stringContaining('refunded for 1 tickets') });
+});
+
 it('does not forget a retirement because the keyring is damaged', async () => {
   await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), FORGERIES['an added entry']!);
   await writeFile(path.join(keysFolder(siteFolder(), 2), 'keyring.json'), 'damaged');
