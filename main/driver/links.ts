@@ -163,8 +163,9 @@ export class Links {
   /** Returns the id of a kiosk that predates a restore from backup but is still running, or null. It may be selling the same tickets. */
   findLostKiosk(): KioskId | null {
     const { keyring } = this.deps.files;
+    // A kiosk that was retired or stolen before the backup sells nothing, and must not be able to stop the site.
     for (const [kiosk, seenAt] of this.lostSeenAt)
-      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.trustLevel(kiosk) === 'lost') return kiosk;
+      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.trustLevel(kiosk) === 'lost' && !keyring.isRetired(kiosk)) return kiosk;
     return null;
   }
 
@@ -193,7 +194,7 @@ export class Links {
     this.mesh?.logRefusal(
       this.deps.engine.peers.standing(kiosk) === 'diverged'
         ? `kiosk ${kiosk} has a log that contradicts this one, and is ignored: a stolen or retired kiosk has deceived one of the two`
-        : `ignored commands from kiosk ${kiosk}: they name another kiosk, or one that may not send any`,
+        : `ignored commands from kiosk ${kiosk}: they name another kiosk`,
     );
     this.deps.onIncident({ kind: 'refused-message', reason: 'not-allowed', kiosk });
   }

@@ -3,8 +3,12 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { listPinnedEnrolments } from '../../shared/domain/site';
+import { unwrap } from '../cli/command';
+import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
+import { writeKioskFiles } from '../site/create';
 import { writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
+import { siteFilePath } from '../site/load';
 import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** Tests which machines can link with a running site, and what other local users can read. */
@@ -80,6 +84,31 @@ describe('kiosks that are missing from the site file', () => {
     await site.kill(3);
     await site.start(3, withOldFile);
     await site.sellWithRetry(3);
+  });
+});
+
+describe('a site that is restored with new keys', () => {
+  it('is stopped by an old member, but not by a kiosk that was retired before the backup', async () => {
+    const site = await LiveSite.open({ kiosks: 4 });
+    await site.kill(3);
+    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
+    await site.waitUntilArchived(1);
+    await site.killKiosks([1, 2]);
+    // The new kiosk takes the address of kiosk 1, so that the old kiosks find it.
+    const { host, port } = (await site.readSite()).kiosks[0]!;
+    const options = { self: { id: 5, host, port }, soldUpTo: new Map(), data: site.dataFolder(5) };
+    const backup = path.join(site.folder, 'backup');
+    await site.runProgram('backup', ['1', backup, '--site', site.siteFile, '--data', site.dataFolder(1)]);
+    const folder = path.join(site.folder, 'restored');
+    await writeKioskFiles(folder, unwrap(await restoreAsNewSite(unwrap(await inspectBackup(backup, null)), options)));
+    await site.start(5, { args: ['--site', siteFilePath(folder)] });
+    await site.sellWithRetry(5);
+
+    await site.start(3);
+    await expect.poll(() => site.stderr(5)).toContain('it is kiosk 3, or was let in by it');
+    expect(await site.buy(5)).toMatchObject({ ok: true });
+    await site.start(2);
+    await expect.poll(async () => (await site.status(5)).problem).toMatch(/^kiosk 2 from before the restore/);
   });
 });
 
