@@ -214,8 +214,10 @@ export class Peers {
         this.send(kiosk, { t: 'archive-request', fromSlot: this.deps.tickets().applied + 1 });
         return null;
       case 'forward': {
+        // Only a false name proves a lie. While a kiosk joins or leaves, an honest relay may judge the origin differently.
+        if (message.commands.some((command) => findSubmitter(command) !== (message.origin ?? kiosk)))
+          this.deps.emit({ type: 'refused-message', kiosk });
         const commands = this.listProvedCommands(kiosk, message);
-        if (commands.length < message.commands.length) this.deps.emit({ type: 'refused-message', kiosk });
         return commands.length === 0 ? null : { ...message, commands };
       }
       default:

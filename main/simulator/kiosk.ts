@@ -39,6 +39,7 @@ export interface World {
   canFetchHistory(kiosk: SimulatedKiosk): boolean;
   send(from: SimulatedKiosk, to: KioskId, message: Message): void;
   onApplied(id: KioskId, entry: AppliedEntry): void;
+  onAlarm(id: KioskId, blamed: KioskId): void;
   onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void;
   onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void;
   crashPoint(kiosk: SimulatedKiosk, name: CrashPoint): boolean;
@@ -354,6 +355,7 @@ export class SimulatedKiosk {
         return;
       case 'refused-message':
         this.site.log(this.id, `does not believe kiosk ${effect.kiosk}`);
+        this.site.onAlarm(this.id, effect.kiosk);
         return;
       case 'log':
         this.site.log(this.id, effect.line);

@@ -93,6 +93,8 @@ export class Site implements World {
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
+  /** Called when a kiosk tells the managers that it has ignored a message of another. */
+  onAlarm: (kiosk: KioskId, blamed: KioskId) => void = () => {};
   /** Sees every message that a kiosk sends, whether or not it has a link. */
   onSent: (from: KioskId, to: KioskId, message: Message) => void = () => {};
   /** Returns the timeout of a new client. With a timeout, the client makes one attempt. With null, it retries until it has a result. */

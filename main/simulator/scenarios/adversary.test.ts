@@ -356,6 +356,22 @@ it('a follower does not relay commands back to the leader that sent them before 
   expect(relayed).toMatchObject([{ origin: 6 - leader - follower }]);
 });
 
+it('the leader blames a relay for a command in a false name, but not for an origin that it does not believe', () => {
+  const site = openSite(1, { kiosks: 4 });
+  const leader = site.kiosk(site.awaitLeader());
+  const relay = site.kiosk((leader.id % 3) + 1);
+  leader.keyring.levels.set(4, 'vouched');
+  const blamed: number[] = [];
+  site.onAlarm = (_, kiosk) => blamed.push(kiosk);
+  const forward = (name: number) =>
+    leader.input({ type: 'message', from: relay.identity, message: { t: 'forward', commands: [addManager(name)], applied: 1, origin: 4 } });
+  forward(4);
+  expect(blamed).toEqual([]);
+  forward(relay.id);
+  site.run(500);
+  expect([blamed, leader.tickets.clerks.size]).toEqual([[relay.id], 0]);
+});
+
 describe('a kiosk that has missed a retirement refuses a snapshot', () => {
   function meetThief(initialMembers: number) {
     const site = openSite(1, { initialMembers, kiosks: 5, snapshotEvery: 1_000 });
