@@ -164,15 +164,21 @@ function majoritySize(members) {
 }
 
 /**
- * Returns a sentence about how many kiosks must run. It allows for members that were added in an earlier run, which vote although `npm
- * start` does not open them.
+ * Returns the demo's kiosks that became members in an earlier run.
+ * @param {readonly number[]} members
+ */
+function listAddedKiosks(members) {
+  return ALL_KIOSKS.filter((id) => members.includes(id) && !DEMO_KIOSKS.includes(id));
+}
+
+/**
+ * Says how many kiosks must run.
  * @param {readonly number[]} members
  */
 function describeQuorum(members) {
-  const addedKiosks = members.filter((id) => !DEMO_KIOSKS.includes(id));
-  if (addedKiosks.length === 0) return 'They can sell as long as two of them are running.';
-  return `They can sell as long as ${majoritySize(members)} of the site's ${members.length} kiosks are running.
-You have added more, and can open them too:   ${addedKiosks.map((id) => `npm run kiosk -- ${id}`).join('   ')}`;
+  if (members.every((id) => DEMO_KIOSKS.includes(id))) return 'They can sell as long as two of them are running.';
+  const opening = listAddedKiosks(members).map((id) => `Kiosk ${id}, which you have added, opens too. `);
+  return `${opening.join('')}They can sell as long as ${majoritySize(members)} of the site's ${members.length} kiosks are running.`;
 }
 
 /**
@@ -266,13 +272,13 @@ async function main() {
   let shutdown = null;
   /** @param {number} id */
   const open = (id) => {
+    if (shutdown !== null || filterRunning(kiosks).some((other) => other.id === id)) return;
     const kiosk = launch(id, site, display, devArgs);
     kiosks.push(kiosk);
     // A window asks for another kiosk with the line "start 4".
     readLines({ input: kiosk.child.stdout }).on('line', (line) => {
       const requestedId = ALL_KIOSKS.find((other) => line === `start ${other}`);
-      if (requestedId === undefined || shutdown !== null || filterRunning(kiosks).some((other) => other.id === requestedId)) return;
-      open(requestedId);
+      if (requestedId !== undefined) open(requestedId);
     });
     kiosk.ready.then(
       async () => {
@@ -309,7 +315,10 @@ async function main() {
       if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
     });
     await Promise.race([Promise.all([renewal, waitForPictures(pictures)]), sleep(WELCOME_DELAY_MAX_MS)]);
-    if (shutdown === null) printWelcome(readyMessages, pictures, await fetchMembers(site));
+    const members = await fetchMembers(site);
+    // A kiosk whose port is in use runs in another terminal.
+    for (const id of listAddedKiosks(members)) if ((await findBusyPorts(site, [id])).length === 0) open(id);
+    if (shutdown === null) printWelcome(readyMessages, pictures, members);
   } catch (error) {
     if (shutdown === null) {
       await stopKiosks(kiosks);

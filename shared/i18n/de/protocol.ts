@@ -85,10 +85,15 @@ export const guide: Catalogue['guide'] = {
     slowMotion: 'Zuerst oben die Zeitlupe einschalten, um folgen zu können.',
     rescue: (leader, seller) =>
       `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} ein Ticket verkaufen und hier zusehen.`,
+    election: 'Warten, bis die Kioske einen Hauptkiosk gewählt haben.',
     again: 'Die Wahl verfolgen. Findet sie keinen offenen Verkauf, unten rechts „Neustart“ drücken und es erneut versuchen.',
     watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
-    majority: (kiosks) => `Auch Kiosk ${kiosks} abstürzen lassen. Fehlt die Hälfte der Kioske oder mehr, wird nichts beschlossen.`,
+    majority: (kiosks, _n, isOneGone) =>
+      `${isOneGone ? 'Auch ' : ''}Kiosk ${kiosks} abstürzen lassen. Fehlt die Hälfte der Kioske oder mehr, wird nichts beschlossen.`,
     restart: 'Unten rechts „Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',
+    plugIn: (kiosk) => `Kiosk ${kiosk} ist nicht verbunden. Ist er vom Netz getrennt, dort „Verbinden“ drücken.`,
+    plugInHere: 'Dieser Kiosk ist vom Netz getrennt. Unten „Verbinden“ drücken, um weiterzumachen.',
+    catchUp: 'Alle Kioske sind zurück. Warten, bis sie aufgeholt haben.',
     fullSpeed: 'Die Zeitlupe ausschalten.',
     grow: (at, kiosk) => `An Kiosk ${at} unten „Erweitern“ drücken und Kiosk ${kiosk} aufnehmen.`,
     end: 'Ein Verkauf braucht ein Accept. Prepare braucht nur ein neuer Hauptkiosk: Er schließt den alten aus und beendet dessen Arbeit.',

@@ -88,10 +88,15 @@ export const guide = {
     slowMotion: 'First turn on Slow motion, above, so that you can follow it.',
     rescue: (leader: number, seller: number) =>
       `At kiosk ${leader}, the leader, press Crash and then Mid-sale. Sell a ticket at kiosk ${seller}, and watch here.`,
+    election: 'Wait until the kiosks have elected a leader.',
     again: 'Watch the election. If it finds no open sale, press Restart at the bottom right, and try again.',
     watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. Press Watch at kiosk ${kiosk}, and go on there.`,
-    majority: (kiosks: string) => `Crash kiosk ${kiosks} too. With half of the kiosks gone or more, nothing can be chosen.`,
+    majority: (kiosks: string, n: number, isOneGone: boolean) =>
+      `Crash ${n === 1 ? 'kiosk' : 'kiosks'} ${kiosks}${isOneGone ? ' too' : ''}. With half of the kiosks gone or more, nothing can be chosen.`,
     restart: 'Press Restart, at the bottom right. The kiosks come back, and fetch the slots that they have missed.',
+    plugIn: (kiosk: number) => `Kiosk ${kiosk} is not connected. If it is unplugged, press Plug in there.`,
+    plugInHere: 'This kiosk is unplugged. Press Plug in, at the bottom, to go on.',
+    catchUp: 'All kiosks are back. Wait until they have caught up.',
     fullSpeed: 'Turn off Slow motion.',
     grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`,
     end: 'A sale takes one Accept. Only a new leader needs Prepare, to shut out the old one and finish its work.',
