@@ -73,7 +73,13 @@ describe('the sentence', () => {
   });
 
   it('tells a fetched slot from an ordinary one', () => {
-    expect(say(message(1, 2, 'log-page'), chosen(1, { slots: [3, 7] }))).toBe('Kiosk 2 has fetched slots 3 to 7, chosen without it.');
+    const page = (last: number) => message(1, 2, 'log-page', { slots: [3, last] });
+    expect(say(page(7), chosen(1, { slots: [3, 7] }))).toBe('Kiosk 2 has fetched slots 3 to 7, already chosen.');
+    expect(say(page(6), chosen(1))).toMatch(/^Slot 7 is chosen/);
+  });
+
+  it('does not call a kiosk behind that has been sent its slots', () => {
+    expect(say(message(1, 2, 'log-request'), message(2, 1, 'log-page', SLOT))).toBe('Kiosk 2 has sent slot 7, already chosen, to kiosk 1.');
   });
 });
 

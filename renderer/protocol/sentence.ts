@@ -101,6 +101,8 @@ function describeMessage(event: MessageEvent & TraceEvent, earlier: readonly Tra
     case 'log-request':
     case 'snapshot-request':
       return say.fetching(from, to);
+    case 'log-page':
+      return from === self && slots !== undefined ? say.served(from, to, what) : null;
     case 'ping':
       return say.missed(to);
     case 'pong':
@@ -129,7 +131,8 @@ function describeChosen(event: ChosenEvent & TraceEvent, earlier: readonly Trace
   if (finished && event.leader !== null) return (finished.isSale ? say.finishedSale : say.finished)(finished.slot, event.leader);
   if (change) return say.members(change.slot, change.members.join(', '), Math.floor(change.members.length / 2) + 1);
   const previous = earlier.at(-1);
-  if (event.leader === null || (previous?.kind === 'message' && previous.type === 'log-page' && previous.to === self))
+  const isFromPage = previous?.kind === 'message' && previous.type === 'log-page' && previous.to === self && isAbout(previous, event.slots);
+  if (event.leader === null || isFromPage)
     return event.slots[1] === 1 ? say.founded : say.fetched(self, messages.protocol.slots(...event.slots));
   const [, slot] = event.slots;
   const sentence = event.leader === self ? say.chosenByVotes(slot, event.voters.length, event.memberCount) : say.chosen(slot);

@@ -44,7 +44,8 @@ export const protocol: Catalogue['protocol'] = {
     finishedSale: (slot, leader) =>
       `Der Verkauf in Eintrag ${slot} ist gerettet. Er war noch offen; Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
     finished: (slot, leader) => `Eintrag ${slot} war noch offen. Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
-    fetching: (kiosk, from) => `Kiosk ${kiosk} liegt zurück und holt beschlossene Einträge von Kiosk ${from}.`,
+    fetching: (kiosk, from) => `Kiosk ${kiosk} hat Kiosk ${from} um beschlossene Einträge gebeten.`,
+    served: (kiosk, to, what) => `Kiosk ${kiosk} hat ${what}, schon beschlossen, an Kiosk ${to} gesendet.`,
     fetched: (kiosk, what) => `Kiosk ${kiosk} hat ${what} nachgeholt.`,
     prepare: (candidate, ballot) =>
       `Kiosk ${candidate} sendet Prepare für Runde ${ballot}, um frühere Hauptkioske auszuschließen und zu erfahren, was offen blieb.`,

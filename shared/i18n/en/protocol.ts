@@ -46,8 +46,9 @@ export const protocol = {
       `The sale in slot ${slot} is saved. The old leader left it open; kiosk ${leader} found it with Prepare, and finished it.`,
     finished: (slot: number, leader: number) =>
       `The old leader left slot ${slot} open. Kiosk ${leader} found it with Prepare, and finished it.`,
-    fetching: (kiosk: number, from: number) => `Kiosk ${kiosk} is behind, and fetches chosen slots from kiosk ${from}.`,
-    fetched: (kiosk: number, what: string) => `Kiosk ${kiosk} has fetched ${what}, chosen without it.`,
+    fetching: (kiosk: number, from: number) => `Kiosk ${kiosk} has asked kiosk ${from} for chosen slots.`,
+    served: (kiosk: number, to: number, what: string) => `Kiosk ${kiosk} has sent ${what}, already chosen, to kiosk ${to}.`,
+    fetched: (kiosk: number, what: string) => `Kiosk ${kiosk} has fetched ${what}, already chosen.`,
     prepare: (candidate: number, ballot: string) =>
       `Kiosk ${candidate} sends Prepare for ballot ${ballot}, to shut out older leaders and learn what they left open.`,
     prepareAfterLoss: (candidate: number, lost: number, ballot: string) =>
