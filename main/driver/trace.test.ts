@@ -106,6 +106,23 @@ describe('the trace', () => {
     expect(trace.listLastSlots()[0]!.voters).toEqual([2]);
   });
 
+  it('names the heartbeat that brought the news of a slot before the Commit', () => {
+    const { trace, paxos, log, listLines } = createTrace();
+    const learn = (slot: number, message: Message) => {
+      log.push({ slot, ballot: FIRST, value: batch([buy(1)]) });
+      trace.onReceived(1, message);
+      paxos.commitIndex = slot;
+      trace.onStep();
+    };
+    learn(2, { t: 'pong', heartbeatRound: 1, status: { claims: true, commitIndex: 2 } } as Message);
+    learn(3, { t: 'commit', ballot: FIRST, commitIndex: 3 });
+    expect(listLines()).toEqual([
+      '2       chosen       slot 2: buy 1, says kiosk 1 in a heartbeat',
+      '1 -> 2  commit       ballot 1.0.1, commit index 3',
+      '2       chosen       slot 3: buy 1',
+    ]);
+  });
+
   it('hides heartbeats until one is missed', () => {
     const { trace, suspected, listLines } = createTrace();
     const beat = (heartbeatRound: number, isAnswered: boolean) => {

@@ -44,7 +44,7 @@ type EventRecord =
   | MessageRecord
   | LinkEvent
   | { readonly kind: RoleEvent['kind']; readonly ballot: Ballot }
-  | (ChosenEvent & { readonly entries: readonly EntryOutline[] });
+  | (ChosenEvent & { readonly entries: readonly EntryOutline[]; readonly heartbeatOf: KioskId | null });
 
 interface KeptRecord {
   readonly seq: number;
@@ -92,6 +92,8 @@ export class Trace extends EventEmitter<{ change: [] }> {
   private aftermathEnd = 0;
   private role: RoleEvent['kind'] = 'follower';
   private commitIndex: Slot;
+  /** The leader's heartbeat that the engine is handling. It is not drawn, but it may bring a commit index before the Commit does. */
+  private heartbeat: { readonly from: KioskId; readonly commitIndex: Slot } | null = null;
 
   constructor(
     private readonly self: KioskId,
@@ -113,6 +115,8 @@ export class Trace extends EventEmitter<{ change: [] }> {
   /** Call this before the engine gets a message. */
   onReceived(from: KioskId, message: Message): void {
     const peer = this.peers.get(from);
+    const status = message.t === 'ping' || message.t === 'pong' ? message.status : undefined;
+    this.heartbeat = status?.claims ? { from, commitIndex: status.commitIndex } : null;
     if (message.t === 'pong' && peer !== undefined) {
       // Heartbeats are left out, except for one that is missed and the response that ends the silence.
       if (peer.heartbeat === 'missed') this.add({ kind: 'message', from, to: this.self, message }, true);
@@ -154,6 +158,7 @@ export class Trace extends EventEmitter<{ change: [] }> {
       this.add({ kind: 'message', from: this.self, to, message: peer.ping }, this.mayCauseElection(to));
     }
     this.observeReplica();
+    this.heartbeat = null;
   }
 
   /** Returns the kept events whose `seq` is above `after`, oldest first; at most the newest `limit`, and those of elections. */
@@ -229,7 +234,7 @@ export class Trace extends EventEmitter<{ change: [] }> {
   }
 
   private addChosen(first: Slot, last: Slot): void {
-    const { paxos } = this;
+    const { paxos, heartbeat } = this;
     const listed = paxos.listEntries(first, Math.min(last, first + ALPHA - 1));
     const entries = listed[0]?.slot === first ? outlineEntries(listed) : [];
     const ballot = (listed.at(-1)?.slot === last ? listed.at(-1) : paxos.listEntries(last, last)[0])?.ballot;
@@ -248,6 +253,7 @@ export class Trace extends EventEmitter<{ change: [] }> {
         hasSale: entries.some(({ value }) => isSale(value)),
         ...(finished && { finished: { slot: finished.slot, isSale: isSale(finished.value) } }),
         entries,
+        heartbeatOf: heartbeat !== null && heartbeat.commitIndex >= last ? heartbeat.from : null,
       },
       false,
     );
@@ -318,11 +324,12 @@ function describe(record: EventRecord) {
       };
     }
     case 'chosen': {
-      const { entries, ...event } = record;
+      const { entries, heartbeatOf, ...event } = record;
       const change = entries
         .flatMap(({ slot, value }) => (value.kind === 'configuration' ? { slot, members: value.members.map(({ node }) => node) } : []))
         .at(-1);
-      return { ...event, ...(change && { change }), text: describeRange(event.slots, entries) };
+      const source = heartbeatOf === null ? '' : `, says kiosk ${heartbeatOf} in a heartbeat`;
+      return { ...event, ...(change && { change }), text: describeRange(event.slots, entries) + source };
     }
     case 'connected':
     case 'disconnected':

@@ -42,6 +42,7 @@ export function Diagram({ rows, lanes, self, leader, topic, timeZone, ref, onScr
   const laneList = lanes.join();
   return (
     <div className="diagram flex-column" style={{ '--lanes': lanes.length } as CSSProperties}>
+      <p className="diagram-scope">{texts.scope(self)}</p>
       <div className="diagram-head">
         {lanes.map((kiosk) => (
           <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self}>

@@ -14,6 +14,7 @@ export const protocol: Catalogue['protocol'] = {
   pause: 'Anhalten',
   resume: 'Weiter',
   diagram: 'Nachrichten, die dieser Kiosk gesendet und empfangen hat',
+  scope: (kiosk) => `Nur Nachrichten von und an Kiosk ${kiosk}`,
   leads: 'führt',
   arrow: (from, to) => `Von Kiosk ${from} an ${to}:`,
   skipped: (count) => `${count} ausgelassen`,

@@ -14,6 +14,7 @@ export const protocol = {
   pause: 'Pause',
   resume: 'Resume',
   diagram: 'Messages that this kiosk sent and received',
+  scope: (kiosk: number) => `Only messages to and from kiosk ${kiosk}`,
   leads: 'leads',
   arrow: (from: number, to: string) => `From kiosk ${from} to ${to}:`,
   skipped: (count: number) => `${count} skipped`,
