@@ -25,6 +25,7 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   await expect(page.locator('.protocol-slot').last()).toContainText(`${firstSlot} buy 2chosen123`);
 
   await press(page, 'Pause');
+  await expect(page.locator('.diagram-scope')).toContainText('Paused');
   const pausedArrows = await readArrows(page);
   await cluster.makeLeader(2);
   await buy(cluster, 3);
@@ -77,6 +78,9 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   await goToScreen(page, 'Log');
   await press(page, `Show the messages of slot ${slot + 2}`);
   await expect(sentence(page)).toContainText(`Slot ${slot + 2} is chosen`);
+  await page.locator('.diagram-scroll').hover();
+  await page.mouse.wheel(0, -1_000);
+  await expect(sentence(page)).not.toContainText(`Slot ${slot + 2} is chosen`);
 
   await saveSettings(page, { language: 'de' });
   await page.reload();

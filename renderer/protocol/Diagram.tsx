@@ -28,6 +28,7 @@ interface DiagramProps {
   readonly lanes: readonly KioskId[];
   readonly self: KioskId;
   readonly leader: KioskId | null;
+  readonly isPaused: boolean;
   /** The slot or election whose rows are highlighted, if any. */
   readonly topic: TraceTopic | null;
   readonly timeZone: string;
@@ -37,12 +38,12 @@ interface DiagramProps {
 }
 
 /** A sequence diagram: a line for each kiosk, and time running down. */
-export function Diagram({ rows, lanes, self, leader, topic, timeZone, ref, onScroll }: DiagramProps) {
+export function Diagram({ rows, lanes, self, leader, isPaused, topic, timeZone, ref, onScroll }: DiagramProps) {
   const texts = messages.protocol;
   const laneList = lanes.join();
   return (
-    <div className="diagram flex-column" style={{ '--lanes': lanes.length } as CSSProperties}>
-      <p className="diagram-scope">{texts.scope(self)}</p>
+    <div className="diagram flex-column" data-paused={isPaused} style={{ '--lanes': lanes.length } as CSSProperties}>
+      <p className="diagram-scope">{isPaused ? texts.paused : texts.scope(self)}</p>
       <div className="diagram-head">
         {lanes.map((kiosk) => (
           <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self}>

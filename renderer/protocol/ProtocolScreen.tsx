@@ -12,7 +12,7 @@ import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
-import { findOutcome, listLanes, toRows } from './rows';
+import { findLeader, findOutcome, listLanes, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
 
@@ -45,8 +45,9 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   // In an election, the view's leader is only a candidate.
   const current = { trace: live, leader: view.notSellingCause?.kind === 'electing' ? null : view.leader, topic: null };
   const [paused, setPaused] = useState<Paused | null>(firstTopic === null ? null : { ...current, topic: firstTopic });
-  /** The newest event in sight while the diagram is scrolled back. */
-  const [lastSeenSeq, setLastSeenSeq] = useState(Number.POSITIVE_INFINITY);
+  /** The newest event in sight while the diagram is scrolled back. It is null until the reader scrolls away from the topic. */
+  const [lastSeenSeq, setLastSeenSeq] = useState(firstTopic === null ? Number.POSITIVE_INFINITY : null);
+  const topicScrollTop = useRef(0);
   const guide = useRoute('guide').data;
   const scroller = useRef<HTMLElement>(null);
   const { trace, leader, topic } = paused ?? current;
@@ -56,13 +57,17 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   const lanes = listLanes([self, ...view.kiosks.filter(isMember).map(({ id }) => id)], rows);
 
   const outcome = topic === null ? undefined : findOutcome(events, topic);
+  const seenSeq = lastSeenSeq ?? outcome?.seq ?? Number.POSITIVE_INFINITY;
+  const seenEvents = events.filter(({ seq }) => seq <= seenSeq);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the screen has a topic only when it opens
   useLayoutEffect(() => {
     if (outcome !== undefined) scrollToMarkedRows(scroller.current!, outcome.seq);
+    topicScrollTop.current = scroller.current!.scrollTop;
   }, []);
   const onScroll = () => {
     const element = scroller.current!;
+    if (lastSeenSeq === null && Math.abs(element.scrollTop - topicScrollTop.current) < SCROLL_TOLERANCE_PX) return;
     if (element.scrollTop > -SCROLL_TOLERANCE_PX) return setLastSeenSeq(Number.POSITIVE_INFINITY);
     setPaused(paused ?? current);
     const bottom = element.getBoundingClientRect().bottom + SCROLL_TOLERANCE_PX;
@@ -75,14 +80,11 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
     setPaused(null);
   };
   const describe = () => {
-    if (topic !== null && outcome === undefined) return [texts.notKept];
+    if (lastSeenSeq === null && outcome === undefined) return [texts.notKept];
     if (paused === null && live.isSkipping) return [texts.tooFast];
     if (paused === null && view.connection !== 'starting' && view.memberCount > 0 && 2 * view.reachableMemberCount <= view.memberCount)
       return [texts.say.noMajority(view.reachableMemberCount, view.memberCount)];
-    return describeNewest(
-      events.filter(({ seq }) => seq <= (outcome?.seq ?? lastSeenSeq)),
-      self,
-    );
+    return describeNewest(seenEvents, self);
   };
 
   return (
@@ -118,7 +120,8 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         rows={rows}
         lanes={lanes}
         self={self}
-        leader={leader}
+        leader={seenSeq === Number.POSITIVE_INFINITY ? leader : findLeader(seenEvents, self)}
+        isPaused={paused !== null}
         topic={topic}
         timeZone={view.site.timeZone}
         onScroll={onScroll}

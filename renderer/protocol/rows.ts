@@ -56,3 +56,21 @@ export function findOutcome(events: readonly TraceEvent[], topic: TraceTopic): T
   const about = events.filter((event) => isAbout(event, topic));
   return about.findLast(({ kind }) => kind === 'chosen' || kind === 'leader') ?? about[0];
 }
+
+/** Returns the kiosk that led after the last of the events, or null if they show none. */
+export function findLeader(events: readonly TraceEvent[], self: KioskId): KioskId | null {
+  let leader: { readonly kiosk: KioskId; readonly ballot: string | undefined } | null = null;
+  for (const event of events) {
+    if (event.kind === 'leader') leader = { kiosk: self, ballot: event.ballot };
+    else if (event.kind === 'message' && ['accept', 'commit'].includes(event.type)) leader = { kiosk: event.from, ballot: event.ballot };
+    else if (leader !== null && endsLead(event, leader.kiosk, leader.ballot, self)) leader = null;
+  }
+  return leader?.kiosk ?? null;
+}
+
+function endsLead(event: TraceEvent, leader: KioskId, ballot: string | undefined, self: KioskId): boolean {
+  if (event.kind === 'message')
+    return event.from === self && (event.ballot === ballot ? event.type === 'reject' : event.type === 'promise');
+  if (event.kind === 'disconnected') return event.peer === leader;
+  return event.kind === 'candidate' || (event.kind === 'follower' && leader === self);
+}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
-import { listLanes, toRows } from './rows';
+import { findLeader, listLanes, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { addToTrace } from './useTrace';
 
@@ -93,6 +93,19 @@ describe('the rows', () => {
       [[4], 5],
     ]);
     expect(listLanes([5, 2], rows)).toEqual([1, 2, 3, 4, 5]);
+  });
+
+  it('show who led at the time', () => {
+    const [old, next] = [{ ballot: '1.0.1' }, { ballot: '2.0.3' }];
+    const events = toEvents(
+      message(1, 2, 'accept', old),
+      message(2, 3, 'promise', next),
+      message(3, 2, 'commit', next),
+      { kind: 'disconnected', peer: 3 },
+      { kind: 'leader', ballot: '3.0.2' },
+      { kind: 'follower', ballot: '3.0.2' },
+    );
+    expect(events.map(({ seq }) => findLeader(events.slice(0, seq), 2))).toEqual([1, null, 3, null, 2, null]);
   });
 
   it('come from responses that may overlap or skip', () => {

@@ -12,6 +12,7 @@ export const protocol: Catalogue['protocol'] = {
     faulty: 'Gestoppt',
   },
   pause: 'Anhalten',
+  paused: 'Angehalten: Neue Nachrichten fehlen',
   resume: 'Weiter',
   diagram: 'Nachrichten, die dieser Kiosk gesendet und empfangen hat',
   scope: (kiosk) => `Nur Nachrichten von und an Kiosk ${kiosk}`,

@@ -12,6 +12,7 @@ export const protocol = {
     faulty: 'Stopped',
   },
   pause: 'Pause',
+  paused: 'Paused: new messages are not drawn',
   resume: 'Resume',
   diagram: 'Messages that this kiosk sent and received',
   scope: (kiosk: number) => `Only messages to and from kiosk ${kiosk}`,
