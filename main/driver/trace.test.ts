@@ -142,6 +142,23 @@ describe('the trace', () => {
     expect(listLines()).toEqual(['2 -x 1  ping         heartbeat round 2, no answer', '1 -> 2  pong         heartbeat round 4']);
   });
 
+  it('has one line for all the repeats of a message', () => {
+    const { trace, listLines } = createTrace();
+    const forward = (requestId: string) => trace.onSent(1, { t: 'forward', commands: [{ ...buy(1), requestId }], applied: 1 });
+    for (let copy = 0; copy < 1_000; copy += 1) {
+      trace.onReceived(1, { t: 'prepare', ballot: FIRST, fromSlot: 2 });
+      forward('r1');
+    }
+    forward('r2');
+    expect(listLines()).toEqual([
+      '1 -> 2  prepare      ballot 1.0.1, from slot 2',
+      '2 -> 1  forward      buy 1',
+      '1 -> 2  prepare      ballot 1.0.1, from slot 2, repeated',
+      '2 -> 1  forward      buy 1, repeated',
+      '2 -> 1  forward      buy 1',
+    ]);
+  });
+
   it('keeps an election through any number of sales, and says what it has dropped', () => {
     const { trace, listLines } = playElection(batch([buy(10)]));
     const election = listLines();

@@ -25,6 +25,8 @@ export const ELECTION_EVENTS_MAX = 200;
 /** So many events after an election count as a part of it, because they show how the new leader finishes the open slots. */
 const AFTERMATH_EVENTS = 16;
 const ELECTION_MESSAGES: ReadonlySet<string> = new Set(['prepare', 'promise', 'reject', 'hand-over']);
+/** For each link, so many messages that may be sent again are remembered. */
+const REPEATABLE_MAX = 32;
 /** How many of the last slots are shown. */
 const SHOWN_SLOTS = 6;
 /** The votes are kept for this many slots: those that are shown, and those that may be in flight. */
@@ -37,6 +39,8 @@ interface MessageRecord {
   readonly message: MessageOutline;
   /** For a Commit, the slots that are news to its receiver. */
   readonly slots?: SlotRange | undefined;
+  /** Set for the second copy of a message, which also stands for all later ones. */
+  readonly isRepeat?: boolean;
 }
 
 /** What is kept of an event. It is put into words only when somebody reads it. */
@@ -70,6 +74,8 @@ interface PeerState {
   heartbeat: 'unproven' | 'answered' | 'missed';
   /** The highest commit index that an Accept or a Commit has carried over this link. */
   announced: Slot | null;
+  /** How often each of the last repeatable messages has crossed this link; see `identifyRepeatable`. */
+  readonly copies: Map<string, number>;
 }
 
 /**
@@ -140,7 +146,7 @@ export class Trace extends EventEmitter<{ change: [] }> {
   }
 
   onConnected(peer: KioskId): void {
-    this.peers.set(peer, { ping: null, heartbeat: 'unproven', announced: null });
+    this.peers.set(peer, { ping: null, heartbeat: 'unproven', announced: null, copies: new Map() });
     this.add({ kind: 'connected', peer }, false);
   }
 
@@ -210,15 +216,17 @@ export class Trace extends EventEmitter<{ change: [] }> {
   private addMessage(from: KioskId, to: KioskId, original: Message, peer: PeerState | undefined): void {
     const message = outlineMessage(original);
     if (message === null) return;
+    const copy = peer === undefined ? 1 : countCopy(peer.copies, identifyRepeatable(from, original, message));
+    if (copy > 2) return;
     let slots: SlotRange | undefined;
     if (peer !== undefined && (message.t === 'accept' || message.t === 'commit')) {
       const { commitIndex } = message;
       if (message.t === 'commit') slots = [Math.min(commitIndex, (peer.announced ?? commitIndex) + 1), commitIndex];
       peer.announced = commitIndex;
     }
-    const isElection = ELECTION_MESSAGES.has(message.t);
+    const isElection = copy === 1 && ELECTION_MESSAGES.has(message.t);
     if (isElection) this.aftermathEnd = this.seq + 1 + AFTERMATH_EVENTS;
-    this.add({ kind: 'message', from, to, message, slots }, isElection);
+    this.add({ kind: 'message', from, to, message, slots, isRepeat: copy === 2 }, isElection);
   }
 
   private observeReplica(): void {
@@ -308,6 +316,21 @@ function identify(value: Value): string {
   return value.kind === 'configuration' ? value.command.requestId : value.kind;
 }
 
+/** Identifies a message that is sent again and again until it has its effect. Returns null for other messages. */
+function identifyRepeatable(from: KioskId, original: Message, outline: MessageOutline): string | null {
+  if (original.t === 'forward') return `${from} ${original.commands.length} ${original.commands[0]?.requestId}`;
+  return ELECTION_MESSAGES.has(outline.t) ? `${from} ${outline.t} ${describeMessageOutline(outline)}` : null;
+}
+
+/** Counts a message, and returns 1 for its first copy. */
+function countCopy(copies: Map<string, number>, id: string | null): number {
+  if (id === null) return 1;
+  const count = (copies.get(id) ?? 0) + 1;
+  copies.set(id, count);
+  if (copies.size > REPEATABLE_MAX) copies.delete(copies.keys().next().value!);
+  return count;
+}
+
 function describe(record: EventRecord) {
   switch (record.kind) {
     case 'message': {
@@ -320,7 +343,7 @@ function describe(record: EventRecord) {
         ...('ballot' in message && { ballot: formatBallot(message.ballot) }),
         ...(slots && { slots }),
         ...(message.t === 'ping' && { isMissed: true as const }),
-        text: describeMessageOutline(message) + (message.t === 'ping' ? ', no answer' : ''),
+        text: describeMessageOutline(message) + (message.t === 'ping' ? ', no answer' : record.isRepeat ? ', repeated' : ''),
       };
     }
     case 'chosen': {
