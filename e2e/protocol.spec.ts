@@ -35,7 +35,7 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
 
   // A kiosk that hangs keeps its link, so only the heartbeat shows it.
   cluster.signal(2, 'SIGSTOP');
-  await expect(page.locator('.diagram-row[data-type=ping]').last()).toContainText(/From kiosk 1 to 2: ping heartbeat round \d+, no answer/);
+  await expect(page.locator('.diagram-row[data-type=ping]').last()).toContainText('From kiosk 1 to 2: ping heartbeat, no answer');
   await buy(cluster, 1);
   await cluster.kill(2);
   await cluster.start(2);

@@ -111,6 +111,8 @@ export function findSlots(message: MessageOutline): SlotRange | undefined {
 /** Describes a message as the transcripts do. */
 export function describeMessageOutline(message: MessageOutline): string {
   if (message.t === 'forward') return describeCommands(message.value);
+  // A real kiosk's rounds start at a number of 16 digits, which tells a reader nothing.
+  if (message.t === 'ping' || message.t === 'pong') return 'heartbeat';
   return describeMessage<Outlined>(message, describeCommands) + describeOmitted(message.omitted ?? 0);
 }
 

@@ -139,7 +139,7 @@ describe('the trace', () => {
     beat(4, true);
     suspected.clear();
     beat(5, true);
-    expect(listLines()).toEqual(['2 -x 1  ping         heartbeat round 2, no answer', '1 -> 2  pong         heartbeat round 4']);
+    expect(listLines()).toEqual(['2 -x 1  ping         heartbeat, no answer', '1 -> 2  pong         heartbeat']);
   });
 
   it('has one line for all the repeats of a message', () => {
