@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { type Ballot, ZERO_BALLOT } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
-import { formatTraceEvents } from '../../shared/commands/trace';
+import { ELECTION_EVENTS_MAX, formatTraceEvents, RECENT_EVENTS_MAX } from '../../shared/commands/trace';
 import type { Engine } from '../engine';
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
-import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX, Trace } from './trace';
+import { Trace } from './trace';
 
 const ballotOf = (round: number, node: number): Ballot => ({ round, priority: 0, node, incarnation: 'a' });
 const [FIRST, SECOND] = [ballotOf(1, 1), ballotOf(2, 2)];

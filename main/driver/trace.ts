@@ -1,6 +1,16 @@
 import { EventEmitter } from 'node:events';
 import { type Ballot, compareBallots, formatBallot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
-import type { ChosenEvent, LinkEvent, RoleEvent, SlotRange, TracedSlot, TraceEvent } from '../../shared/commands/trace';
+import {
+  type ChosenEvent,
+  ELECTION_EVENTS_MAX,
+  type LinkEvent,
+  type MessageType,
+  RECENT_EVENTS_MAX,
+  type RoleEvent,
+  type SlotRange,
+  type TracedSlot,
+  type TraceEvent,
+} from '../../shared/commands/trace';
 import type { Engine } from '../engine';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
@@ -18,13 +28,9 @@ import {
   outlineMessage,
 } from './outline';
 
-/** The newest events are kept, whatever they are. */
-export const RECENT_EVENTS_MAX = 400;
-/** Of the older events, those of the newest elections are kept. */
-export const ELECTION_EVENTS_MAX = 200;
 /** So many events after an election count as a part of it, because they show how the new leader finishes the open slots. */
 const AFTERMATH_EVENTS = 16;
-const ELECTION_MESSAGES: ReadonlySet<string> = new Set(['prepare', 'promise', 'reject', 'hand-over']);
+const ELECTION_MESSAGES: ReadonlySet<MessageType> = new Set<MessageType>(['prepare', 'promise', 'reject', 'hand-over']);
 /** For each link, so many messages that may be sent again are remembered. */
 const REPEATABLE_MAX = 32;
 /** How many of the last slots are shown. */

@@ -6,6 +6,7 @@ import { useTrace } from '../protocol/useTrace';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
+import { ErrorLine } from '../ui/errors';
 
 const crash = () => notify('execute', { op: 'exit' });
 
@@ -30,10 +31,12 @@ export function CrashDialog({ view, onClose }: { view: KioskView; onClose: () =>
 }
 
 function CrashDuringSale({ role }: { role: string }) {
-  const hasOpenSale = useTrace(role)?.slots.some(({ isSale, isChosen }) => isSale && !isChosen);
+  const { trace, error } = useTrace(role);
+  const hasOpenSale = trace?.slots.some(({ isSale, isChosen }) => isSale && !isChosen);
   useEffect(() => {
     if (hasOpenSale) crash();
   }, [hasOpenSale]);
+  if (error !== null) return <ErrorLine error={error} />;
   return (
     <p className="dialog-warning" role="status">
       {messages.demo.crashWaiting}

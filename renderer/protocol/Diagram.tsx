@@ -1,14 +1,14 @@
 import { Crown } from 'lucide-react';
 import { type CSSProperties, memo, type ReactNode, type Ref } from 'react';
 import type { KioskId } from '../../shared/ballot';
-import { nameTraceEvent, type TraceTopic } from '../../shared/commands/trace';
+import { nameTraceEvent, type TraceEventName, type TraceTopic } from '../../shared/commands/trace';
 import { messages } from '../messages';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { isAbout, type Row } from './rows';
 
 /** The colour of a message: phase 1, phase 2, or trouble. All others are grey. */
-const TONES: Readonly<Record<string, string>> = {
+const TONES: Readonly<Partial<Record<TraceEventName, string>>> = {
   prepare: 'election',
   promise: 'election',
   'hand-over': 'election',

@@ -10,6 +10,7 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
+import { ErrorLine } from '../ui/errors';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
 import { findLeader, findOutcome, listLanes, toRows } from './rows';
@@ -29,8 +30,12 @@ interface ProtocolScreenProps {
 
 /** The Protocol screen: the messages that this kiosk has sent and received, what they mean, and its last slots. */
 export function ProtocolScreen(props: ProtocolScreenProps) {
-  const trace = useTrace(props.view.role);
-  return <div className="protocol pane">{trace !== null && <Protocol {...props} live={trace} />}</div>;
+  const { trace, error } = useTrace(props.view.role);
+  return (
+    <div className="protocol pane">
+      {error === null ? trace !== null && <Protocol {...props} live={trace} /> : <ErrorLine error={error} />}
+    </div>
+  );
 }
 
 /** What the screen showed when it was paused, and the topic that it was opened for. */

@@ -1,11 +1,11 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { ChosenEvent, MessageEvent, TraceEvent } from '../../shared/commands/trace';
+import type { ChosenEvent, MessageEvent, MessageType, TraceEvent } from '../../shared/commands/trace';
 import { messages } from '../messages';
 import { isAbout } from './rows';
 
 /** Events that are no further apart than this belong to one story, even in slow motion. */
 const STORY_MS = 15_000;
-const PHASE_2: readonly string[] = ['accept', 'commit'];
+const PHASE_2: readonly MessageType[] = ['accept', 'commit'];
 const ROLES: readonly string[] = ['follower', 'candidate', 'leader'];
 
 /**

@@ -1,12 +1,9 @@
 import { useRef, useState } from 'react';
-import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
+import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX, type TraceEvent, type TraceResponse } from '../../shared/commands/trace';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { useEffect } from '../ui/effects';
 
-/** The page keeps as many events as the kiosk does. */
-const RECENT_EVENTS_MAX = 400;
-const ELECTION_EVENTS_MAX = 200;
 /** While events come faster than they can be drawn, the page asks for them only this often. */
 const SKIPPING_INTERVAL_MS = 500;
 
@@ -18,10 +15,12 @@ export interface LiveTrace extends TraceResponse {
 /**
  * Returns this kiosk's protocol events and keeps them up to date, or null while they load. The kiosk pushes one notice after each read, so
  * it does no work for a page that has stopped reading.
+ * `error` is set if the last read has failed.
  * @param role the kiosk's role in its view, which can change without an event
  */
-export function useTrace(role: string): LiveTrace | null {
+export function useTrace(role: string): { trace: LiveTrace | null; error: Error | null } {
   const [trace, setTrace] = useState<LiveTrace | null>(null);
+  const [error, setError] = useState<Error | null>(null);
   const version = useRoute('traceVersion').data?.version;
   const lastSeq = useRef(0);
   const isSkipping = trace?.isSkipping ?? false;
@@ -35,12 +34,12 @@ export function useTrace(role: string): LiveTrace | null {
       const response = isRushOver ? await call('trace', { after: 0 }) : news;
       lastSeq.current = Math.max(lastSeq.current, response.events.at(-1)?.seq ?? 0);
       setTrace((old) => addToTrace(isRushOver ? null : old, response));
+      setError(null);
     };
-    // A read is refused only if the clerk has lost access, and the screen then closes.
-    const timer = setTimeout(() => read().catch(() => undefined), isSkipping ? SKIPPING_INTERVAL_MS : 0);
+    const timer = setTimeout(() => read().catch(setError), isSkipping ? SKIPPING_INTERVAL_MS : 0);
     return () => clearTimeout(timer);
   }, [version, role, isSkipping && trace]);
-  return trace;
+  return { trace, error };
 }
 
 /** Adds the new events of a response to those that the page has. */
@@ -56,6 +55,7 @@ function hasGap(after: number, events: readonly TraceEvent[]): boolean {
   return (events.at(-1)?.seq ?? after) - after > events.length;
 }
 
+/** The page keeps as many events as the kiosk does. */
 function dropOldest(events: readonly TraceEvent[]): TraceEvent[] {
   const elections = events.slice(0, -RECENT_EVENTS_MAX).filter(({ isElection }) => isElection);
   return [...elections.slice(-ELECTION_EVENTS_MAX), ...events.slice(-RECENT_EVENTS_MAX)];

@@ -4,6 +4,11 @@ import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 import type { Role } from './status';
 
+/** The newest events are kept, whatever they are. */
+export const RECENT_EVENTS_MAX = 400;
+/** Of the older events, those of the newest elections are kept. */
+export const ELECTION_EVENTS_MAX = 200;
+
 const requestSchema = z.strictObject({
   op: z.literal('trace'),
   /** Asks only for the events after the one with this `seq`. */
@@ -22,13 +27,34 @@ export type SlotRange = readonly [Slot, Slot];
 /** What a row of the log leads to: its slots, or the election of a ballot such as "2.0.1". */
 export type TraceTopic = SlotRange | string;
 
+/** The types of the messages of Paxos, and `forward`, which takes a request to the leader. */
+export type MessageType =
+  | 'prepare'
+  | 'promise'
+  | 'accept'
+  | 'accepted'
+  | 'reject'
+  | 'commit'
+  | 'hand-over'
+  | 'barrier'
+  | 'barrier-ack'
+  | 'log-request'
+  | 'log-page'
+  | 'snapshot-request'
+  | 'snapshot-page'
+  | 'read'
+  | 'read-index'
+  | 'sign'
+  | 'ping'
+  | 'pong'
+  | 'forward';
+
 /** A message that this kiosk has sent or received. */
 export interface MessageEvent {
   readonly kind: 'message';
   readonly from: KioskId;
   readonly to: KioskId;
-  /** The message's type, such as `prepare`. */
-  readonly type: string;
+  readonly type: MessageType;
   readonly ballot?: string;
   /** The slots that the message is about. For a Commit, these are the slots that it is the first to announce to its receiver. */
   readonly slots?: SlotRange;
@@ -124,8 +150,10 @@ export const trace = {
   },
 } as const satisfies CommandDefinition;
 
+export type TraceEventName = MessageType | Exclude<TraceEvent['kind'], 'message'>;
+
 /** Returns the word that stands before an event's text, in `trace` and on the screen. */
-export function nameTraceEvent(event: TraceEvent): string {
+export function nameTraceEvent(event: TraceEvent): TraceEventName {
   return event.kind === 'message' ? event.type : event.kind;
 }
 
