@@ -51,6 +51,17 @@ describe('a kiosk that runs but does not answer', () => {
     expect(responses).toEqual(['buy 100 timeout', 'buy timeout', 'status unreachable', 'change timeout']);
   });
 
+  it('is given more time if it has said that it runs in slow motion', async () => {
+    const buy = connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'a' });
+    const status = connection.execute({ op: 'status' });
+    await expect.poll(() => sockets).toHaveLength(1);
+    sockets[0]!.write('{"seq":1,"slowdown":60}\n{"seq":2,"answer":{"ok":true,"op":"status"}}\n');
+    await status;
+    await vi.advanceTimersByTimeAsync(60_000);
+    sockets[0]!.write('{"seq":1,"answer":{"ok":true}}\n');
+    expect(await buy).toEqual({ ok: true });
+  });
+
   it('is not waited for when the client closes the connection', async () => {
     await expect.poll(() => sockets).toHaveLength(1);
     sockets[0]!.allowHalfOpen = true;

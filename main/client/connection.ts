@@ -21,6 +21,8 @@ interface PendingRequest {
   readonly request: Request;
   readonly resolve: (response: Response) => void;
   readonly onProgress: (progress: ProgressResponse) => void;
+  /** See `EndpointReply`. */
+  slowdown?: number;
 }
 
 /** Reports whether a kiosk of this machine runs in the data folder. */
@@ -77,7 +79,13 @@ export class Connection {
     const { seq } = this;
     const response = new Promise<Response>((resolve) => this.pending.set(seq, { request, resolve, onProgress }));
     this.socket.write(`${JSON.stringify({ seq, request })}\n`);
-    return withTimeout(response, responseTimeoutMs(request), request.op)
+    const timeoutMs = responseTimeoutMs(request);
+    return withTimeout(response, timeoutMs, request.op)
+      .catch((error: Error) => {
+        const { slowdown = 1 } = this.pending.get(seq)!;
+        if (slowdown === 1) throw error;
+        return withTimeout(response, (slowdown - 1) * timeoutMs, request.op);
+      })
       .catch(() => createFallbackResponse(request, 'the kiosk does not answer'))
       .finally(() => this.pending.delete(seq));
   }
@@ -92,6 +100,7 @@ export class Connection {
     // Invalid JSON means that the other end is not a kiosk, or that the kiosk died in the middle of the line.
     if (reply === undefined) this.socket.destroy();
     else if ('progress' in reply) this.pending.get(reply.seq)?.onProgress(reply.progress);
+    else if ('slowdown' in reply) Object.assign(this.pending.get(reply.seq) ?? {}, { slowdown: reply.slowdown });
     else {
       this.siteCurrency = reply.currency ?? NO_CURRENCY;
       this.pending.get(reply.seq)?.resolve(reply.answer);

@@ -105,6 +105,8 @@ class ClientConnection {
     const { seq, request } = parsed.value;
     this.inFlight += 1;
     this.applyBackpressure();
+    const { slowdown } = this.service;
+    if (slowdown > 1) this.reply({ seq, slowdown });
     const response = await this.service.handle(request, { kind: 'operator' }, (progress) => {
       // Progress updates are optional, so drop them if the client is reading too slowly.
       if (!this.socket.writableNeedDrain) this.reply({ seq, progress });

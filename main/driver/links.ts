@@ -18,7 +18,7 @@ import { APP_VERSION } from '../version';
 import type { Driver } from './driver';
 import { HistoryExchange } from './historyExchange';
 import { KioskReports } from './kioskReports';
-import type { SlowMotion } from './slowMotion';
+import { SLOW_MOTION_FACTOR, type SlowMotion } from './slowMotion';
 import { Trace } from './trace';
 
 /** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
@@ -149,6 +149,11 @@ export class Links {
   /** Whether the demo's slow motion is on. */
   get isSlowMotion(): boolean {
     return this.deps.slowMotion.isOn;
+  }
+
+  /** How many times slower the engine's clock may run. */
+  get slowdown(): number {
+    return this.isSlowMotion ? SLOW_MOTION_FACTOR : 1;
   }
 
   get port(): number {

@@ -168,6 +168,10 @@ export class Requests implements KioskService {
     return getVenueSettings(this.deps).currency;
   }
 
+  get slowdown(): number {
+    return this.deps.links.slowdown;
+  }
+
   /** Returns a freshly built view of this kiosk. */
   view(): KioskView {
     return this.deps.feed.view;

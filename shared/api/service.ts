@@ -232,6 +232,8 @@ export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; re
 export interface KioskService {
   /** The currency of all amounts. */
   readonly currency: string;
+  /** How many times longer the kiosk's time limits last. It is 1, except in the demo's slow motion. */
+  readonly slowdown: number;
   /**
    * Executes a request if the actor is allowed to make it. It never throws: refusals are returned as responses. For `exit` and `stop`, the
    * response is returned before the request takes effect. A clerk's state-changing request never times out, and resolves only when its

@@ -12,6 +12,7 @@ type Handler = (request: Request, onProgress: (progress: ProgressResponse) => vo
 
 export class FakeService implements KioskService {
   currency = 'USD';
+  slowdown = 1;
   readonly requests: Request[] = [];
   private readonly arrivals = new EventEmitter<{ request: [] }>();
 
