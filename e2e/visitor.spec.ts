@@ -224,7 +224,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [page, buyPage, leaderPage]);
 
   await press(page, 'Slow motion');
-  await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. Sell a ticket at kiosk 1');
+  await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. It waits for a sale: sell a ticket at kiosk 1');
   await checkThemes(page, 'slow motion');
   await demoButton(leaderPage, 'Crash').click();
   await press(leaderPage, 'Mid-sale');
@@ -281,6 +281,8 @@ test('the guide leads through the story, and the diagram has what the other kios
     windows.push(await windowOf(kiosk));
   }
   await expectTicks(5);
+  // Nothing is left over for a dialog at the next start.
+  await expect.poll(async () => (await call(thirdPage, 'actions')).actions).toEqual([]);
   await expect(guide).toContainText('That was Multi-Paxos');
   await expect(sentence).toContainText('makes kiosks 1, 2, 3, 4, 5 the members');
   await checkThemes(page, 'the guide in a half window');

@@ -173,7 +173,7 @@ describe('a single command', () => {
     );
     const textRun = await run('add_kiosk', '4', '--id', 'c');
     expect(textRun.stderr).toBe(
-      'kiosk 4: waiting for it to answer; if it is not running, start it with: npm run kiosk -- 4\nkiosk 4: catching up 80 %\nkiosk 4: voting 50 %\n',
+      'kiosk 4: waiting for it to answer; if it is not running, start it with: npm run kiosk -- 4\nkiosk 4: catching up 80 %\nkiosk 4: the members vote on the change, 50 %\n',
     );
     expect(textRun.stdout).toBe('kiosk 4: done, members 1 2 3 4, in force from slot 21 (c)\n');
     const jsonRun = await run('--json', 'add_kiosk', '4', '--id', 'c');

@@ -16,7 +16,7 @@ export function formatResponse(response: Response, currency: string): string {
   return findDefinition(response.op).formatResponse(response as never, currency);
 }
 
-const PROGRESS_LABELS = { catching_up: 'catching up', voting: 'voting' } as const;
+const PROGRESS_LABELS = { catching_up: 'catching up', voting: 'the members vote on the change,' } as const;
 
 /** Formats a step of a membership change. `startCommand` is the command that starts the kiosk in question, if it is known. */
 export function formatProgress({ kiosk, progress, percent }: ProgressResponse, startCommand?: string): string {

@@ -160,10 +160,12 @@ export function useAction(onDetach?: () => void): Action {
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));
     const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isDelayedAction(watch.id);
+    // The Kiosks screen goes on showing a new member, so that outcome need not be kept for the next start.
+    const mustBeSeen = wasDelayed && !(response.ok && 'members' in response);
     // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
     // Acknowledge in a microtask, so that React shows the end of the wait and the caller's result in a single render.
-    else queueMicrotask(() => void acknowledge(watch.id, wasDelayed ? waitForInput() : undefined));
+    else queueMicrotask(() => void acknowledge(watch.id, mustBeSeen ? waitForInput() : undefined));
     return response;
   };
   const isDelayed = (id: string) => delayedActions.some(({ command }) => command.requestId === id);

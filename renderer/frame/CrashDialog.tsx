@@ -18,6 +18,7 @@ export function CrashDialog({ view, onClose }: { view: KioskView; onClose: () =>
   return (
     <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={onClose}>
       {canWait && isWaiting ? <CrashDuringSale role={view.role} /> : <p>{demo.crashText}</p>}
+      {canWait && !isWaiting && <p>{demo.crashLaterText}</p>}
       {view.isUnplugged && <p className="dialog-warning">{demo.crashUnplugged}</p>}
       <DialogActions confirm={demo.crash.name} danger onConfirm={crash}>
         {canWait && (

@@ -2,7 +2,7 @@ import { Crown } from 'lucide-react';
 import { type CSSProperties, memo, type ReactNode, type Ref } from 'react';
 import type { KioskId } from '../../shared/ballot';
 import { nameTraceEvent, type TraceEventName, type TraceTopic } from '../../shared/commands/trace';
-import { messages } from '../messages';
+import { messages, useLanguage } from '../messages';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { isAbout, type Row } from './rows';
@@ -95,6 +95,7 @@ interface DiagramRowProps extends Omit<Row, 'receivers'> {
 
 const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
   const { event, lastSeq, skippedCount, showsTime, self, isMarked, timeZone } = props;
+  useLanguage();
   const texts = messages.protocol;
   const lanes = props.lanes.split(',').map(Number);
   const receivers = props.receivers.split(',').map(Number);

@@ -204,6 +204,7 @@ export const demo: Catalogue['demo'] = {
   crashText:
     'Das beendet den Kiosk wie ein Stromausfall, genau wie das Schließen des Fensters. Kein Verkauf geht verloren, und die anderen verkaufen weiter, solange sie die Mehrheit haben.',
   crashLater: 'Im Verkauf',
+  crashLaterText: '„Im Verkauf“ wartet mit dem Absturz, bis dieser Kiosk den nächsten Verkauf vorgeschlagen hat.',
   crashWaiting:
     'Jetzt an einem anderen Kiosk ein Ticket verkaufen. Dieser stürzt ab, sobald er sein Accept gesendet hat, noch vor dem Beschluss.',
   crashUnplugged: 'Nach dem Neustart ist dieser Kiosk wieder mit dem Netz verbunden.',

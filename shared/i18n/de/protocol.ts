@@ -87,7 +87,7 @@ export const guide: Catalogue['guide'] = {
     buy: (seller) => `An Kiosk ${seller} ein Ticket verkaufen und hier die Nachrichten verfolgen.`,
     slowMotion: 'Zuerst oben die Zeitlupe einschalten, um folgen zu können.',
     rescue: (leader, seller) =>
-      `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} ein Ticket verkaufen und hier zusehen.`,
+      `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. Er wartet auf einen Verkauf: An Kiosk ${seller} ein Ticket verkaufen.`,
     election: 'Warten, bis die Kioske einen Hauptkiosk gewählt haben.',
     again: 'Die Wahl verfolgen. Findet sie keinen offenen Verkauf, unten rechts „Neustart“ drücken und es erneut versuchen.',
     watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,

@@ -90,7 +90,7 @@ export const guide = {
     buy: (seller: number) => `Sell a ticket at kiosk ${seller}, and watch the messages here.`,
     slowMotion: 'First turn on Slow motion, above, so that you can follow it.',
     rescue: (leader: number, seller: number) =>
-      `At kiosk ${leader}, the leader, press Crash and then Mid-sale. Sell a ticket at kiosk ${seller}, and watch here.`,
+      `At kiosk ${leader}, the leader, press Crash and then Mid-sale. It waits for a sale: sell a ticket at kiosk ${seller}, and watch here.`,
     election: 'Wait until the kiosks have elected a leader.',
     again: 'Watch the election. If it finds no open sale, press Restart at the bottom right, and try again.',
     watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. Press Watch at kiosk ${kiosk}, and go on there.`,
