@@ -77,6 +77,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
     ...(options.reserves ? { keep: random.pick(RESERVE_SIZES), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
   });
+  site.onAlarm = (kiosk, blamed) => assertRule(false, 'no false alarm', `kiosk ${kiosk} blames the honest kiosk ${blamed}`);
   const requests: ClientRequest[] = [];
   const diskRestorers = new Map<number, () => void>();
   if (options.reserves) site.runUntil(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
