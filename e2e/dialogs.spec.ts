@@ -221,8 +221,8 @@ async function checkGateVerdicts(page: Page, checkLayout: (name: string) => Prom
   for (const [name, text, tone, gateEvent] of [
     ['gate-other', code, 'bad', otherEvent],
     ['gate-in', code, 'good', event],
-    ['gate-used', code, 'bad', event],
     ['gate-none', '4006381333931', 'bad', event],
+    ['gate-used', code, 'bad', event],
   ] as const) {
     await eventSelect.selectOption(gateEvent!);
     await page.getByRole('textbox').fill(text);

@@ -371,6 +371,8 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await scanWithGermanLayout(page, code);
   await expect(verdict).toContainText('Checked in');
   await expect(verdict).toHaveAttribute('data-tone', 'good');
+  await scan('4006381333931');
+  await expect(verdict).toContainText('Not a ticket for this site');
   await scan(code, ['Tab']);
   await expect(verdict).toContainText('Already used');
   await expect(page.getByRole('textbox')).toBeFocused();
@@ -382,8 +384,6 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   if (!decoded.ok) throw new Error(decoded.message);
   await scan(await encodeTicket(soloSite, { ...decoded.ticket, secret: 1 }), []);
   await expect(verdict).toContainText('This ticket is forged');
-  await scan('4006381333931');
-  await expect(verdict).toContainText('Not a ticket for this site');
   // After a touch elsewhere, the scan still goes into the field.
   await page.getByTestId('verdict').click();
   await scan(code);
@@ -404,7 +404,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(page.getByRole('textbox', { name: 'Scan a ticket' })).toBeFocused();
   await scan(code);
   await expect(verdict).toContainText('Wrong event');
-  await page.getByLabel('Entry for').selectOption('Today’s events');
+  await page.getByLabel('Entry for').selectOption('What is on now');
   await scan(code);
   await expect(verdict).toContainText('Already used');
   await expect(page.getByTestId('gate-events')).toContainText('1 inside');

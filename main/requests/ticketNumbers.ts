@@ -40,8 +40,9 @@ export async function findByNumber(
       readCode: () => ({ ok: false, why: localized('code_unreadable') }),
     },
   );
+  const { schedule } = tickets.inventory;
   const isWanted = (id: string) =>
-    event === undefined ? sale !== undefined || gateAcceptsEvent(gate, tickets.inventory.get(id)!.spec, at) : id === event;
+    event === undefined ? sale !== undefined || gateAcceptsEvent(gate, tickets.inventory.get(id)!.spec, schedule, at) : id === event;
   return sales.flatMap(({ sale: id, unreported, items }) =>
     items
       .filter((item) => isWanted(item.event))

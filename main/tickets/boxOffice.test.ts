@@ -8,8 +8,10 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { DayRange } from '../../shared/domain/day';
 import type { GateScope } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
+import type { Scan } from './commands/admit';
 import { applyOne, batch, bootstrap, bootstrapSite, buy, event, PIN } from './fixtures';
 import { Tickets } from './index';
+import { Ledger } from './ledger';
 
 const openOffice = () => bootstrapSite(event('match', 10), event('gala', 3));
 
@@ -332,6 +334,30 @@ describe('the gate', () => {
     expect(applyOne(laterState, lateScan)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'match' });
     expect(laterState.events()[0]!.inside).toBeUndefined();
     expect(applyOne(tickets, scan('2026-11-29T00:30:00-08:00'))).toMatchObject(isLetIn ? { ok: true } : { reason: 'wrong_event' });
+  });
+
+  it('keeps the evening’s ticket valid while the noon game is on, online and offline', () => {
+    const tickets = openOffice();
+    changeMatch(tickets, { starts: '2026-11-28T19:00:00-08:00' });
+    sell(tickets, '1 match');
+    applyOne(tickets, { op: 'event', action: { kind: 'change', event: 'gala', starts: '2026-11-28T12:00:00-08:00' } });
+    const scan = (time: string, gate: GateScope = day('2026-11-28')) => ({
+      ...admit('3.1', 'match', 1),
+      at: Date.parse(`2026-11-28T${time}:00-08:00`),
+      clerk: 'dora',
+      gate,
+    });
+    const offlineGate = new Ledger(() => tickets, []);
+    for (const decide of [
+      (command: Scan) => offlineGate.checkScan(command),
+      (command: Scan) => applyOne(restore(tickets), { op: 'admit', ...command }),
+    ]) {
+      expect(decide(scan('12:00'))).toMatchObject({ reason: 'wrong_event', event: 'match' });
+      expect(decide(scan('12:00', 'match'))).toMatchObject({ ok: true });
+      expect(decide(scan('18:00'))).toMatchObject({ ok: true });
+    }
+    applyOne(tickets, { op: 'event', action: { kind: 'cancel', event: 'gala' } });
+    expect(applyOne(tickets, scan('12:00'))).toMatchObject({ ok: true });
   });
 
   it('lets people leave and come back while the event allows it', () => {

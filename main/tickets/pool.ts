@@ -547,6 +547,11 @@ export class Inventory {
     return [...this.byId.keys()];
   }
 
+  /** The events that are not cancelled. */
+  get schedule(): readonly EventTimes[] {
+    return this.pools.filter(({ isCancelled }) => !isCancelled).map(({ spec }) => spec);
+  }
+
   /**
    * Returns the pool to use when a buy names no event. This is the soonest event that is on sale and not sold out. Failing that, it is the
    * soonest event on sale, or else the soonest of all events.

@@ -1,19 +1,29 @@
 import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
-import { isOnDay } from '../../shared/domain/eventTimes';
+import { gateAcceptsEvent, isOnDay, sortByDate } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
 import { messages } from '../messages';
 import { formatEventStart, formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 
-const DAY_CHECK_INTERVAL_MS = 60_000;
+const CLOCK_INTERVAL_MS = 10_000;
 
-/** Returns the events that this gate admits guests to. `gateEventId` is the id of a single event, or null for all of today's events. */
-export function useGateEvents({ events, site }: KioskView, gateEventId: string | null): readonly EventState[] {
-  const now = useNow(DAY_CHECK_INTERVAL_MS);
+interface GateSchedule {
+  /** The events that this gate admits guests to. */
+  readonly events: readonly EventState[];
+  /** Today's other events, if the gate follows the clock. The clerk may admit their tickets one by one. */
+  readonly waiting: readonly EventState[];
+}
+
+/** `gateEventId` is the id of the event that the clerk has chosen, or null for the events that are on. */
+export function useGateEvents({ events, site }: KioskView, gateEventId: string | null): GateSchedule {
+  const now = useNow(CLOCK_INTERVAL_MS);
+  if (gateEventId !== null) return { events: events.filter(({ id }) => id === gateEventId), waiting: [] };
   const today = getDayRange(now, site.timeZone, 0);
-  return events.filter((event) => (gateEventId === null ? isOnDay(event, today, now) : event.id === gateEventId));
+  const schedule = events.filter((event) => !event.cancelled && isOnDay(event, today, now));
+  const accepted = schedule.filter((event) => gateAcceptsEvent(today, event, schedule, now));
+  return { events: sortByDate(accepted, now), waiting: schedule.filter((event) => !accepted.includes(event)) };
 }
 
 /** Lists the gate's events, each with the number of guests who are inside. */

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { Hash, ScanLine, TriangleAlert, Undo2, Users, X } from 'lucide-react';
+import { DoorOpen, Hash, ScanLine, TriangleAlert, Undo2, Users, X } from 'lucide-react';
 import { type SyntheticEvent, useRef, useState } from 'react';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
@@ -13,7 +13,6 @@ import { ALL, listEventOptions, Picker } from '../features/filters';
 import { isGateConflict } from '../features/offline';
 import { findName } from '../features/orderText';
 import { playSound } from '../features/sound';
-import { toast } from '../features/Toast';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
 import { useScan, useScannerField } from '../input/useScan';
@@ -21,7 +20,6 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
-import { inputError } from '../ui/errors';
 import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
@@ -33,6 +31,8 @@ const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 const HISTORY_LENGTH = 12;
 /** How long a result is shown. A result that needs the clerk's attention, such as a refusal or an ID check, stays longer. */
 const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
+/** A scanner may read a code twice. If the same code follows a check-in or check-out within this time, it is not sent again. */
+const REPEAT_WINDOW_MS = 3_000;
 
 interface Scan {
   readonly key: number;
@@ -41,6 +41,8 @@ interface Scan {
   /** False for a check-out or an undo. */
   readonly isEntry: boolean;
   readonly response: Response;
+  /** Set if the scanner has read the code again. */
+  readonly isRepeat?: true;
 }
 
 /** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
@@ -54,10 +56,12 @@ export function GateScreen({ view }: { view: KioskView }) {
   /** The key of the last scan whose result has been cleared. */
   const [clearedKey, setClearedKey] = useState(0);
   const [settings, setSettings] = useSettings();
-  const events = useGateEvents(view, settings.gate);
+  const { events, waiting } = useGateEvents(view, settings.gate);
   const action = useAction();
   const field = useRef<HTMLInputElement>(null);
   const scanSequence = useRef({ started: 0, shown: 0 });
+  /** The last scan, if it checked a guest in or out, and when it did so by `performance.now()`. */
+  const lastPassage = useRef<{ readonly code: string | undefined; readonly action: string; readonly at: number } | null>(null);
   useScannerField(field);
 
   const unreportedCount = view.reserve?.scans ?? 0;
@@ -93,19 +97,36 @@ export function GateScreen({ view }: { view: KioskView }) {
     const sequence = scanSequence.current;
     sequence.started += 1;
     const key = sequence.started;
+    lastPassage.current = null;
     resetInput(null);
     const response = await outcome;
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
+    if (key === sequence.shown && response.ok && response.op === 'admit')
+      lastPassage.current = { code: ticket.code, action: response.action, at: performance.now() };
     const tone = getVerdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
     setScans((old) =>
       [{ key, at: getSiteTime(), ticket, isEntry, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH),
     );
   };
-  const scan = (ticket: TicketInput, scanMode = mode) => {
+  const isRepeat = ({ code }: TicketInput) => {
+    const last = lastPassage.current;
+    return code !== undefined && last?.code === code && last.action === mode && performance.now() - last.at < REPEAT_WINDOW_MS;
+  };
+  /** Shows the last result again. It plays no sound, which could be taken for a second guest's. */
+  const showRepeat = () => {
+    const sequence = scanSequence.current;
+    resetInput(null);
+    sequence.started += 1;
+    const key = sequence.started;
+    sequence.shown = key;
+    setScans((old) => old.map((last, index) => (index === 0 ? { ...last, key, isRepeat: true } : last)));
+  };
+  const scan = (ticket: TicketInput, scanMode = mode, scope = gateField) => {
+    if (isRepeat(ticket)) return showRepeat();
     if (scanMode === 'verify') action.detach();
-    const fields = { ...ticket, ...gateField };
+    const fields = { ...ticket, ...scope };
     const outcome = scanMode === 'verify' ? send({ op: scanMode, ...fields }) : action.run({ op: 'admit', action: scanMode, ...fields });
     void showOutcome(ticket, scanMode !== 'out', outcome);
   };
@@ -120,10 +141,6 @@ export function GateScreen({ view }: { view: KioskView }) {
       setReading(isNowReading);
       if (isNowReading) resetInput(null);
     },
-    onScanIgnored() {
-      playSound(SOUNDS.warn);
-      toast(inputError(() => messages.gate.dialogOpen));
-    },
   });
   /** Undoes a scan. A check-out is undone by checking in again. */
   const undo = ({ ticket, response }: Scan) => {
@@ -136,6 +153,8 @@ export function GateScreen({ view }: { view: KioskView }) {
     void showOutcome(ticket, false, runAsClerkOrManager());
   };
   const [idleTitle, idleText] = describeIdleState(isReading, action.busy);
+  const refusedEvent = lastScan?.response.ok === false ? lastScan.response.event : undefined;
+  const waitingEvent = mode === 'in' ? waiting.find(({ id }) => id === refusedEvent) : undefined;
   const lastManualSale = lastScan?.ticket.ticket?.sale;
 
   return (
@@ -186,7 +205,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             />
             <Picker
               label={messages.gate.events}
-              all={messages.gate.today}
+              all={messages.gate.current}
               value={settings.gate ?? ALL}
               options={listEventOptions(view.events)}
               onChange={(event) => setSettings({ gate: event === ALL ? null : event })}
@@ -206,6 +225,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                 view={view}
                 hasEvents={events.length > 0}
                 isEntry={result.isEntry}
+                isRepeat={result.isRepeat}
                 category={category}
               />
             ) : (
@@ -216,7 +236,18 @@ export function GateScreen({ view }: { view: KioskView }) {
           </section>
           <ScrollRegion className="gate-earlier scroll" aria-label={messages.gate.recentScans}>
             <div className="gate-actions">
-              <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
+              {lastScan !== undefined && waitingEvent !== undefined ? (
+                <Button
+                  icon={DoorOpen}
+                  className="gate-undo gate-override"
+                  disabled={action.busy}
+                  onClick={ignoreDoubleTap(() => scan(lastScan.ticket, 'in', { gate: waitingEvent.id }))}
+                >
+                  {messages.gate.admitAnyway}
+                </Button>
+              ) : (
+                <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
+              )}
               {lastManualSale !== undefined && (
                 <Button icon={Users} onClick={ignoreDoubleTap(() => resetInput(lastManualSale))}>
                   {messages.gate.restOfSale(lastManualSale)}

@@ -26,7 +26,7 @@ interface ManualEntryProps {
   readonly text: string;
   readonly onTextChange: (text: string) => void;
   readonly mode: GateMode;
-  /** The id of the gate's event, or null for all of today's events. */
+  /** The id of the gate's event, or null for the events that are on. */
   readonly gateEventId: string | null;
   readonly view: KioskView;
   readonly onChoose: (ticket: TicketInput, mode: GateMode) => void;

@@ -83,23 +83,26 @@ export function isUndoable(response: Response): boolean {
 interface ResponseVerdictProps {
   readonly response: Response;
   readonly view: KioskView;
-  /** False if the gate is set to today's events and there are none. The gate then refuses every ticket. */
+  /** False if the gate follows the clock and there is no event today. The gate then refuses every ticket. */
   readonly hasEvents: boolean;
   /** False if the clerk was checking a guest out or undoing a scan. */
   readonly isEntry: boolean;
+  /** True if the scanner has read the code again, right after this response. */
+  readonly isRepeat?: boolean | undefined;
   /** The name of the ticket's category, if it is known. */
   readonly category?: string | undefined;
 }
 
 /** Shows the result of a scan. From top to bottom: the verdict, an instruction for the clerk, the ticket number, and the details. */
-export function ResponseVerdict({ response, view, hasEvents, isEntry, category }: ResponseVerdictProps) {
-  const title = formatVerdictTitle(response);
+export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, category }: ResponseVerdictProps) {
+  const title = isRepeat ? messages.gate.repeated[isEntry ? 'in' : 'out'] : formatVerdictTitle(response);
   const idPrompt = findIdPrompt(response);
   const ticket = findTicket(response);
   const isDenied = isEntry && !response.ok && findRefusalTitle(response.reason) !== null;
   return (
     <Verdict tone={getVerdictTone(response)} title={idPrompt ?? title} needsId={idPrompt !== null}>
       {isDenied && <p className="verdict-order">{messages.gate.doNotAdmit}</p>}
+      {isRepeat && isEntry && <p className="verdict-ticket">{messages.gate.oneGuest}</p>}
       {ticket !== undefined && (
         <p className="verdict-ticket">
           {messages.result.numbers(String(ticket.number))}

@@ -10,12 +10,11 @@ interface ScanOptions {
   readonly numbersOnly?: boolean;
   /** Called when a scan has been recognised, and again when it is over. */
   readonly onScanningChange?: (isReading: boolean) => void;
-  /** Called in place of `onCode` while a dialog is open. */
-  readonly onScanIgnored?: () => void;
 }
 
 let screen: (ScanOptions & { readonly onCode: (code: string) => void }) | null = null;
 let dialogHandler: ((code: string) => void) | null = null;
+let ignoredHandler: ((isBlockedByDialog: boolean) => void) | null = null;
 
 /**
  * Calls `onCode` with the text of each scan, regardless of which element has the focus. The text may be any barcode, not only a ticket
@@ -36,6 +35,16 @@ export function useDialogScan(onCode: (code: string) => void): void {
     dialogHandler = onCode;
     return () => {
       dialogHandler = null;
+    };
+  });
+}
+
+/** Calls `onIgnored` for each scan that neither the screen nor a dialog takes, so that the clerk can be told. */
+export function useIgnoredScan(onIgnored: (isBlockedByDialog: boolean) => void): void {
+  useEffect(() => {
+    ignoredHandler = onIgnored;
+    return () => {
+      ignoredHandler = null;
     };
   });
 }
@@ -98,10 +107,12 @@ function getExpectedInput(element: Element | null): ExpectedInput {
 
 async function dispatchScan({ usLayout, localLayout }: ScannedText): Promise<void> {
   const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
-  if (findHandler() === null) return screen?.onScanIgnored?.();
+  if (findHandler() === null) return ignoredHandler?.(screen !== null);
   // If the two keyboard layouts yield different codes, check the signature to find out which one is right.
   const verification = usLayout === localLayout ? null : await send({ op: 'verify', code: localLayout });
-  findHandler()?.(verification === null || (!verification.ok && verification.reason === 'bad_code') ? usLayout : localLayout);
+  const handler = findHandler();
+  if (handler === null) return ignoredHandler?.(screen !== null);
+  handler(verification === null || (!verification.ok && verification.reason === 'bad_code') ? usLayout : localLayout);
 }
 
 /** Returns the value of a field, or null if the element is not a field. */

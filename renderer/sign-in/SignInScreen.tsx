@@ -1,10 +1,12 @@
-import { CircleAlert, Lock } from 'lucide-react';
+import { CircleAlert, CircleX, Lock } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { SignInResult } from '../../shared/api/session';
 import { DEMO_CLERK, SECOND_MS } from '../../shared/constants';
 import { useCall } from '../api/queries';
+import { playSound } from '../features/sound';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
+import { useIgnoredScan } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
@@ -24,6 +26,11 @@ export function SignInScreen({ view }: { view: KioskView }) {
   const [pin, setPin] = useState('');
   const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
   const clerk = activeClerks.find(({ id }) => id === selectedId) ?? null;
+  const [hasMissedScan, setMissedScan] = useState(false);
+  useIgnoredScan(() => {
+    playSound('wrongTicket');
+    setMissedScan(true);
+  });
 
   const select = (id: string) => {
     setSelectedId(id);
@@ -44,6 +51,14 @@ export function SignInScreen({ view }: { view: KioskView }) {
           {lockedClerk === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(lockedClerk.name)}
           {session.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
         </p>
+        {hasMissedScan && (
+          <div className="sign-in-missed flex-row" role="alert">
+            <CircleX aria-hidden="true" />
+            <p>
+              <strong>{messages.gate.notChecked}</strong> {messages.gate.signedOut}
+            </p>
+          </div>
+        )}
         <div className="sign-in-list scroll">
           {activeClerks.map(({ id, name }) => (
             <button key={id} type="button" className="clerk-button flex-row" aria-pressed={id === selectedId} onClick={() => select(id)}>

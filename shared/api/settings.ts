@@ -16,7 +16,7 @@ export const settingsSchema = z.strictObject({
   printsAtOnce: z.boolean(),
   /** If true, a sound signals the success or failure of a sale or a scan. */
   sound: z.boolean(),
-  /** The event whose tickets this kiosk accepts at the gate, or null to accept tickets for all of today's events. */
+  /** The event whose tickets this kiosk accepts at the gate, or null to accept tickets for the events that are on. */
   gate: nameIdSchema.nullable(),
 });
 export type Settings = z.infer<typeof settingsSchema>;

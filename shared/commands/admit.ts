@@ -48,7 +48,7 @@ const requestSchema = z
     /** The default is `in`. */
     action: actionSchema.optional(),
     manager: managerFlagSchema,
-    /** The id of the only event whose tickets this gate accepts. By default, the gate accepts tickets for all of today's events. */
+    /** The id of the only event whose tickets this gate accepts. By default, the gate accepts tickets for the events that are on. */
     gate: nameIdSchema.optional(),
     ...requestFields,
   })
@@ -113,7 +113,7 @@ export const admit = {
   help: [
     {
       usage: 'admit <code> [--event ID] [--id ID] [--timeout MS]',
-      description: 'let somebody in, once; only for this event, or those of today',
+      description: 'let somebody in, once; only for this event, or those that are on',
     },
     {
       usage: 'admit [--ticket [EVENT/]N] [--sale SALE] [--replacement N]',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type EventTimes, getEventPhase, getSalesEndTime, isOnDay, isOver, sortByDate } from './eventTimes';
+import { type EventTimes, gateAcceptsEvent, getEventPhase, getSalesEndTime, isOnDay, isOver, sortByDate } from './eventTimes';
 
 const starts = '2026-12-18T19:00:00-08:00';
 const decemberTime = (time: string) => Date.parse(`2026-12-${time}-08:00`);
@@ -47,11 +47,53 @@ describe('a gate that lets in the events of a day', () => {
     ['an event of this day', { starts }, '18', '18T12:00:00', true],
     ['an event of the next day', { starts }, '17', '17T23:59:00', false],
     ['one that began the evening before', { starts: '2026-12-17T23:00:00-08:00' }, '18', '18T01:00:00', true],
+    ['one that may run past midnight', { starts: '2026-12-17T21:00:00-08:00' }, '18', '18T00:30:00', true],
     ['one that is over since the night', { starts: '2026-12-17T19:00:00-08:00' }, '18', '18T01:00:00', false],
     ['one that begins at midnight, once its doors may open', midnightEvent, '18', '18T23:20:00', true],
     ['a pass without an end', {}, '18', '18T12:00:00', true],
     ['a pass that has ended', { ends: '2026-11-30T22:00:00-08:00' }, '18', '18T12:00:00', false],
   ])('knows %s', (_, event, date, now, expected) => {
     expect(isOnDay(event, decemberDay(date), decemberTime(now))).toBe(expected);
+  });
+
+  const doubleheader = [
+    { id: 'noon', starts: '2026-12-18T12:00:00-08:00' },
+    { id: 'evening', starts },
+    { id: 'tomorrow', starts: '2026-12-19T12:00:00-08:00' },
+  ];
+  const listAccepted = (events: readonly (EventTimes & { id: string })[], time: string) =>
+    events
+      .filter((event) => gateAcceptsEvent(decemberDay('18'), event, events, decemberTime(`18T${time}:00`)))
+      .map(({ id }) => id)
+      .join(' ');
+
+  it.each([
+    ['08:00', 'noon'],
+    ['12:00', 'noon'],
+    ['14:59', 'noon'],
+    ['15:00', 'noon evening'],
+    ['17:59', 'noon evening'],
+    ['18:01', 'evening'],
+    ['21:59', 'evening'],
+  ])('admits at %s of a doubleheader for: %s', (time, expected) => {
+    expect(listAccepted(doubleheader, time)).toBe(expected);
+  });
+
+  it.each([
+    ['16:59', 'first'],
+    ['17:00', 'first second'],
+    ['19:59', 'first second'],
+    ['20:00', 'second'],
+  ])('allows for early guests and a long game, at %s of two games in a row: %s', (time, expected) => {
+    const games = [
+      { id: 'first', starts: '2026-12-18T16:00:00-08:00' },
+      { id: 'second', starts },
+    ];
+    expect(listAccepted(games, time)).toBe(expected);
+  });
+
+  it.each(['00:00', '12:00', '23:59'])('admits at %s for the only game with a time, and for those without one', (time) => {
+    const events = [{ id: 'game', starts }, { id: 'tba', starts: '2026-12-18T00:00:00-08:00', allDay: true as const }, { id: 'parking' }];
+    expect(listAccepted(events, time)).toBe('game tba parking');
   });
 });

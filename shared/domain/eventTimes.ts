@@ -7,6 +7,10 @@ const DEFAULT_DURATION_MS = 3 * HOUR_MS;
 /** The duration of an all-day event. It is 25 hours, so that it also covers the day on which the clocks go back. */
 const ALL_DAY_MS = 25 * HOUR_MS;
 const DOORS_OPEN_BEFORE_MS = HOUR_MS;
+/** How long before its start a gate admits for an event, even if another event comes first. */
+const EARLY_ENTRY_MS = 2 * HOUR_MS;
+/** How long after its scheduled end a gate still admits for an event, because it may have started late or run long. */
+const OVERRUN_MS = HOUR_MS;
 
 /** When an event takes place and when its sales end. All times are ISO 8601 with offset. */
 export interface EventTimes {
@@ -64,22 +68,45 @@ export function sortByDate<E extends EventTimes>(events: readonly E[], now: numb
   return [...events].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? parseStart(b) - parseStart(a) : parseStart(a) - parseStart(b)));
 }
 
-/** Which tickets a gate accepts: those for one event (given by its id), or those for any event on a given day. */
+/** Which tickets a gate accepts: those for one event (given by its id), or those for whatever is on during a given day. */
 export type GateScope = string | DayRange;
 
-/** Reports whether a gate accepts tickets for an event. `now` is in ms since 1970. */
-export function gateAcceptsEvent(gate: GateScope, event: EventTimes & { readonly id: string }, now: number): boolean {
-  return typeof gate === 'string' ? gate === event.id : isOnDay(event, gate, now);
+/**
+ * Reports whether a gate accepts tickets for an event. A gate that was not set to one event accepts those of the day, except while it is
+ * another event's turn. `now` is in ms since 1970.
+ * @param schedule all events that are not cancelled
+ */
+export function gateAcceptsEvent(
+  gate: GateScope,
+  event: EventTimes & { readonly id: string },
+  schedule: readonly EventTimes[],
+  now: number,
+): boolean {
+  if (typeof gate === 'string') return gate === event.id;
+  return isOnDay(event, gate, now) && !isOtherEventsTurn(event, schedule, now);
+}
+
+/**
+ * Reports whether an event is hours away while another comes first, or is long over while another is on. An event without a start time
+ * neither waits for its turn nor makes others wait.
+ */
+function isOtherEventsTurn(event: EventTimes, schedule: readonly EventTimes[], now: number): boolean {
+  const getStart = ({ starts, allDay }: EventTimes) => (starts === undefined || allDay ? null : Date.parse(starts));
+  const isAnyStartingBefore = (time: number) => schedule.some((other) => (getStart(other) ?? time) < time && !isOver(other, now));
+  const start = getStart(event);
+  if (start === null) return false;
+  if (now < start - EARLY_ENTRY_MS) return isAnyStartingBefore(start);
+  return isOver(event, now - OVERRUN_MS) && isAnyStartingBefore(now + DOORS_OPEN_BEFORE_MS);
 }
 
 /**
  * Reports whether an event takes place on the given day. `now` is in ms since 1970. These events count too:
  * - an event on the next day whose doors open before midnight
- * - an event that began on an earlier day and is still running
+ * - an event that began on an earlier day and may still be running
  * - an event without a start time, until it ends
  */
 export function isOnDay(event: EventTimes, { from, to }: DayRange, now: number): boolean {
   const doorsOpenAt = getDoorsOpenTime(event);
   if (doorsOpenAt === null) return !isOver(event, now);
-  return doorsOpenAt < to && (Date.parse(event.starts!) >= from || !isOver(event, now));
+  return doorsOpenAt < to && (Date.parse(event.starts!) >= from || !isOver(event, now - OVERRUN_MS));
 }

@@ -249,7 +249,8 @@ function checkMayEnter(state: State, ticket: FoundTicket<AdmissionState>, { even
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, isCancelled } = pool;
   if (isCancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
-  if (!gateAcceptsEvent(gate, spec, at)) return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
+  if (!gateAcceptsEvent(gate, spec, state.inventory.schedule, at))
+    return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
   if (lastAdmission?.presence === 'out' && spec.reentry === true) return null;
   const firstAdmission = (lastAdmission ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
   if (firstAdmission === undefined) return null;

@@ -99,7 +99,7 @@ export const gate: Catalogue['gate'] = {
   mode: 'Scanmodus',
   modes: { in: 'Einlass', out: 'Auslass', verify: 'Nur prüfen' },
   events: 'Einlass für',
-  today: 'Heutige Veranstaltungen',
+  current: 'Was gerade läuft',
   none: 'Heute ist keine Veranstaltung. Bitte eine wählen.',
   guestsInside: 'Anwesende Gäste',
   last: 'Letzter Scan',
@@ -109,6 +109,9 @@ export const gate: Catalogue['gate'] = {
   reading: 'Wird gelesen …',
   readingText: 'Der Scanner sendet den Code.',
   dialogOpen: 'Dieser Scan wurde nicht geprüft. Den Dialog schließen und das Ticket erneut scannen.',
+  otherScreen: 'Dieser Scan wurde nicht geprüft. Um den Gast einzulassen, das Ticket unter Einlass scannen.',
+  notChecked: 'Ticket nicht geprüft',
+  signedOut: 'Die PIN eingeben und das Ticket erneut scannen.',
   byNumber: 'Per Nummer',
   restOfSale: (sale) => `Rest von Verkauf ${sale}`,
   manual: {
@@ -127,6 +130,9 @@ export const gate: Catalogue['gate'] = {
   recentScans: 'Bisherige Scans',
   noScans: 'Noch keine Scans.',
   done: { in: 'Eingelassen', out: 'Auslass erfasst', undo: 'Zurückgenommen' },
+  repeated: { in: 'Gerade hier eingelassen', out: 'Auslass gerade erfasst' },
+  oneGuest: 'Nur ein Gast',
+  admitAnyway: 'Trotzdem einlassen',
   undo: 'Scan zurücknehmen',
   undoEarlier: (number) => `Einlass von Nr.\u00a0${number} zurücknehmen`,
   undoEarlierText: (at, kiosk, clerk) =>

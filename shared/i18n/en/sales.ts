@@ -99,7 +99,7 @@ export const gate = {
   mode: 'Scan mode',
   modes: { in: 'Check in', out: 'Check out', verify: 'Verify only' },
   events: 'Entry for',
-  today: 'Today’s events',
+  current: 'What is on now',
   none: 'No event today. Choose one.',
   guestsInside: 'Guests inside',
   last: 'Last scan',
@@ -109,6 +109,9 @@ export const gate = {
   reading: 'Reading …',
   readingText: 'The scanner is sending the code.',
   dialogOpen: 'This scan was not checked. Close the dialog, and scan the ticket again.',
+  otherScreen: 'This scan was not checked. To let the guest in, scan the ticket under Gate.',
+  notChecked: 'Ticket not checked',
+  signedOut: 'Enter your PIN, and scan the ticket again.',
   byNumber: 'By number',
   restOfSale: (sale: string) => `Rest of sale ${sale}`,
   manual: {
@@ -126,6 +129,9 @@ export const gate = {
   recentScans: 'Recent scans',
   noScans: 'No scans yet.',
   done: { in: 'Checked in', out: 'Checked out', undo: 'Undone' },
+  repeated: { in: 'Just checked in here', out: 'Just checked out here' },
+  oneGuest: 'One guest only',
+  admitAnyway: 'Check in anyway',
   undo: 'Undo scan',
   undoEarlier: (number: number) => `Undo check-in of No.\u00a0${number}`,
   undoEarlierText: (at: string, kiosk: number, clerk: string) =>

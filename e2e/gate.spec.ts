@@ -1,0 +1,86 @@
+import type { ElectronApplication, Page } from '@playwright/test';
+import type { BuyResponse } from '../shared/commands/buy';
+import { HOUR_MS } from '../shared/constants';
+import { expect, test } from './harness/cluster';
+import { call, execute, executeOk } from './helpers/api';
+import { enterPin, goToScreen, lockScreen, openKioskWithShift, press, resize, scanBarcode } from './helpers/clerk';
+import { auditScreen } from './helpers/looks';
+import { middayArgs } from './helpers/timeZone';
+
+test.use({ site: ['--event', 'match=5:1200', ...middayArgs()] });
+
+const WOMEN = "Women's Soccer vs. California State University, Fullerton";
+const MEN = "Men's Soccer vs. California State University, Fullerton";
+const CATEGORIES = ['Adult', 'UCSB Student', 'Youth (12 and under)', 'Senior / Military', 'Faculty and Staff'].map((name, index) => ({
+  id: `price-${index}`,
+  name,
+  price: 1_500 - 200 * index,
+}));
+
+const inHours = (hours: number) => new Date((Math.floor(Date.now() / HOUR_MS) + hours) * HOUR_MS).toISOString();
+
+/** Creates a game and sells two tickets. Returns their codes. */
+async function sellGame(page: Page, id: string, name: string, times: { starts: string; salesEnd?: string }) {
+  await executeOk(page, { op: 'event', action: { kind: 'create', event: { id, name, capacity: 800, categories: CATEGORIES, ...times } } });
+  const { sale } = (await execute(page, { op: 'buy', items: [{ event: id, n: 2 }], payment: { kind: 'card' } })) as BuyResponse;
+  return (await call(page, 'tickets', sale)).map(({ code }) => code) as [string, string];
+}
+
+async function auditSizes(app: ElectronApplication, page: Page, name: string): Promise<void> {
+  for (const [width, height] of [
+    [1366, 768],
+    [1024, 600],
+  ] as const) {
+    await resize(app, page, width, height);
+    await auditScreen(page, `${name}-${width}`);
+  }
+}
+
+test('at a doubleheader the gate admits for the game that is on, and no scan goes unanswered', async ({ soloSite }) => {
+  const { app, page } = await openKioskWithShift(soloSite);
+  const noon = await sellGame(page, 'women', WOMEN, { starts: inHours(0) });
+  const evening = await sellGame(page, 'men', MEN, { starts: inHours(7) });
+  const verdict = page.getByTestId('verdict');
+  await scanBarcode(page, noon[0]);
+  await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
+
+  await goToScreen(page, 'Gate');
+  await expect(page.getByTestId('gate-events')).toContainText(WOMEN);
+  await expect(page.getByTestId('gate-events')).not.toContainText(MEN);
+  await scanBarcode(page, evening[0]);
+  await expect(verdict).toContainText('Wrong event');
+  await auditSizes(app, page, 'too-early');
+  await press(page, 'Check in anyway');
+  await expect(verdict).toContainText('Checked in');
+  await scanBarcode(page, evening[1]);
+  await expect(verdict).toContainText('Wrong event');
+
+  // The page's clock stands still, so that a slow machine can't make the second reading late.
+  await page.evaluate(() => {
+    const now = performance.now();
+    performance.now = () => now;
+  });
+  await scanBarcode(page, noon[0]);
+  await expect(verdict).toContainText('Checked in');
+  await scanBarcode(page, noon[0]);
+  await expect(verdict).toContainText('Just checked in here');
+  await auditScreen(page, 'read-twice');
+  await page.evaluate(() => {
+    const later = performance.now() + 3_000;
+    performance.now = () => later;
+  });
+  await scanBarcode(page, noon[0]);
+  await expect(verdict).toContainText('Already used');
+  await page.reload();
+
+  await lockScreen(page, 'Maria');
+  await expect(page.getByLabel('PIN for Maria')).toBeVisible();
+  await scanBarcode(page, evening[1]);
+  await expect(page.getByRole('alert')).toContainText('Ticket not checked');
+  await auditSizes(app, page, 'locked');
+  await enterPin(page, 'Maria', '4711');
+  await goToScreen(page, 'Gate');
+  await page.getByLabel('Entry for').selectOption('men');
+  await scanBarcode(page, evening[1]);
+  await expect(verdict).toContainText('Checked in');
+});
