@@ -27,6 +27,11 @@ it('understands feeds that name the visitor first', () => {
   );
 });
 
+it('understands "Home - Away", but not a dash before a subtitle', () => {
+  expect(listVenues('', 'Us - A', 'B - Us', 'Us – C - Senior Night', 'D - Us')).toBe('home away home away');
+  expect(listVenues('', 'Choir - Bach|Reno', 'Choir - Verdi|Reno', 'Choir - Orff|Elko')).toBe('home home elsewhere');
+});
+
 it.each([
   ['UC Santa Barbara ', ["UC Santa Barbara Men's Soccer vs Cal Poly", "UC Santa Barbara Men's Soccer vs UCLA", 'Parking']],
   ['University of Akron ', ['University of Akron Football vs Kent State', 'University of Akron Women’s Water Polo vs Toledo']],

@@ -38,6 +38,19 @@ function splitTeams(name: string): { readonly first: string; readonly second: st
 }
 
 /**
+ * Rewrites "Home - Away" as "Away at Home". A dash is read in this way only if one team is in most names, and appears on both sides.
+ * Otherwise it may just set off a subtitle.
+ */
+function rewriteDashes(names: readonly string[]): readonly string[] {
+  const pairs = names.map((name) => (splitTeams(name) === null ? name.split(/\s[-–—]\s/).slice(0, 2) : []));
+  const games = pairs.filter((pair) => pair.length === 2);
+  const ownTeam = findMostFrequent(games.flat());
+  const sides = games.map((pair) => pair.indexOf(ownTeam ?? '')).filter((side) => side !== -1);
+  if (new Set(sides).size < 2 || sides.length <= Math.max(2, names.length / 2)) return names;
+  return pairs.map(([home, away], index) => (away === undefined ? names[index]! : `${away} at ${home}`));
+}
+
+/**
  * Guesses the venue and the opponent of each game.
  * - "A at B" is an away game, unless B is the site's own team or `sitePlace`.
  * - "A vs B" is also used for games on neutral ground, so it counts as a home game only if its location matches `sitePlace`. If no entry's
@@ -46,7 +59,7 @@ function splitTeams(name: string): { readonly first: string; readonly second: st
  * The site's own team may be named first or second, because some feeds, such as PrestoSports, list the visitor first even in "A vs B".
  */
 export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: string): Matchup[] {
-  const teams = entries.map(({ name }) => splitTeams(name));
+  const teams = rewriteDashes(entries.map(({ name }) => name)).map(splitTeams);
   const ownTeam = findMostFrequent(teams.flatMap((pair) => (pair === null ? [] : [pair.first, pair.second])));
   const ownGames = teams.filter((pair) => pair?.first === ownTeam || pair?.second === ownTeam);
   const hasOwnTeam = ownGames.length > Math.max(2, teams.length / 2);
