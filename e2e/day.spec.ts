@@ -444,14 +444,15 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     expect(KIOSKS.map((kiosk) => day.tills[kiosk].z!.title)).toEqual(['Z report 1', 'Z report 2', 'Z report 3']);
     for (const kiosk of KIOSKS) {
       const { z, cash } = day.tills[kiosk];
-      for (const [label, kind] of Object.entries({ Cash: 'cash', Card: 'card', Free: 'free' })) {
-        const { tickets, cents, refunds, refundedTickets } = day.totals((at, { order }) => at === kiosk && order.pay === kind);
-        expect(z!.kinds[label], `kiosk ${kiosk}, ${kind}`).toEqual([
-          String(tickets - refundedTickets),
-          formatDollars(cents),
-          formatDollars(refunds),
-        ]);
-      }
+      const sum = (kind?: string) => day.totals((at, { order }) => at === kiosk && order.pay === (kind ?? order.pay));
+      const money = ({ cents, refunds } = sum()) => [cents, refunds, cents - refunds].map(formatDollars);
+      const count = ({ tickets, refundedTickets } = sum()) => [tickets, refundedTickets, tickets - refundedTickets].map(String);
+      expect(z!.kinds, `kiosk ${kiosk}`).toMatchObject({
+        Cash: money(sum('cash')),
+        Card: money(sum('card')),
+        Total: money(),
+        Tickets: count(),
+      });
       expect(z!.sums, `kiosk ${kiosk}`).toMatchObject({
         'Starting cash': formatDollars(FLOATS[kiosk]),
         'Expected in the drawer': formatDollars(cash),

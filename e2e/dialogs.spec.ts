@@ -191,10 +191,11 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(clerkChip(page, 'Tom Fischer')).toBeVisible();
-  // Tom has no open shift to pay the refund from, so the refund is refused before a manager is asked to approve it.
+  await soloSite.ask(1, { op: 'shift', action: { kind: 'close', counted: 0 } });
+  // There is no open shift to pay the refund from, so the refund is refused before a manager is asked to approve it.
   await selectSale(page);
   await refund(page);
-  await expect(dialog.getByRole('alert')).toContainText('needs an open shift, and Tom Fischer has none');
+  await expect(dialog.getByRole('alert')).toContainText('needs an open shift, and this kiosk has none');
   await checkLayout('void-refused');
   await closeWith('Keep the sale');
   await openShift(page, 10_000);

@@ -120,19 +120,19 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await signOut(page, 'Maria');
   await expect(call(page, 'sale', sale)).rejects.toThrow('nobody is signed in');
   await signIn(page, 'Ann', '1111');
-  await openShift(page, 0);
+  await goToScreen(page, 'Shift');
   // Repeating a colleague's request does not give Ann the right to cancel it.
   const [, cancelResponse] = await Promise.all([execute(page, buyRequest), execute(page, { op: 'cancel', target: buyRequest.id })]);
   expect(cancelResponse).toMatchObject({ said: { code: 'not_open' } });
   await soloSite.ask(1, { op: 'print', sale, tickets: [{ event: 'match', number: 1 }] });
   expect((await call(page, 'tickets', sale)).map(({ code }) => code === 'PREVIEW')).toEqual([true, false, false]);
-  await expect(call(page, 'shifts', { before: null, limit: 9 })).rejects.toThrow();
+  expect(await call(page, 'shifts', { before: null, limit: 9 })).toEqual([]);
   await expect(page.getByTestId('shift-report')).not.toContainText('Cash sales');
   // A sale that completes while the drawer is being counted is included in the Z report.
   await page.getByRole('button', { name: 'Count and close' }).click();
   await execute(page, { op: 'buy', items: [{ n: 3 }] });
-  await countAndClose(page, 3_600);
-  await expect(page.getByTestId('shift-report')).toContainText('Cash sales$36.00');
+  await countAndClose(page, 7_200);
+  await expect(page.getByTestId('shift-report')).toContainText('Cash sales$72.00');
   // The clerk's next shift is opened and closed elsewhere.
   await soloSite.ask(1, { op: 'shift', clerk: 'ann', action: { kind: 'open', float: 700 } });
   await expect(page.getByTestId('shift-report')).toContainText('X report');

@@ -117,12 +117,12 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await countAndClose(page, 7_300);
   const zReport = page.getByTestId('shift-report');
   await expect(zReport).toContainText('Z report 1');
-  await expect(zReport).toContainText('Difference-$1.00');
+  await expect(zReport).toContainText('Difference$1.00 short');
 
-  // Maria's shift is closed, so she has no drawer from which to pay a cash refund.
+  // The shift is closed, so there is no drawer from which to pay a cash refund.
   await selectSale(page, 1);
   await refund(page);
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('Maria has none at this kiosk; open one');
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('needs an open shift, and this kiosk has none');
   await page.getByRole('dialog').getByRole('button', { name: 'Keep the sale' }).click();
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'live');
 
@@ -182,14 +182,14 @@ test('a Z report never changes; later cancellations are listed below it', async 
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, 10_000);
   const zReport = page.getByTestId('shift-report');
-  await expect(zReport).toContainText('Difference-$24.00');
+  await expect(zReport).toContainText('Difference$24.00 short');
   await expect(zReport).not.toContainText('cancelled');
   expect(await soloSite.ask(1, { op: 'cancel', target: 'late' })).toMatchObject({ ok: true });
   // Check the Z report twice: as it is already shown, and after opening it again from the list of reports.
   for (const fromList of [false, true]) {
     if (fromList) await page.getByRole('region', { name: 'Shifts' }).getByRole('button', { name: 'Z report 1' }).click();
     await expect(zReport).toContainText('Expected in the drawer$124.00');
-    await expect(zReport).toContainText('Difference-$24.00');
+    await expect(zReport).toContainText('Difference$24.00 short');
     await expect(zReport).toContainText('1 sale cancelled since, Cash-$24.00');
     await expect(zReport).toContainText('Expected without them$100.00');
     await expect(zReport).toContainText('Difference without them$0.00');
@@ -254,6 +254,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await page.getByTestId('sales').getByRole('button').first().click();
   await refund(page);
   const approvalDialog = page.getByRole('dialog', { name: 'Ask a manager' });
+  await expect(approvalDialog.getByTestId('approval-subject')).toHaveText(/^Refund of sale [\d.]+\$36.00 in cash$/);
   await approvalDialog.getByLabel('PIN').fill('0000');
   await approvalDialog.getByRole('button', { name: 'Approve' }).click();
   await expect(approvalDialog.getByRole('alert')).toContainText('Kiosk 1 · code wrong_pin');
@@ -285,21 +286,17 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await goToScreen(page, 'Sales');
   await expect(page.getByTestId('sales').locator('.row-void')).toHaveCount(2);
 
-  // Tom left without closing his shift. Only a manager can close it.
-  await goToScreen(page, 'Shift');
-  await expect(page.getByTestId('shift-report')).toContainText('X report');
-  await expect(page.getByRole('button', { name: /^Count and close shift/ })).toHaveCount(0);
+  // Tom leaves without closing the shift, and Maria closes it.
   await signOut(page, 'Tom');
   await signIn(page, 'Maria', '4711');
   await goToScreen(page, 'Shift');
-  await page.getByRole('button', { name: /^Tom.*Shift 1/ }).click();
-  await page.getByRole('button', { name: 'Count and close shift 1' }).click();
-  await expect(page.getByRole('dialog')).toContainText('Tom, shift 1');
+  await press(page, 'Count and close');
+  await expect(page.getByRole('dialog')).toContainText('shift 1');
   await countAndClose(page, 500);
   const zReport = page.getByTestId('shift-report');
   await expect(zReport).toContainText('Z report 1');
   await expect(zReport).toContainText('Closed by Maria');
-  await expect(zReport).toContainText('Difference$5.00');
+  await expect(zReport).toContainText('Difference$5.00 over');
 });
 
 test('a barcode scanned into an amount, a text or a PIN types nothing, and its Enter confirms nothing', async ({ soloSite }) => {

@@ -64,7 +64,7 @@ export async function signInByTouch(page: Page, { name, pin }: Clerk): Promise<v
 
 export interface ShiftReport {
   readonly title: string;
-  /** Tickets, sales and refunds, by kind of payment. */
+  /** What was sold, what was refunded and what remains, by the label of the row. */
   readonly kinds: Readonly<Record<string, readonly string[]>>;
   readonly sums: Readonly<Record<string, string>>;
 }

@@ -128,7 +128,7 @@ export class Borrower {
   private nextSettleCommand(): CommandBody | null {
     const { ledger, heldReserves } = this;
     // Shifts must be reported before their sales, because the log assigns the shift numbers.
-    if (ledger.hasUnreportedShift) return null;
+    if (ledger.unreportedOpening !== null) return null;
     const unreported = ledger.unreportedSales();
     // Take the reserve id from the sale, because the applied log may lack that reserve after a restart or a recovery.
     const reserve =

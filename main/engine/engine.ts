@@ -26,7 +26,7 @@ import {
   type RoundTripEstimate,
   type StateSummary,
 } from '../paxos';
-import { createOpenShift, Tickets, toShiftView } from '../tickets';
+import { Tickets, toShiftView } from '../tickets';
 import { Batcher } from './batcher';
 import { type EngineView, toEngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, LogInput, StopReason } from './effects';
@@ -168,11 +168,11 @@ export class Engine {
     return this.escrow.ledger.view(id) ?? this.application.sale(id);
   }
 
-  /** Returns a clerk's open shift at this kiosk, or null. A shift that was opened offline has the number 0 until it is reported. */
-  findOpenShift(clerk: string): ShiftView | null {
-    const opening = this.escrow.ledger.findUnreportedShift(clerk);
-    if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.node, clerk);
-    return toShiftView(createOpenShift(0, this.application.applied, opening, opening.action.float));
+  /** Returns this kiosk's open shift, or null. A shift that was opened offline has the number 0 until it is reported. */
+  findOpenShift(): ShiftView | null {
+    const opening = this.escrow.ledger.unreportedOpening;
+    if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.node);
+    return toShiftView(this.application.shifts.createOpenShift(0, this.application.applied, opening, opening.action.float));
   }
 
   /** Returns the secret that a ticket's QR code must contain to be valid, or null if neither the ledger nor the log has the sale. */

@@ -164,7 +164,7 @@ export class OfflineHandler {
     const { ledger } = this;
     switch (command.op) {
       case 'buy':
-        return ledger.findUnreportedShift(command.clerk) !== null;
+        return ledger.unreportedOpening !== null;
       case 'cancel':
         return ledger.findUnreportedSale(ledger.findByRequest(command.target)?.sale ?? '') !== null;
       case 'void':

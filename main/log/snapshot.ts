@@ -4,6 +4,7 @@ import { newKioskFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { holdSchema } from '../../shared/domain/events';
 import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
+import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, venueSettingsSchema } from '../../shared/domain/site';
@@ -28,6 +29,7 @@ const openShiftSchema = z.strictObject({
   openedSlot: z.int().min(1),
   /** The cash in the drawer when the shift was opened. */
   float: centsSchema,
+  lastCount: centsSchema.nullable(),
   totals: z.strictObject({
     sold: byPaymentSchema,
     /** The refunds made in this shift. */
@@ -38,6 +40,17 @@ const openShiftSchema = z.strictObject({
   }),
 });
 export type OpenShift = z.infer<typeof openShiftSchema>;
+const correctionFields = {
+  shift: z.int().min(1).nullable(),
+  cents: z.int(),
+  at: z.int().min(0),
+  clerk: z.string().min(1).max(64),
+  approver: z.string().min(1).max(64).nullable(),
+};
+const correctionSchema = z.union([
+  z.strictObject({ ...correctionFields, sale: z.null(), from: centsSchema, to: centsSchema }),
+  z.strictObject({ ...correctionFields, sale: z.string(), from: z.enum(PAYMENT_KINDS), to: z.enum(PAYMENT_KINDS) }),
+]);
 const countSchema = z.int().min(1).optional();
 
 /** The saved state of one event's ticket pool. See `Pool` for the fields. An optional field is omitted if it is zero, false or empty. */
@@ -157,6 +170,8 @@ export const snapshotHeaderSchema = z.strictObject({
   clerks: z.array(clerkRecordSchema),
   openShifts: z.array(openShiftSchema),
   lastShift: rowSchema,
+  /** The corrections of floats and payments. Omitted if there are none. */
+  corrections: z.array(correctionSchema).readonly().optional(),
   /** The kiosks' offline reserves. This field is absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
   /** The totals of offline sales that reached the log after their shift was closed, by shift number. Omitted if there are none. */

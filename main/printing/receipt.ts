@@ -46,11 +46,17 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
     ...rowUnlessZero(texts.refund.card, -refund.card),
     row(texts.afterRefunds, money(paid.cash + paid.card - refund.cash - refund.card), { ...BOLD, size: 33 }),
   ];
+  const title = sale.status === 'void' ? texts.refundReceipt : texts.receipt;
+  const refundStamps = sale.reversals.flatMap((reversal) => [
+    paragraph(texts.refunded(formatTicketRanges(reversal.items.flatMap(({ tickets }) => tickets)))),
+    paragraph(formatDateAndTime(reversal.at, site.timeZone, texts)),
+    paragraph(formatSeller(reversal, context)),
+  ]);
   return {
-    label: `${texts.receipt}, ${texts.sale} ${sale.sale}`,
+    label: `${title}, ${texts.sale} ${sale.sale}`,
     header: [
       paragraph(site.place || site.id, { ...BOLD, size: 42, maxHeight: 96 }),
-      row(texts.receipt.toUpperCase(), `${texts.sale} ${sale.sale}`, { ...BOLD, size: 33 }),
+      row(title.toUpperCase(), `${texts.sale} ${sale.sale}`, { ...BOLD, size: 33 }),
       rule('thick'),
       ...(sale.status === 'live' ? [] : [stamp(texts.void)]),
       ...(copy === 0 ? [] : [stamp(texts.copy(copy))]),
@@ -61,6 +67,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
       rule('thin'),
       ...sale.items.map(layOutItem),
       stack([...payment, ...(refundedTotal === 0 ? [] : refunds), gap(18), paragraph(texts.noTaxInvoice)]),
+      ...(sale.status === 'cancelled' || refundStamps.length === 0 ? [] : [rule('thin'), ...refundStamps]),
     ],
   };
 }

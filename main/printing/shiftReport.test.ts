@@ -29,13 +29,17 @@ const layOut = (report: ShiftReport | BlindShiftReport, unreportedSales: readonl
 };
 
 it('a Z report has the cash, the count, the sales by payment, and each pay-out with its reason, time and clerk', () => {
-  const text = readSlip(layOut({ ...OPEN, closed: CLOSING }));
+  const corrections = [{ ...OPEN.movements[0]!, shift: 3, sale: null, from: 1_500, to: 15_000, cents: 13_500 }];
+  const text = readSlip(layOut({ ...OPEN, closed: CLOSING, lastCount: 16_000, corrections }));
   for (const part of [
     'Z report 9',
     'Closed by Mia',
     'Starting cash $150.00 Cash sales $48.00 Cash refunds -$12.00 Paid in $0.00 Paid out -$12.00',
-    'Expected $174.00 Counted $170.00 Difference -$4.00',
-    'Cash 3 tickets Sold $48.00 Refunded -$12.00',
+    'Expected $174.00 Counted $170.00 Difference $4.00 short',
+    'Cash Sold $48.00 Refunded $12.00 Net $36.00',
+    'Tickets Sold 4 Refunded 1 Net 3',
+    'The starting cash is $10.00 less than the last count, $160.00.',
+    'Starting cash changed from $15.00 to $150.00',
     'Pizza -$12.00 Fri, Nov 20, 2026, 10:30 AM Ann López, approved by Mia',
     'As of Fri, Nov 20, 2026, 10:00 PM',
   ])

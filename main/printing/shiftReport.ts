@@ -1,17 +1,15 @@
 import type { KioskView, SaleView } from '../../shared/api/service';
-import {
-  type BlindShiftReport,
-  type CashMovement,
-  SHIFT_PAYMENT_KINDS,
-  type ShiftReport,
-  type ShiftView,
-} from '../../shared/domain/shifts';
+import type { BlindShiftReport, CashMovement, Correction, ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
 import {
+  compareWithLastCount,
+  describeCorrection,
+  formatLineAmount,
   formatReportTitle,
   formatUnreportedSalesWarning,
   listCashFlow,
   listChangesSinceClosing,
+  listSalesRows,
   type ReportLine,
 } from '../../shared/i18n/shiftText';
 import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type PrintContext } from './format';
@@ -27,7 +25,7 @@ interface KioskStateAtPrint {
 
 const LARGE_BOLD = { ...BOLD, size: 33 } as const;
 
-/** Lays out an X or Z report. A blind report hides the takings, and shows only the starting cash, pay-ins and pay-outs. */
+/** Lays out an X or Z report. A blind report hides the takings, and shows only the starting cash, corrections, pay-ins and pay-outs. */
 export function layOutShiftReport(
   report: ShiftReport | BlindShiftReport,
   { printedAt, view, unreportedSales }: KioskStateAtPrint,
@@ -38,22 +36,21 @@ export function layOutShiftReport(
   const { shift: texts, paper } = catalogue;
   const money = (cents: number) => formatAmount(cents, site.currency, paper);
   const time = (at: number) => formatDateAndTime(at, site.timeZone, paper);
-  const layOutLine = ({ label, cents, isDifference }: ReportLine) => row(label, money(cents), isDifference && BOLD);
+  const layOutLine = (line: ReportLine) => row(line.label, formatLineAmount(line, catalogue, money), line.isDifference && BOLD);
   const section = (blocks: readonly Block[]) => (blocks.length === 0 ? [] : [stack([rule('thin'), ...blocks])]);
 
   const layOutFigures = (shift: ShiftView) => {
-    const { totals, expected, closed } = shift;
+    const { expected, closed } = shift;
     const countRows =
       closed === null
         ? []
-        : [row(texts.counted, money(closed.counted), LARGE_BOLD), row(texts.difference, money(closed.difference), LARGE_BOLD)];
-    const kinds = SHIFT_PAYMENT_KINDS.map((kind) => {
-      const [sold, back] = [totals.sold[kind], totals.back[kind]];
-      return stack([
-        row(catalogue.payment.kinds[kind], catalogue.common.tickets(sold.tickets - back.tickets), BOLD),
-        ...(kind === 'free' ? [] : [row(texts.sold, money(sold.cents)), row(catalogue.reports.refunded, money(0 - back.cents)), gap(9)]),
-      ]);
-    });
+        : [
+            row(texts.counted, money(closed.counted), LARGE_BOLD),
+            row(texts.difference, formatLineAmount({ cents: closed.difference, isDifference: true }, catalogue, money), LARGE_BOLD),
+          ];
+    const sales = listSalesRows(shift, catalogue, money, String).map(({ label, values: [sold, back, net] }) =>
+      stack([paragraph(label, BOLD), row(texts.sold, sold), row(catalogue.reports.refunded, back), row(catalogue.sales.net, net), gap(9)]),
+    );
     return [
       ...section([
         ...listCashFlow(shift, catalogue).map(layOutLine),
@@ -62,18 +59,19 @@ export function layOutShiftReport(
         ...countRows,
       ]),
       ...section(listChangesSinceClosing(shift, catalogue).map(layOutLine)),
-      ...section(kinds),
+      ...section(sales),
     ];
   };
-  const layOutMovement = ({ kind, cents, reason, at, clerk, approver }: CashMovement) =>
+  const layOutEntry = (text: string, cents: number, { at, clerk, approver }: CashMovement | Correction) =>
     stack([
       gap(9),
-      row(reason, money(kind === 'in' ? cents : -cents), BOLD),
+      row(text, money(cents), BOLD),
       paragraph(time(at)),
       paragraph(findClerkName(clerk, context) + (approver === null ? '' : `, ${texts.approvedBy(findClerkName(approver, context))}`)),
     ]);
 
-  const { shift, closed, movements, hasAllMovements } = report;
+  const { shift, closed, corrections, movements, hasAllMovements } = report;
+  const floatNote = compareWithLastCount(report, catalogue, money);
   const warning = formatUnreportedSalesWarning(report, view, unreportedSales, catalogue, money);
   const title = formatReportTitle(shift, closed?.z ?? null, catalogue);
   return {
@@ -88,8 +86,11 @@ export function layOutShiftReport(
       ...(report.totals === null
         ? section([row(texts.float, money(report.float)), paragraph(texts.blindCountHint)])
         : layOutFigures(report)),
+      ...section(floatNote === null ? [] : [paragraph(floatNote)]),
+      ...section(corrections.length === 0 ? [] : [paragraph(texts.corrections.toUpperCase())]),
+      ...corrections.map((entry) => layOutEntry(describeCorrection(entry, catalogue, money), entry.cents, entry)),
       ...section(movements.length === 0 && hasAllMovements ? [] : [paragraph(texts.movements.toUpperCase())]),
-      ...movements.map(layOutMovement),
+      ...movements.map((entry) => layOutEntry(entry.reason, entry.kind === 'in' ? entry.cents : -entry.cents, entry)),
       ...(hasAllMovements ? [] : [paragraph(texts.movementsMissing, BOLD)]),
       ...section([paragraph(paper.asOf(time(printedAt)))]),
     ],

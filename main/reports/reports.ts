@@ -1,6 +1,6 @@
 import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
-import type { Slot } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
@@ -51,9 +51,16 @@ export class Reports {
     return this.deps.tickets().shifts.list(before, limit);
   }
 
-  /** Returns the X or Z report of a shift, with each pay-in and pay-out. */
-  shiftReport(shift: ShiftView): Promise<ShiftReport> {
-    return this.cashMovements.toReport(shift, this.deps.tickets().applied);
+  /** Returns the X or Z report of a shift, with each correction, pay-in and pay-out. */
+  async shiftReport(view: ShiftView): Promise<ShiftReport> {
+    const { shifts, applied } = this.deps.tickets();
+    const corrections = shifts.corrections.filter(({ shift }) => shift === view.shift);
+    return { ...(await this.cashMovements.toReport(view, applied)), corrections };
+  }
+
+  /** Returns the cash that was counted at the end of a kiosk's last shift, or null if it has not closed any. */
+  lastCount(kiosk: KioskId): number | null {
+    return this.deps.tickets().shifts.findLastCount(kiosk);
   }
 
   /** Returns the membership changes, newest first. If a change's entry is missing from the archive, its clerk, kiosk and time are null. */

@@ -15,5 +15,5 @@ export function needsCashDrawer(request: Request, response: Response, currency: 
   if (response.op === 'buy') return response.voided !== true && computeTakings(response.payment, response.total, currency).cash > 0;
   if (response.op === 'payment') return isOwnSale(response.sale) && computeTakings(response.payment, response.total, currency).cash > 0;
   if (response.op === 'void') return response.refund.cash > 0;
-  return request.op === 'shift' && request.action.kind !== 'close';
+  return request.op === 'shift' && request.action.kind !== 'close' && request.action.kind !== 'float';
 }

@@ -11,7 +11,7 @@ import { type Command, commandSchema, findLoggedDefinition } from '../../shared/
 import type { ChangeCommand } from '../../shared/commands/change';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { CommandResult } from '../../shared/commands/results';
-import { OPERATOR } from '../../shared/domain/clerks';
+import { OPERATOR, usesDrawer } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
 import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { NO_MAJORITY_MS, type Outcome } from '../engine';
@@ -272,10 +272,10 @@ export class Submitter {
     };
   }
 
-  /** Returns a command's `shift` field: the clerk's open shift at this kiosk, or nothing if there is none. */
+  /** Returns a command's `shift` field: this kiosk's open shift, or nothing if there is none or the clerk does not use its drawer. */
   buildShiftField(clerk: string): { shift?: number } {
-    const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id, clerk);
-    return openShift === null ? {} : { shift: openShift.shift };
+    const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id);
+    return openShift !== null && usesDrawer(clerk, openShift) ? { shift: openShift.shift } : {};
   }
 
   /** Returns a refusal if a command must not be sent now. It comes before the outbox's write, which a broken disk would hold up. */

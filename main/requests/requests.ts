@@ -383,7 +383,7 @@ export class Requests implements KioskService {
     return command;
   }
 
-  /** Voids a sale or some of its tickets. The refund is booked to the clerk's open shift. */
+  /** Voids a sale or some of its tickets. The refund is booked to this kiosk's open shift. */
   private voidSale(request: VoidRequest, base: CommandBase): Command | Refusal {
     const { id: _, timeoutMs: __, tickets: ___, ...fields } = request;
     const tickets = this.resolveTickets(request, base);
@@ -452,11 +452,11 @@ export class Requests implements KioskService {
     return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => reports.shiftReport(view))) };
   }
 
-  /** Opens, closes or updates a shift. If the request names no shift, it applies to the clerk's open shift at this kiosk. */
+  /** Opens, closes or updates a shift. If the request names no shift, it applies to this kiosk's open shift. */
   private changeShift({ action }: ShiftRequest, base: CommandBase): Command | Refusal {
     if (action.kind === 'open') return { op: 'shift', ...base, action };
-    const shift = action.shift ?? this.submitter.buildShiftField(base.clerk).shift;
-    if (shift === undefined) return refusalFactory('shift', base.requestId)('no_shift', messageFields('no_own_shift', base.clerk));
+    const shift = action.shift ?? this.deps.engine.tickets.shifts.findOpen(this.deps.self.id)?.shift;
+    if (shift === undefined) return refusalFactory('shift', base.requestId)('no_shift', messageFields('no_open_shift'));
     return { op: 'shift', ...base, action: { ...action, shift } };
   }
 }

@@ -269,8 +269,8 @@ describe('a clerk', () => {
     expect(hasAccess(session.view(), ['reports'])).toBe(false);
   });
 
-  it('can return cash only from their own open drawer, which is checked before a manager has to come', async () => {
-    const { tickets, fake, session, run, sell } = await createStaffedKiosk(MIA);
+  it('can return cash only from the drawer of an open shift, which is checked before a manager has to come', async () => {
+    const { tickets, fake, session, run, sell, apply } = await createStaffedKiosk(MIA);
     const sellAndBuildVoid = async (kind: 'cash' | 'card', eventId: string) =>
       ({ op: 'void', sale: await sell({ op: 'buy', items: [{ n: 1, event: eventId }], payment: { kind } }) }) as const;
     await run(openShift);
@@ -279,9 +279,10 @@ describe('a clerk', () => {
       await sellAndBuildVoid('card', 'match'),
       await sellAndBuildVoid('cash', 'gift'),
     ];
+    apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
     fake.executed.length = 0;
     await session.signIn('ann', '2222');
-    const drawerRefusal = { ok: false, op: 'void', reason: 'no_shift', said: { code: 'cash_back_drawer', values: ['ann'] } };
+    const drawerRefusal = { ok: false, op: 'void', reason: 'no_shift', said: { code: 'cash_back_drawer' } };
     expect(await run(cash)).toMatchObject(drawerRefusal);
     expect(await run(cash, MIA)).toMatchObject(drawerRefusal);
     expect(fake.executed).toEqual([]);
@@ -457,7 +458,7 @@ describe('a demo', () => {
     fake.offline = false;
     expect(await session.trySignInDemoClerk()).toBe(true);
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'demo' }, shift: { shift: 1 }, demo: true });
-    expect(session.findShift('demo')).toMatchObject({ float: 10_000 });
+    expect(session.findShift()).toMatchObject({ float: 10_000 });
     expect(await run(buyRequest)).toMatchObject({ ok: true });
     expect(await run({ op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true });
     session.signOut();

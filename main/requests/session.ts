@@ -60,7 +60,7 @@ export class ClerkSession {
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
-  /** For each shift, how often its clerk has tried to pay out more than the drawer holds. */
+  /** For each shift, how often clerks have tried to pay out more than the drawer holds. */
   private readonly overdraftAttempts = new Map<number, number>();
 
   constructor(private readonly deps: ClerkSessionDeps) {}
@@ -75,7 +75,7 @@ export class ClerkSession {
     // End the session if the clerk was deactivated or the PIN was changed, so that reactivating the clerk does not resume it.
     if (clerk === null) this.signInState = null;
     if (signInState === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
-    const shift = this.findShift(clerk.id);
+    const shift = this.findShift();
     return { state: signInState.isLocked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), clerks, demo };
   }
 
@@ -122,14 +122,13 @@ export class ClerkSession {
       if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
       return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs };
     }
-    if (permission === 'clerk' || clerk.permissions.includes(permission))
-      return this.checkDrawer(request, clerk) ?? { request: clerkRequest };
-    // Check that the clerk has an open drawer before asking for a manager's PIN. Check again afterwards, because the shift may have been
+    if (permission === 'clerk' || clerk.permissions.includes(permission)) return this.checkDrawer(request) ?? { request: clerkRequest };
+    // Check that a shift is open before asking for a manager's PIN. Check again afterwards, because the shift may have been
     // closed in the meantime.
-    const earlyRefusal = op === 'void' ? this.checkDrawer(request, clerk) : null;
+    const earlyRefusal = op === 'void' ? this.checkDrawer(request) : null;
     if (earlyRefusal !== null) return earlyRefusal;
     const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
-    return 'ok' in approvalResult ? approvalResult : (this.checkDrawer(request, clerk) ?? approvalResult);
+    return 'ok' in approvalResult ? approvalResult : (this.checkDrawer(request) ?? approvalResult);
   }
 
   /**
@@ -162,15 +161,18 @@ export class ClerkSession {
   }
 
   /**
-   * Counts a clerk's attempts to pay out more than their drawer holds, and reports whether the clerk has reached the limit. Each refusal
+   * Counts the attempts to take out more than the drawer holds, and reports whether they have reached the limit. Each refusal
    * reveals something about the expected cash, so without a limit a clerk could defeat the blind count by trying ever smaller amounts.
    */
-  private isProbingDrawer(request: Request, { id, permissions }: ClerkView): boolean {
-    if (request.op !== 'shift' || request.action.kind !== 'out' || permissions.includes('reports')) return false;
-    const drawer = this.findShift(id);
-    if (drawer === null || (request.action.shift ?? drawer.shift) !== drawer.shift) return false;
+  private isProbingDrawer(request: Request, { permissions }: ClerkView): boolean {
+    if (request.op !== 'shift' || permissions.includes('reports')) return false;
+    const { action } = request;
+    if (action.kind !== 'out' && action.kind !== 'float') return false;
+    const drawer = this.findShift();
+    if (drawer === null || (action.shift ?? drawer.shift) !== drawer.shift) return false;
     const count = this.overdraftAttempts.get(drawer.shift) ?? 0;
-    if (request.action.cents > drawer.expected) this.overdraftAttempts.set(drawer.shift, count + 1);
+    const cents = action.kind === 'float' ? drawer.float - action.float : action.cents;
+    if (cents > drawer.expected) this.overdraftAttempts.set(drawer.shift, count + 1);
     return count >= OVERDRAFT_ATTEMPTS_MAX;
   }
 
@@ -179,7 +181,7 @@ export class ClerkSession {
     if (typeof permission !== 'function') return permission;
     return permission(request as never, {
       id,
-      shift: this.findShift(id)?.shift ?? null,
+      shift: this.findShift()?.shift ?? null,
       findPendingCommand: (target) => this.deps.requests.findPendingCommand(target),
     });
   }
@@ -213,7 +215,7 @@ export class ClerkSession {
     const { engine, driver, requests, kiosk } = this.deps;
     const runAsOperator = (request: Request) => requests.handle(request, { kind: 'operator' });
     // What is missing here may be in the part of the log that this kiosk has not applied yet.
-    if (this.findShift(id) === null && !(await driver.confirm())) return false;
+    if (this.findShift() === null && !(await driver.confirm())) return false;
     if (engine.tickets.clerks.get(id) === undefined) {
       // All demo kiosks use the same request id, so the clerk is created only once.
       const response = await runAsOperator({
@@ -223,7 +225,7 @@ export class ClerkSession {
       });
       if (!response.ok) return isFinal(response);
     }
-    if (this.findShift(id) === null) {
+    if (this.findShift() === null) {
       // The id is the same for an attempt that has timed out and its retry, even after a restart.
       const requestId = `${DEMO_REQUEST_PREFIX}shift-${kiosk}-${engine.tickets.shifts.closedCount}`;
       const response = await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id, id: requestId });
@@ -238,18 +240,18 @@ export class ClerkSession {
     return [...this.deps.engine.tickets.clerks.values()];
   }
 
-  /** Returns a clerk's open shift at this kiosk with all its figures, or null. */
-  findShift(clerk: string): ShiftView | null {
-    return this.deps.engine.findOpenShift(clerk);
+  /** Returns this kiosk's open shift with all its figures, or null. */
+  findShift(): ShiftView | null {
+    return this.deps.engine.findOpenShift();
   }
 
-  /** Returns a refusal if the request needs a cash drawer and the clerk has none open at this kiosk. */
-  private checkDrawer(request: Request, { id, name }: ClerkView): Refusal | null {
-    if ((request.op !== 'buy' && request.op !== 'void') || this.findShift(id) !== null) return null;
-    if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed', name));
+  /** Returns a refusal if the request needs a cash drawer and this kiosk has no open shift. */
+  private checkDrawer(request: Request): Refusal | null {
+    if ((request.op !== 'buy' && request.op !== 'void') || this.findShift() !== null) return null;
+    if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed'));
     const sale = this.deps.engine.tickets.sale(request.sale);
     const refundsCash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
-    return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer', name)) : null;
+    return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer')) : null;
   }
 
   private getPinHash(clerk: string): string | undefined {

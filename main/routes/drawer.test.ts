@@ -88,7 +88,7 @@ describe('a shift’s report', () => {
     await report();
     apply({ ...payOut(5_000), requestId: 'once' });
     apply(payOut(900_000));
-    apply({ op: 'shift', clerk: 'bob', action: { kind: 'open', float: 0 } });
+    apply({ op: 'shift', clerk: 'bob', kiosk: 2, action: { kind: 'open', float: 0 } });
     apply({ op: 'shift', clerk: 'bob', action: { kind: 'in', shift: 2, cents: 700, reason: 'coins' } });
     apply({ op: 'shift', clerk: 'mia', action: { kind: 'in', shift: 1, cents: 2_000, reason: 'bank' } });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 10_600 } });
@@ -100,10 +100,27 @@ describe('a shift’s report', () => {
       '  1970-01-01T00:00:12Z paid in 20.00 by mia: "bank"',
     ]);
     expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text.split('\r\n').slice(1, -1)).toEqual([
-      '2,,1,1970-01-01 00:00:11,7.00,coins,bob,',
+      '2,,2,1970-01-01 00:00:11,7.00,coins,bob,',
       '1,1,1,1970-01-01 00:00:07,-50.00,safe,ann,mia',
       '1,1,1,1970-01-01 00:00:12,20.00,bank,mia,',
     ]);
+  });
+
+  it('lists the corrections of the float and of payments, and knows the last count, also after a snapshot', async () => {
+    const { state, apply, report } = await createKiosk();
+    apply({ op: 'shift', action: { kind: 'float', shift: 1, float: 15_000 } });
+    for (const _ of [1, 2]) apply({ op: 'payment', sale: '6.1', payment: { kind: 'card' }, clerk: 'bob', approver: 'mia' });
+    apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 14_900 } });
+    state.tickets = new Tickets(state.tickets.snapshot());
+    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, 'USD').split('\n')).toEqual([
+      'shift 1, ann at kiosk 1, Z report 1: 150.00 expected, 149.00 counted, difference -1.00',
+      '  150.00 at the start, 0.00 sold in cash, 0.00 refunded in cash, 0.00 paid in, 0.00 paid out',
+      '  1970-01-01T00:00:07Z corrected the float from 100.00 to 150.00 by ann',
+      '  1970-01-01T00:00:08Z corrected sale 6.1 from cash to card by bob, approved by mia',
+    ]);
+    expect(state.tickets.sale('6.1')?.corrections).toMatchObject([{ from: 'cash', to: 'card', cents: -3_600 }]);
+    for (const kiosk of [1, 2]) apply({ op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
+    expect(state.tickets.shifts.list(null, 9).map(({ lastCount }) => lastCount)).toEqual([null, 14_900, null]);
   });
 
   it('says when the history lacks some of them, and is complete once it has arrived', async () => {
@@ -147,13 +164,32 @@ describe('a clerk without the permission for reports', () => {
     expect(await routes.shiftReport.handle(1)).toMatchObject({ expected: 13_100 });
   });
 
-  it('sees no report of a colleague, whereas a manager sees all of it', async () => {
-    const { session, routes } = await createKiosk();
+  it('continues a colleague’s shift, and sees the Z reports of the shifts that they have counted', async () => {
+    const { apply, session, routes, execute } = await createKiosk();
+    const listShifts = () => routes.shifts.handle({ before: null, limit: 9 }).map(({ shift }) => shift);
+    apply({ op: 'shift', clerk: 'bob', kiosk: 2, action: { kind: 'open', float: 0 } });
     await session.signIn('bob', MIA.pin);
-    expect(await routes.shiftReport.handle(1)).toBeNull();
+    expect(session.view().shift).toMatchObject({ shift: 1, clerk: 'ann' });
+    expect(await execute(payOut(100))).toMatchObject({ ok: true });
+    expect(await routes.shiftReport.handle(1)).toMatchObject({ expected: null });
+    expect([await routes.shiftReport.handle(2), listShifts()]).toEqual([null, []]);
+    expect(await execute({ op: 'shift', action: { kind: 'close', shift: 2, counted: 0 } })).toMatchObject({ needs: 'clerks' });
+    await execute({ op: 'shift', action: { kind: 'close', counted: 13_500 } });
+    apply({ op: 'shift', clerk: 'mia', action: { kind: 'close', shift: 2, counted: 0 } });
+    expect(listShifts()).toEqual([2, 1]);
+    await session.signIn('ann', MIA.pin);
+    expect([await routes.shiftReport.handle(1), await routes.shiftReport.handle(2)]).toMatchObject([{ expected: 13_500 }, null]);
+    expect(listShifts()).toEqual([1]);
     await session.signIn('mia', MIA.pin);
-    expect(await routes.shiftReport.handle(1)).toMatchObject({ expected: 13_600 });
-    expect(await routes.shiftReport.handle(2)).toBeNull();
+    expect(listShifts()).toEqual([2, 1]);
+  });
+
+  it('can’t find the expected cash by lowering the float', async () => {
+    const { execute } = await createKiosk();
+    const setFloat = (float: number) => execute({ op: 'shift', action: { kind: 'float', float } });
+    await execute(payOut(10_000));
+    for (const float of [0, 5_000]) expect(await setFloat(float)).toMatchObject({ said: { code: 'float_spent' } });
+    expect(await setFloat(6_400)).toMatchObject({ reason: 'not_permitted', needs: 'reports' });
   });
 
   it('can’t find the expected cash by trying pay-outs', async () => {

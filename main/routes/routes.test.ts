@@ -89,12 +89,12 @@ async function allowedRoles(name: string, argument: unknown): Promise<string> {
 describe('an X report on paper', () => {
   const job = { id: 'x', kind: 'report', report: { shift: 3, z: null }, clerk: 'mia', file: 'x.pdf' };
   /** Returns the router of a clerk at a kiosk where the manager has printed Ann's shift, and the texts of the reports that it prints. */
-  function setUp(session: Session) {
+  function setUp(session: Session, openShift = 3) {
     const printed: string[] = [];
     const deps = {
       kiosk: {
         service: { view: () => ({ kiosk: { id: 2 }, reserve: null, clockOffMs: 0 }) },
-        session: { view: () => session, clerk: session.clerk },
+        session: { view: () => session, clerk: session.clerk, findShift: () => ({ shift: openShift }) },
         reports: { shifts: () => [makeReport()], shiftReport: makeReport },
       },
       queue: { view: () => ({ jobs: [job] }), find: () => job, addReport: (_: unknown, slip: Slip) => printed.push(readSlip(slip)) },
@@ -115,8 +115,8 @@ describe('an X report on paper', () => {
     expect(await call('openFile', 'x.pdf')).toMatchObject({ ok: isShown });
   });
 
-  it("is refused to a seller for another clerk's shift", async () => {
-    const { call } = setUp({ state: 'signed_in', clerk: { id: 'bob', name: 'Bob', active: true, permissions: ['sell'] } });
+  it("is refused to a seller for another kiosk's shift", async () => {
+    const { call } = setUp({ state: 'signed_in', clerk: { id: 'bob', name: 'Bob', active: true, permissions: ['sell'] } }, 4);
     expect(await call('printShiftReport', 3)).toMatchObject({ error: { code: 'no_permission' } });
   });
 });
@@ -190,7 +190,7 @@ it('only the rows of the table are routes', async () => {
     expect(await routerFor(signedIn())(name, undefined)).toMatchObject({ error: { code: 'misunderstood' } });
 });
 
-it('the view has customers’ names only for clerks who sell, and the shift only for its clerk', async () => {
+it('the view has customers’ names only for clerks who sell, and the shift only for a clerk', async () => {
   for (const [role, session] of Object.entries(ROLES)) {
     const view = JSON.stringify(await routerFor(session)('view', undefined));
     expect([view.includes('Smith'), view.includes('4242')], role).toEqual([role === 'sell', session.state === 'signed_in']);

@@ -19,7 +19,7 @@ import type { Hold } from '../../shared/domain/events';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { seenMarksSchema } from '../../shared/domain/incidents';
 import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../shared/domain/paper';
-import { toBlindReport } from '../../shared/domain/shifts';
+import { type ShiftView, toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
@@ -170,6 +170,8 @@ export function createRunningRoutes(deps: RouteDeps) {
    * log.
    */
   const isBlind = () => !hasAccess(session.view(), ['reports']);
+  /** Such a clerk sees the Z reports of the shifts that they have opened or closed. */
+  const hasCounted = ({ clerk, closed }: ShiftView) => closed !== null && [clerk, closed.clerk].includes(currentClerkId());
   const hideExpectedCash = (response: Response): Response => {
     if (!response.ok || response.op !== 'shift' || response.closed !== undefined || !isBlind()) return response;
     const { expected: _, ...rest } = response;
@@ -186,15 +188,15 @@ export function createRunningRoutes(deps: RouteDeps) {
   };
   /**
    * Returns a shift's X or Z report, or null if the clerk may not see it. A shift that was opened offline has no number yet, so 0 stands
-   * for the signed-in clerk's open shift.
+   * for this kiosk's open shift.
    */
   const findShiftReport = async (number: number) => {
-    const [shift = null] = number === 0 ? [session.findShift(currentClerkId())] : reports.shifts(number + 1, 1);
+    const [shift = null] = number === 0 ? [session.findShift()] : reports.shifts(number + 1, 1);
     if (shift === null || (number !== 0 && shift.shift !== number)) return null;
     const report = await reports.shiftReport(shift);
     if (!isBlind()) return report;
-    if (report.clerk !== session.clerk?.id) return null;
-    return report.closed === null ? toBlindReport(report) : report;
+    if (report.closed !== null) return hasCounted(report) ? report : null;
+    return report.shift === session.findShift()?.shift ? toBlindReport(report) : null;
   };
   /** Queues a shift's report for printing. The printout omits whatever this clerk may not see on screen, such as the expected cash. */
   const printShiftReport = async (number: number) => {
@@ -211,13 +213,15 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (sale === null) throw appError('not_committed', id);
     return sale;
   };
-  /** Returns the access rule for a print request. Sellers may print originals, but a copy needs the `reprint` permission. */
+  /** Returns the access rule for a print request. Sellers may print originals and refund receipts. A copy needs the `reprint` permission. */
   const getPrintAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
-    const { items = [], receipts = 0 } = service.sale(id) ?? {};
+    const { items = [], receipts = 0, reversals = [] } = service.sale(id) ?? {};
     const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
       numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
     );
-    const isCopy = receipt ? receipts > 0 : claimedTickets.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
+    const isCopy = receipt
+      ? receipts > 0 && reversals.length === 0
+      : claimedTickets.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
   const findJobByFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
@@ -321,10 +325,13 @@ export function createRunningRoutes(deps: RouteDeps) {
     gateTickets: route(['admit'], gateQuerySchema, (query) => service.gateTickets(query)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
-    /** Returns the shifts numbered below `before`, newest first. */
-    shifts: route(['reports'], z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }), ({ before, limit }) =>
-      reports.shifts(before, limit),
+    /** Of the `limit` shifts numbered below `before`, returns those that the clerk may see, newest first. */
+    shifts: route(
+      ['sell', 'reports'],
+      z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
+      ({ before, limit }) => reports.shifts(before, limit).filter((shift) => !isBlind() || hasCounted(shift)),
     ),
+    lastCount: route(['sell'], noArgument, () => reports.lastCount(service.view().kiosk.id)),
     shiftReport: route(['sell', 'reports'], shiftNumberSchema, findShiftReport),
     /** Queues an X or Z report for the selected printer, and returns the id of the print job. */
     printShiftReport: route(['sell', 'reports'], shiftNumberSchema, printShiftReport),

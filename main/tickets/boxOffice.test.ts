@@ -200,8 +200,8 @@ describe('shifts', () => {
   it('count the money in the drawer, and get Z numbers without gaps', () => {
     const tickets = openOffice();
     expect(applyOne(tickets, shift({ kind: 'open', float: 10_000 }))).toMatchObject({ ok: true, shift: 1, expected: 10_000 });
-    expect(applyOne(tickets, shift({ kind: 'open', float: 0 }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(applyOne(tickets, shift({ kind: 'open', float: 2_000 }, 'bob'))).toMatchObject({ ok: true, shift: 2 });
+    expect(applyOne(tickets, shift({ kind: 'open', float: 0 }, 'bob'))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(applyOne(tickets, shift({ kind: 'open', float: 2_000 }, 'bob', 2))).toMatchObject({ ok: true, shift: 2 });
     sell(tickets, '2 match', { shift: 1, payment: { kind: 'cash', given: 3_000 } });
     sell(tickets, '1 match', { shift: 1, payment: { kind: 'card' } });
     sell(tickets, '1 match', { shift: 1 });
@@ -273,7 +273,7 @@ describe('shifts', () => {
     const tickets = openOffice();
     const cancel = (target: string) => applyOne(tickets, { op: 'cancel', target });
     applyOne(tickets, shift({ kind: 'open', float: 1_000 }));
-    applyOne(tickets, shift({ kind: 'open', float: 0 }, 'bob'));
+    applyOne(tickets, shift({ kind: 'open', float: 0 }, 'bob', 2));
     applyOne(tickets, { ...buy('before', '1 match'), shift: 1 });
     applyOne(tickets, { ...buy('cash', '2 match'), shift: 1 });
     applyOne(tickets, { ...buy('more', '1 gala'), shift: 1 });

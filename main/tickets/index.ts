@@ -9,6 +9,6 @@ export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } 
 export type { Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
 export { formatSaleId, needsPrinting } from './sales';
-export { createOpenShift, toShiftView } from './shifts';
+export { toShiftView } from './shifts';
 export { checkSigner, findSignerStanding, listRetiredKiosks } from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

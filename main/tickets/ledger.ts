@@ -5,6 +5,7 @@ import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
+import { usesDrawer } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
@@ -37,8 +38,8 @@ export class Ledger {
   private readonly byRequest = new Map<RequestId, string>();
   /** The offline commands other than sales, by the id of the client's request. */
   private readonly commands = new Map<RequestId, CommandRecord>();
-  /** For each clerk, the most recent command that opened a shift offline. */
-  private readonly shiftOpenCommands = new Map<string, ShiftCommand>();
+  /** The most recent command that opened a shift offline. */
+  private lastOpening: ShiftCommand | null = null;
   /** For each reserve, the number of sales made from it, and the highest ticket number sold for each event. */
   private readonly reserveUsage = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closedReserves = new Set<string>();
@@ -128,8 +129,8 @@ export class Ledger {
   }
 
   /**
-   * Returns up to `limit` commands that are ready to be reported to the log. It picks only the oldest unreported command for each drawer,
-   * ticket or sale, so the commands may be applied in any order. A command is skipped while the sale that it refers to is unreported.
+   * Returns up to `limit` commands that are ready to be reported to the log. It picks only the oldest unreported command for the drawer and
+   * for each ticket or sale, so the commands may be applied in any order. A command is skipped while the sale that it refers to is unreported.
    */
   listReportableCommands(limit: number): readonly OfflineCommand[] {
     const reports: OfflineCommand[] = [];
@@ -150,25 +151,20 @@ export class Ledger {
     return isOwnPrint || this.listUnreported(deriveSubject(command)).length > 0;
   }
 
-  /** Returns the command that opened a clerk's shift offline. Returns null if there is none, or if it is already in the log. */
-  findUnreportedShift(clerk: string): ShiftCommand | null {
-    const opening = this.shiftOpenCommands.get(clerk);
-    return opening === undefined || this.isReported(opening) ? null : opening;
+  /** The command that opened a shift offline. It is null if there is none, or if it is already in the log. */
+  get unreportedOpening(): ShiftCommand | null {
+    return this.lastOpening === null || this.isReported(this.lastOpening) ? null : this.lastOpening;
   }
 
-  /** Whether any offline sale or shift is still unreported. If so, the log does not know how much cash is in this kiosk's drawers. */
+  /** Whether any offline sale or shift is still unreported. If so, the log does not know how much cash is in this kiosk's drawer. */
   get hasUnreportedCash(): boolean {
-    return this.hasUnreportedShift || this.unreportedSales().length > 0;
+    return this.unreportedOpening !== null || this.unreportedSales().length > 0;
   }
 
-  get hasUnreportedShift(): boolean {
-    return [...this.shiftOpenCommands.values()].some((opening) => !this.isReported(opening));
-  }
-
-  /** Returns the number of the shift that a clerk opened offline. Returns null unless that shift is in the log and still open. */
+  /** Returns the number of the shift that was opened offline, if it is in the log and still open, and this clerk uses its drawer. */
   findOpenShiftNumber(clerk: string): number | null {
-    const opening = this.shiftOpenCommands.get(clerk);
-    const shift = opening === undefined ? null : this.findShift(opening.requestId, opening);
+    const opening = this.lastOpening;
+    const shift = opening !== null && usesDrawer(clerk, opening) ? this.findShift(opening.requestId, opening) : null;
     return shift !== null && this.state().shifts.isOpen(shift) ? shift : null;
   }
 
@@ -237,8 +233,8 @@ export class Ledger {
     const id = formatOfflineSaleId(reserve.id, (this.reserveUsage.get(reserve.id)?.sales ?? 0) + 1);
     const remaining = unsoldByEvent.get(items[0]!.event)!.length;
     const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items };
-    const opening = this.findUnreportedShift(clerk)?.requestId;
-    return { t: 'sale', sale, ...(opening === undefined ? {} : { opening }) };
+    const opening = this.unreportedOpening;
+    return { t: 'sale', sale, ...(opening !== null && usesDrawer(clerk, opening) && { opening: opening.requestId }) };
   }
 
   /**
@@ -307,10 +303,10 @@ export class Ledger {
       case 'admit':
         return this.checkScan(command, earlierCommands);
       case 'shift': {
-        const { action, kiosk, clerk } = command;
+        const { action, kiosk } = command;
         invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);
-        if (earlierCommands.length > 0 || state.shifts.findOpen(kiosk, clerk) !== null)
-          return refuse('shift', 'not_allowed', 'shift_open_already', clerk);
+        if (earlierCommands.length > 0 || state.shifts.findOpen(kiosk) !== null)
+          return refuse('shift', 'not_allowed', 'shift_open_already');
         return { ok: true, op: 'shift', shift: 0, expected: action.float, slot: state.applied };
       }
       default: {
@@ -337,7 +333,7 @@ export class Ledger {
     const subject = deriveSubject(command);
     this.commands.set(command.offline!, record);
     this.commandsToReport.set(subject, [...(this.commandsToReport.get(subject) ?? []), command]);
-    if (command.op === 'shift') this.shiftOpenCommands.set(command.clerk, command);
+    if (command.op === 'shift') this.lastOpening = command;
   }
 
   private listUnreported(subject: string): readonly OfflineCommand[] {
@@ -358,12 +354,12 @@ export class Ledger {
   }
 
   /** Returns the number that the log has given to a shift that was opened offline, or null if the shift has no number yet. */
-  private findShift(opening: RequestId, { kiosk, clerk }: Pick<Command, 'kiosk' | 'clerk'>): number | null {
+  private findShift(opening: RequestId, { kiosk }: Pick<Command, 'kiosk'>): number | null {
     const { shifts } = this.state();
     const result = this.state().findStoredResult(opening)?.result;
     if (result === undefined) return null;
-    // The log refuses to open a shift only if the clerk already has one open. In that case, use the existing shift.
-    return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk, clerk)?.shift ?? null);
+    // The log refuses to open a shift only if the kiosk already has one open. In that case, use the existing shift.
+    return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk)?.shift ?? null);
   }
 
   private findSale(id: string): Sale | null {
@@ -401,13 +397,13 @@ export class Ledger {
 const UNSTORED_SALE_FIELDS = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
 
 /**
- * Returns a command's subject: a key that identifies the cash drawer, ticket number or printout that it affects, such as "drawer anna". A
+ * Returns a command's subject: a key that identifies the cash drawer, ticket number or printout that it affects, such as "paper 12.1". A
  * command's result depends only on earlier commands with the same subject.
  */
 export function deriveSubject(
-  command: { op: 'print' | 'confirm'; sale: string } | Pick<AdmitCommand, 'op' | 'event' | 'number'> | Pick<ShiftCommand, 'op' | 'clerk'>,
+  command: { op: 'print' | 'confirm'; sale: string } | Pick<AdmitCommand, 'op' | 'event' | 'number'> | Pick<ShiftCommand, 'op'>,
 ): string {
-  if (command.op === 'shift') return `drawer ${command.clerk}`;
+  if (command.op === 'shift') return 'drawer';
   return command.op === 'admit' ? `ticket ${command.event} ${command.number}` : `paper ${command.sale}`;
 }
 

@@ -10,7 +10,7 @@ import { batch, bootstrap, event, fakeEnrolment, PIN, setTime } from './fixtures
 import { Tickets } from './index';
 import { listTickets, Model } from './testing/model';
 
-const SEEDS = Array.from({ length: 130 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
 const SLOT_COUNT = 60;
 const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 
@@ -29,7 +29,7 @@ const OUTCOMES = {
     undo_other ticket_replaced`,
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
-  shift: 'ok shift_elsewhere shift_closed drawer_short',
+  shift: 'ok shift_open_already shift_closed drawer_short float_spent',
   change: 'ok change_pending no_member withdrawn',
   enrol: 'ok number_taken enrolment_of_other',
   stolen: 'ok stolen_self',
@@ -95,6 +95,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { kind: 'open', float: pick(0, 1_000) },
     { kind: pick('in', 'out', 'out'), shift, cents: Math.max(1, cash + pick(0, 0, 1)), reason: 'bank' },
     random.chance(0.5) ? { kind: 'close', shift, counted: 0 } : { kind: 'open', float: 0 },
+    { kind: 'float', shift, float: pick(0, 0, 2_000) },
   );
   const toRequestId = (index: number) => `r${index}`;
   const nearbyId = toRequestId(Math.max(0, earlierCommands.length + random.int(-4, 2)));

@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
-import type { PaymentTotals, ShiftTotals, ShiftView, TotalsByPaymentKind } from '../../shared/domain/shifts';
+import type { Correction, PaymentCorrection, PaymentTotals, ShiftTotals, ShiftView, TotalsByPaymentKind } from '../../shared/domain/shifts';
 import { computeTakings, type Takings } from '../../shared/domain/takings';
 import type { OpenShift } from '../log/snapshot';
 import { type Refused, refuse } from './refusals';
@@ -19,18 +19,22 @@ export interface Transaction {
   /** How the customer paid. */
   readonly kind: PaymentKind;
   readonly tickets: number;
+  /** How many of the tickets have no price. */
+  readonly freeTickets: number;
   readonly takings: Takings;
 }
 
 export function toTransaction(sale: Pick<NewSale, 'payment' | 'items'>, currency: string): Transaction {
-  return { kind: sale.payment.kind, tickets: countTickets(sale), takings: computeTakings(sale.payment, computeTotal(sale), currency) };
+  const freeTickets = countTickets({ items: sale.items.filter(({ price }) => price === 0) });
+  const takings = computeTakings(sale.payment, computeTotal(sale), currency);
+  return { kind: sale.payment.kind, tickets: countTickets(sale), freeTickets, takings };
 }
 
 /** A closed shift as it is stored. It does not include cancellations that were made after it closed. */
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
 /**
- * Tracks the shifts and their cash drawers. A clerk has at most one open shift per kiosk. An open shift's totals are updated as sales are
+ * Tracks the shifts and their cash drawers. A kiosk has one drawer, so at most one open shift. An open shift's totals are updated as sales are
  * applied. A closed shift never changes: later sales are refused, and later cancellations are listed separately. Closing a shift produces a
  * Z report (closing report). Z reports are numbered in the order of closing, without gaps.
  *
@@ -41,6 +45,11 @@ export class Shifts {
   private readonly closedRows = new Map<number, number>();
   /** For each closed shift, the totals of its sales that were cancelled after it closed. */
   private readonly cancelledSince = new Map<number, TotalsByPaymentKind>();
+  /** For each kiosk, the cash that was counted when its last shift was closed. */
+  private readonly lastCounts = new Map<KioskId, number>();
+  /** All corrections, oldest first. They are rare, so they are kept here rather than in rows. */
+  readonly corrections: Correction[] = [];
+  private readonly correctionsBySale = new Map<string, readonly PaymentCorrection[]>();
 
   constructor(
     open: readonly OpenShift[],
@@ -48,9 +57,11 @@ export class Shifts {
     private readonly closed: Rows,
     /** For each closed shift, the totals of its offline sales that were reported after it closed. */
     readonly reportedSince: Map<number, TotalsByPaymentKind>,
+    corrections: readonly Correction[] = [],
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
-    for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosedShift(row).shift, row);
+    for (let row = 0; row < closed.count; row += 1) this.indexClosedShift(row);
+    for (const correction of corrections) this.addCorrection(correction);
   }
 
   /** The number of the most recently opened shift, or 0 if there is none. */
@@ -80,9 +91,23 @@ export class Shifts {
     return closed ? refuse(op, 'no_shift', 'shift_closed', shift, closed.z) : refuse(op, 'no_shift', 'unknown_shift', shift);
   }
 
-  findOpen(kiosk: KioskId, clerk: string): ShiftView | null {
-    for (const shift of this.open.values()) if (shift.kiosk === kiosk && shift.clerk === clerk) return toShiftView(shift);
+  findOpen(kiosk: KioskId): ShiftView | null {
+    for (const shift of this.open.values()) if (shift.kiosk === kiosk) return toShiftView(shift);
     return null;
+  }
+
+  findLastCount(kiosk: KioskId): number | null {
+    return this.lastCounts.get(kiosk) ?? null;
+  }
+
+  /** Returns the corrections of a sale's payment, oldest first. */
+  findCorrections(sale: string): readonly PaymentCorrection[] {
+    return this.correctionsBySale.get(sale) ?? [];
+  }
+
+  addCorrection(correction: Correction): void {
+    this.corrections.push(correction);
+    if (correction.sale !== null) this.correctionsBySale.set(correction.sale, [...this.findCorrections(correction.sale), correction]);
   }
 
   view(shift: number): ShiftView | null {
@@ -131,34 +156,53 @@ export class Shifts {
     this.open.set(shift, { ...open, totals: { ...open.totals, [side]: addToSums(open.totals[side], transaction, sign), rounding } });
   }
 
-  /** Applies a `shift` command, which opens or closes a shift, or moves cash into or out of its drawer. */
-  apply(slot: Slot, { action, kiosk, clerk, at }: ShiftCommand): CommandResult {
+  /** Applies a `shift` command, which opens or closes a shift, corrects its float, or moves cash into or out of its drawer. */
+  apply(slot: Slot, { action, kiosk, clerk, at, approver }: ShiftCommand): CommandResult {
     if (action.kind === 'open') return this.openShift(slot, kiosk, clerk, at, action.float);
     const shift = this.open.get(action.shift);
     if (shift === undefined) return this.refuseNotOpen('shift', action.shift);
     if (action.kind === 'close') return this.closeShift(slot, shift, clerk, at, action.counted);
+    if (action.kind === 'float') {
+      const [from, to] = [shift.float, action.float];
+      if (!this.hasCash(shift.shift, from - to)) return refuse('shift', 'not_allowed', 'float_spent');
+      if (to !== from)
+        this.addCorrection({ shift: shift.shift, sale: null, from, to, cents: to - from, at, clerk, approver: approver ?? null });
+      return this.update(slot, { ...shift, float: to });
+    }
     if (action.kind === 'out' && !this.hasCash(action.shift, action.cents)) return refuse('shift', 'not_allowed', 'drawer_short');
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
-    const updated = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
-    this.open.set(shift.shift, updated);
-    return { ok: true, op: 'shift', shift: shift.shift, expected: toShiftView(updated).expected, slot };
+    return this.update(slot, { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } });
+  }
+
+  private update(slot: Slot, shift: OpenShift): CommandResult {
+    this.open.set(shift.shift, shift);
+    return { ok: true, op: 'shift', shift: shift.shift, expected: toShiftView(shift).expected, slot };
   }
 
   private openShift(slot: Slot, kiosk: KioskId, clerk: string, at: number, float: number): CommandResult {
-    const existing = this.findOpen(kiosk, clerk);
-    if (existing !== null) return refuse('shift', 'not_allowed', 'shift_elsewhere', clerk, existing.shift, kiosk);
+    if (this.findOpen(kiosk) !== null) return refuse('shift', 'not_allowed', 'shift_open_already');
     this.lastShift += 1;
-    this.open.set(this.lastShift, createOpenShift(this.lastShift, slot, { kiosk, clerk, at }, float));
-    return { ok: true, op: 'shift', shift: this.lastShift, expected: float, slot };
+    return this.update(slot, this.createOpenShift(this.lastShift, slot, { kiosk, clerk, at }, float));
+  }
+
+  /** Returns a shift that has just been opened, with `float` cents in its drawer. It does not record the shift. */
+  createOpenShift(shift: number, slot: Slot, { kiosk, clerk, at }: Pick<Command, 'kiosk' | 'clerk' | 'at'>, float: number): OpenShift {
+    return { shift, kiosk, clerk, openedAt: at, openedSlot: slot, float, lastCount: this.findLastCount(kiosk), totals: ZERO_TOTALS };
   }
 
   private closeShift(slot: Slot, shift: OpenShift, clerk: string, at: number, counted: number): CommandResult {
     const { expected, ...view } = toShiftView(shift);
     const [z, difference] = [this.closed.count + 1, counted - expected];
     const stored: StoredShift = { ...view, expected, closed: { z, at, slot, clerk, counted, difference } };
-    this.closedRows.set(shift.shift, new RowWriter().text(JSON.stringify(stored)).addTo(this.closed));
+    this.indexClosedShift(new RowWriter().text(JSON.stringify(stored)).addTo(this.closed));
     this.open.delete(shift.shift);
     return { ok: true, op: 'shift', shift: shift.shift, expected, closed: { z, expected, counted, difference }, slot };
+  }
+
+  private indexClosedShift(row: number): void {
+    const { shift, kiosk, closed } = this.readClosedShift(row);
+    this.closedRows.set(shift, row);
+    this.lastCounts.set(kiosk, closed!.counted);
   }
 
   private readClosedShift(row: number): ShiftView {
@@ -174,25 +218,16 @@ function addAdjustment(sums: Map<number, TotalsByPaymentKind>, shift: number, sa
   sums.set(shift, addToSums(sums.get(shift) ?? ZERO_SUMS_BY_KIND, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }
 
-function addToSums(sums: TotalsByPaymentKind, { kind, tickets, takings }: Transaction, sign: 1 | -1): TotalsByPaymentKind {
+function addToSums(sums: TotalsByPaymentKind, { kind, tickets, freeTickets, takings }: Transaction, sign: 1 | -1): TotalsByPaymentKind {
   const cents = { cash: takings.cash - takings.rounding, card: takings.card, free: 0 };
   const countedKind = kind === 'split' ? 'cash' : kind;
+  const ticketCounts = { cash: 0, card: 0, [countedKind]: tickets - freeTickets, free: freeTickets };
   const updateSums = (paymentKind: keyof TotalsByPaymentKind): PaymentTotals => ({
     sales: sums[paymentKind].sales + (paymentKind === countedKind ? sign : 0),
-    tickets: sums[paymentKind].tickets + (paymentKind === countedKind ? sign * tickets : 0),
+    tickets: sums[paymentKind].tickets + sign * ticketCounts[paymentKind],
     cents: sums[paymentKind].cents + sign * cents[paymentKind],
   });
   return { cash: updateSums('cash'), card: updateSums('card'), free: updateSums('free') };
-}
-
-/** Returns a shift that has just been opened, with `float` cents in its drawer. */
-export function createOpenShift(
-  shift: number,
-  slot: Slot,
-  { kiosk, clerk, at }: Pick<Command, 'kiosk' | 'clerk' | 'at'>,
-  float: number,
-): OpenShift {
-  return { shift, kiosk, clerk, openedAt: at, openedSlot: slot, float, totals: ZERO_TOTALS };
 }
 
 export function toShiftView(shift: OpenShift): ShiftView {

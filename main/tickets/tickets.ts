@@ -52,7 +52,7 @@ import { ResultTable, type StoredResult } from './resultTable';
 import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
-import { findTicketIndex, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
+import { findTicketIndex, formatSaleId, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { Shifts, toTransaction } from './shifts';
 import { listRetiredKiosks } from './signers';
 import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
@@ -163,7 +163,7 @@ export class Tickets implements State {
       header.time,
     );
     this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
-    this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince));
+    this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
     this.epochs = header.epochs;
@@ -195,6 +195,7 @@ export class Tickets implements State {
       clerks: [...this.clerks.values()],
       openShifts: this.shifts.openShifts,
       lastShift: this.shifts.lastShiftNumber,
+      ...(this.shifts.corrections.length === 0 ? {} : { corrections: [...this.shifts.corrections] }),
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
       ...(roster === null ? {} : { roster }),
@@ -350,11 +351,13 @@ export class Tickets implements State {
 
   /** Returns a sale as screens and printers see it, with its refunds and admissions. */
   view(sale: Sale): SaleView {
-    return toSaleView(
+    const corrections = this.shifts.findCorrections(formatSaleId(sale));
+    const view = toSaleView(
       sale,
       this.reversals.findBySale(sale.row),
       (ticketIndex) => this.admissions.find({ sale: sale.row, ticketIndex })?.admission,
     );
+    return corrections.length === 0 ? view : { ...view, corrections };
   }
 
   /** Returns an event's index in `inventory.pools`, or undefined if the event is unknown. Rows of sales refer to events by this index. */

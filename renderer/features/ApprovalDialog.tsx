@@ -1,22 +1,28 @@
+import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { Permission } from '../../shared/constants';
 import { call, send } from '../api/call';
-import { useRoute } from '../api/queries';
+import { routeQuery, useRoute } from '../api/queries';
 import { PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
+import { formatMoney } from '../ui/format';
+import { findName } from './orderText';
 
 interface PinDialogProps {
   /** The permission that the approver must have. */
   readonly requiredPermission: Permission;
   /** Overrides the dialog's texts. By default, a clerk is asked to get a manager, and a signed-in manager is asked to reenter their PIN. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
+  /** Says what is to be approved. */
+  readonly subject?: ReactNode;
   /** Called with the entered PIN. Resolves with an error to show in the dialog, or with null if there is none. */
   readonly onSubmit: (approval: Approval) => Promise<DisplayError | null>;
   readonly onClose: () => void;
@@ -45,7 +51,55 @@ export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps
     onEnd(response);
     return null;
   };
-  return <PinDialog {...props} onSubmit={submit} onClose={close} />;
+  return <PinDialog {...props} subject={<Subject request={request} />} onSubmit={submit} onClose={close} />;
+}
+
+/** Says what a request does and how much money it moves, because the dialog covers the screen that said so. */
+function Subject({ request }: { request: PageRequest }) {
+  const view = useRoute('view').data!;
+  const { data: sale } = useQuery({ ...routeQuery('sale', 'sale' in request ? request.sale : ''), enabled: request.op === 'payment' });
+  const [action, ...amounts] = describeRequest(request, view, sale?.total);
+  if (action === undefined) return null;
+  return (
+    <p className="approval-subject flex-column" data-testid="approval-subject">
+      {action}
+      {amounts.map((amount) => (
+        <strong key={amount}>{amount}</strong>
+      ))}
+    </p>
+  );
+}
+
+/** Returns the action and then its amounts. It returns nothing for a request whose dialog or console line already names it. */
+function describeRequest(request: PageRequest, { site, session }: KioskView, saleTotal: number | undefined): readonly string[] {
+  const texts = messages.approval.actions;
+  const money = (cents: number) => formatMoney(cents, site.currency);
+  switch (request.op) {
+    case 'void': {
+      const { cash = 0, card = 0 } = request.expects ?? {};
+      return [
+        texts.refund(request.sale),
+        ...(cash > 0 ? [texts.inCash(money(cash))] : []),
+        ...(card > 0 ? [texts.toCard(money(card))] : []),
+      ];
+    }
+    case 'payment':
+      return [texts.payment(request.sale, messages.payment.kinds[request.payment.kind]), ...(saleTotal ? [money(saleTotal)] : [])];
+    case 'shift': {
+      const { action } = request;
+      if (action.kind === 'close') return [messages.shift.close, money(action.counted)];
+      if (action.kind === 'open' || action.kind === 'float') return [messages.shift.steps[action.kind].title, money(action.float)];
+      return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
+    }
+    case 'replace':
+      return [texts.replace(request.sale)];
+    case 'admit':
+      return request.action === 'undo' ? [texts.undoScan] : [];
+    case 'clerk':
+      return [texts.clerk(request.action.name ?? findName(session.clerks, request.action.target))];
+    default:
+      return [];
+  }
 }
 
 interface ManagerPinGuardProps {
@@ -78,7 +132,7 @@ export function ManagerPinDialog({ title, onEnd }: { title: string; onEnd: (appr
 }
 
 /** Asks for the name and the PIN of a clerk who has the permission `requiredPermission`. */
-function PinDialog({ requiredPermission, texts: customTexts, onSubmit, onClose }: PinDialogProps) {
+function PinDialog({ requiredPermission, texts: customTexts, subject, onSubmit, onClose }: PinDialogProps) {
   const { session } = useRoute('view').data!;
   const texts = customTexts ?? (hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
   const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(requiredPermission));
@@ -102,6 +156,7 @@ function PinDialog({ requiredPermission, texts: customTexts, onSubmit, onClose }
         <DialogForm onSubmit={submit}>
           <div className="form-pair form-pair-top">
             <div className="stack-wide">
+              {subject}
               <p>{texts.text}</p>
               <SelectField
                 label={messages.approval.who}

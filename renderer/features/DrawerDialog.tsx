@@ -1,5 +1,7 @@
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import { compareWithLastCount } from '../../shared/i18n/shiftText';
+import { useRoute } from '../api/queries';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
@@ -10,15 +12,14 @@ import { formatMoney } from '../ui/format';
 import { findLargestBanknote } from './denominations';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
-import { findName } from './orderText';
 import { toast } from './Toast';
 import { useAction } from './useAction';
 
 /** The keypad warns of a missing decimal point if the amount exceeds this multiple of the currency's largest banknote. */
 const PLAUSIBLE_BANKNOTES_MAX = 5;
 
-/** A cash drawer operation: opening the shift, paying in or paying out. */
-export type DrawerOperation = 'open' | 'in' | 'out';
+/** A cash drawer operation: opening the shift, correcting its starting cash, paying in or paying out. */
+export type DrawerOperation = 'open' | 'float' | 'in' | 'out';
 
 interface DrawerDialogProps {
   readonly step: DrawerOperation;
@@ -32,23 +33,29 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const [cents, setCents] = useState<number | null>(0);
   const [reason, setReason] = useState('');
   const { run, busy, error, dialog } = useAction(onClose);
-  const isCashMovement = step !== 'open';
+  const isCashMovement = step === 'in' || step === 'out';
+  const lastCount = useRoute('lastCount').data ?? null;
+  const money = (amount: number) => formatMoney(amount, view.site.currency);
   const canSubmit = !busy && cents !== null && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
-  const { shift, clerks } = view.session;
+  const { shift } = view.session;
   const texts = messages.shift.steps[step];
+  const floatWarning = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
   const submit = async () => {
     if (!canSubmit) return;
-    const action = step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() };
+    const action = isCashMovement ? { kind: step, cents, reason: reason.trim() } : { kind: step, float: cents };
     if (!(await run({ op: 'shift', action }))?.ok) return;
     onDone();
-    if (isCashMovement) toast(messages.shift.moved[step](formatMoney(cents, view.site.currency)));
+    if (step !== 'open') toast(messages.shift.moved[step](money(cents)));
   };
-  if (isCashMovement && isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
+  if (step !== 'open' && isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
     <Dialog title={texts.title} onClose={onClose}>
-      <p>
-        {isCashMovement && shift !== null ? messages.shift.owner(findName(clerks, shift.clerk), shift.shift) : messages.shift.floatHint}
-      </p>
+      <p>{step !== 'open' && shift !== null ? messages.shift.owner(view.kiosk.name, shift.shift) : messages.shift.floatHint}</p>
+      {!isCashMovement && lastCount !== null && (
+        <p className={floatWarning === null ? undefined : 'text-warn'} role="status">
+          {floatWarning ?? messages.shift.lastCount(money(lastCount))}
+        </p>
+      )}
       <DialogForm className="form-beside form-drawer" onSubmit={submit}>
         {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
         {isCashMovement && (
@@ -68,7 +75,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         />
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions confirm={texts.done(formatMoney(cents ?? 0, view.site.currency))} disabled={!canSubmit} />
+      <DialogActions confirm={texts.done(money(cents ?? 0))} disabled={!canSubmit} />
       {dialog}
     </Dialog>
   );

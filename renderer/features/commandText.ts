@@ -6,8 +6,10 @@ import type { OfflineSalesReport } from '../../shared/commands/settle';
 import type { ShiftAction } from '../../shared/commands/shift';
 import type { EventState } from '../../shared/domain/events';
 import type { TicketNumbers } from '../../shared/domain/reserves';
+import type { DrawerCount } from '../../shared/domain/shifts';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
+import { formatLineAmount } from '../../shared/i18n/shiftText';
 import { formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
@@ -130,6 +132,12 @@ export function describePrintRun(commands: readonly LoggedCommand[], site: SiteC
   };
 }
 
+/** Describes the outcome of counting a drawer, for example "Z report 3 · Difference $5.00 short". */
+export function describeCount({ z, difference }: DrawerCount, currency: string): string {
+  const amount = formatLineAmount({ cents: difference, isDifference: true }, messages, (cents) => formatMoney(cents, currency));
+  return `${messages.shift.z(z)} · ${messages.shift.difference} ${amount}`;
+}
+
 export function eventName(id: string, { events }: SiteContext): string {
   return findName(events, id);
 }
@@ -237,6 +245,8 @@ function describeShiftAction(action: ShiftAction, { currency }: SiteContext): st
   switch (action.kind) {
     case 'open':
       return messages.commands.shiftOpened(formatMoney(action.float, currency));
+    case 'float':
+      return messages.commands.floatCorrected(formatMoney(action.float, currency));
     case 'close':
       return messages.commands.shiftClosed(action.shift);
     case 'in':

@@ -50,7 +50,7 @@ export function ClerkMenu({ name, session, onNavigate, onIncidents, onSettings, 
   );
 }
 
-/** Returns a label for the clerk's shift. A shift opened offline has the number 0 until it gets a real one. */
+/** Returns a label for the kiosk's shift. A shift opened offline has the number 0 until it gets a real one. */
 export function describeShift(shift: SessionView['shift']): string {
   if (shift === null) return messages.clerkMenu.noShift;
   return shift.shift === 0 ? messages.reserve.shift : messages.clerkMenu.shift(shift.shift);

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { ActionView } from '../../shared/api/actions';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
-import { describeCommand } from '../features/commandText';
+import { describeCommand, describeCount } from '../features/commandText';
 import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
 import { findName, formatSale } from '../features/orderText';
@@ -142,9 +142,7 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
         (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`)
       );
     case 'shift':
-      return response.closed
-        ? `${messages.shift.z(response.closed.z)} · ${messages.shift.difference} ${formatMoney(response.closed.difference, currency)}`
-        : messages.actions.doneText;
+      return response.closed ? describeCount(response.closed, currency) : messages.actions.doneText;
     default:
       return messages.actions.doneText;
   }

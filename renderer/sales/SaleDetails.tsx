@@ -1,19 +1,24 @@
 import { type ComponentProps, type ReactNode, useState } from 'react';
+import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
+import { isInProgress } from '../../shared/api/printing';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
+import { useCall, useRoute } from '../api/queries';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
 import { findName, formatCount, groupByEvent } from '../features/orderText';
+import { PrintJobRow } from '../features/PrintJobRow';
 import { findSupersedingReplacement } from '../features/TicketChoice';
+import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { ReplacedCodeWarning, VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { ErrorLine } from '../ui/errors';
+import { ErrorLine, toDisplayError } from '../ui/errors';
 import { formatMoney, formatShortDateTime } from '../ui/format';
 import { ReplaceDialog } from './ReplaceDialog';
 
@@ -30,7 +35,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const dialogProps = { sale, view, onClose: () => setDialog(null) };
   const { currency, timeZone } = view.site;
   const clerkName = (id: string) => findName(view.session.clerks, id);
-  const { payment, reversals, replacements = [] } = sale;
+  const { payment, reversals, replacements = [], corrections = [] } = sale;
   const money = (cents: number) => formatMoney(cents, currency);
   const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
     [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
@@ -87,6 +92,18 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
                 </SummaryRow>
               );
             })}
+            {corrections.map(({ from, to, at, clerk, approver }, index) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
+              <SummaryRow key={index} label={messages.shift.paymentCorrected(messages.payment.kinds[from], messages.payment.kinds[to])}>
+                {[
+                  formatShortDateTime(at, timeZone, getSiteTime()),
+                  clerkName(clerk),
+                  approver && messages.shift.approvedBy(clerkName(approver)),
+                ]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </SummaryRow>
+            ))}
           </ul>
           {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
           <div className="details-payment flex-row">
@@ -119,10 +136,41 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
           <SaleAction label={messages.common.refund} hint={messages.sales.actionHints.refund} onClick={() => setDialog('refund')} />
         </section>
       )}
+      {sale.status === 'void' && hasAccess(view.session, PRINT_ACCESS) && <RefundReceipt sale={sale.sale} view={view} />}
       {dialog === 'correct' && <CorrectPaymentDialog {...dialogProps} />}
       {dialog === 'replace' && <ReplaceDialog {...dialogProps} />}
       {dialog === 'refund' && <VoidDialog {...dialogProps} scans={scans} />}
     </article>
+  );
+}
+
+function scrollIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'center' });
+}
+
+/** Prints the receipt of a sale that has no valid tickets left. Any other receipt is printed from the print dialog. */
+function RefundReceipt({ sale, view }: { sale: string; view: KioskView }) {
+  const queue = useRoute('printQueue').data;
+  const print = useCall('print');
+  if (queue === undefined) return null;
+  const job = queue.jobs.findLast((other) => other.sale === sale && other.kind === 'receipt');
+  return (
+    <>
+      {job !== undefined && (
+        <ul key={job.state} ref={scrollIntoView} className="print-list card" aria-live="polite">
+          <PrintJobRow key={job.id} jobs={[job]} view={view} queue={queue} />
+        </ul>
+      )}
+      <section className="details-actions cluster">
+        <Button
+          kind="primary"
+          disabled={print.isPending || (job !== undefined && isInProgress(job))}
+          onClick={() => print.mutate({ ...queue.choice, sale, receipt: true }, { onError: (error) => toast(toDisplayError(error)) })}
+        >
+          {messages.paper.refundReceipt}
+        </Button>
+      </section>
+    </>
   );
 }
 

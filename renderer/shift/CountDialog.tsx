@@ -2,9 +2,10 @@ import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { BlindShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { notify } from '../api/call';
+import { describeCount } from '../features/commandText';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline, mightBeOffline } from '../features/offline';
-import { findName } from '../features/orderText';
+import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
@@ -14,10 +15,13 @@ import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
 import { CashCount, type CashCounts, sumCounts } from './CashCount';
+import { formatKiosk } from './ShiftList';
 
 interface CountDialogProps {
   readonly shift: ShiftView | BlindShiftReport;
   readonly view: KioskView;
+  /** If true, a new shift is opened at once, with the counted cash. */
+  readonly isTakeover: boolean;
   readonly onClose: () => void;
 }
 
@@ -26,7 +30,7 @@ interface CountDialogProps {
  * the clerk is asked to recount or confirm. Clerks who may not see the expected amount are asked to confirm every count, so that the prompt
  * does not reveal whether the count matches.
  */
-export function CountDialog({ shift, view, onClose }: CountDialogProps) {
+export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogProps) {
   const { currency } = view.site;
   const [counts, setCounts] = useState<CashCounts>({});
   const [isConfirming, setConfirming] = useState(false);
@@ -41,7 +45,11 @@ export function CountDialog({ shift, view, onClose }: CountDialogProps) {
   const closeShift = async () => {
     if (totalCents === null) return;
     const response = await run({ op: 'shift', action: { kind: 'close', counted: totalCents, shift: shift.shift } });
-    if (response?.ok) onClose();
+    if (!response?.ok) return;
+    // If the new shift is refused, the screen offers to open one.
+    if (isTakeover) await run({ op: 'shift', action: { kind: 'open', float: totalCents } });
+    onClose();
+    if (isTakeover && response.op === 'shift' && response.closed) toast(describeCount(response.closed, currency));
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -57,7 +65,7 @@ export function CountDialog({ shift, view, onClose }: CountDialogProps) {
   return (
     <Dialog
       className="count-dialog"
-      title={`${messages.shift.close}: ${messages.shift.owner(findName(view.session.clerks, shift.clerk), shift.shift)}`}
+      title={`${messages.shift[isTakeover ? 'takeOver' : 'close']}: ${messages.shift.owner(formatKiosk({ shift, view }), shift.shift)}`}
       onClose={onClose}
     >
       {alreadyClosed || isConfirming ? (

@@ -1,3 +1,4 @@
+import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { ShiftHeader, ShiftView } from '../../shared/domain/shifts';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
@@ -12,12 +13,11 @@ interface ShiftProps {
   readonly view: KioskView;
 }
 
-function formatClerkName({ shift, view: { session } }: ShiftProps): string {
-  const name = findName(session.clerks, shift.clerk);
-  return shift.clerk === session.clerk?.id ? messages.shift.you(name) : name;
+function formatOpener({ shift, view }: ShiftProps): string {
+  return messages.shift.openedBy(findName(view.session.clerks, shift.clerk));
 }
 
-function formatKiosk({ shift, view }: ShiftProps): string {
+export function formatKiosk({ shift, view }: ShiftProps): string {
   return view.kiosks.find(({ id }) => id === shift.kiosk)?.name ?? messages.common.kiosk(shift.kiosk);
 }
 
@@ -34,14 +34,14 @@ function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
   return <span className={`chip ${closed ? 'chip-closed' : 'job-good'}`}>{messages.shift.states[closed ? 'closed' : 'open']}</span>;
 }
 
-/** Shows the clerk, state, kiosk and hours of a shift. */
+/** Shows a shift's kiosk and state, who opened it, and its hours. */
 export function ShiftSummary(props: ShiftProps) {
   return (
     <div className="shift-owner">
-      <h3>{findName(props.view.session.clerks, props.shift.clerk)}</h3>
+      <h3>{formatKiosk(props)}</h3>
       <StateChip shift={props.shift} />
       <p className="note">
-        {formatKiosk(props)} · <span>{formatShiftHours(props)}</span>
+        {formatOpener(props)} · <span>{formatShiftHours(props)}</span>
       </p>
     </div>
   );
@@ -60,7 +60,7 @@ export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: Shi
   if (!shifts?.length) return null;
   const options = shifts.map((shift) => ({
     value: String(shift.shift),
-    label: `${formatClerkName({ shift, view })} · ${formatShiftNumber(shift)} · ${formatShiftHours({ shift, view })}`,
+    label: `${formatKiosk({ shift, view })} · ${formatShiftNumber(shift)} · ${formatShiftHours({ shift, view })}`,
   }));
   const isListed = shifts.some(({ shift }) => shift === selectedShiftNumber);
   return (
@@ -90,10 +90,10 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
               onClick={() => onSelect(shift.shift)}
             >
               <span className="row-text">
-                <strong>{formatClerkName({ shift, view })}</strong>
-                <span>
+                <strong>
                   {formatShiftNumber(shift)} · {formatKiosk({ shift, view })}
-                </span>
+                </strong>
+                <span>{formatOpener({ shift, view })}</span>
                 <span>{formatShiftHours({ shift, view })}</span>
               </span>
               <span className="row-amount flex-column numeric">
@@ -104,10 +104,12 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
           </li>
         ))}
       </ul>
-      <div className="shift-exports">
-        <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
-        <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
-      </div>
+      {hasAccess(view.session, ['reports']) && (
+        <div className="shift-exports">
+          <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
+          <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
+        </div>
+      )}
     </section>
   );
 }

@@ -1,14 +1,18 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
-import { EyeOff, Printer } from 'lucide-react';
+import { EyeOff, Pencil, Printer } from 'lucide-react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import { type BlindShiftReport, type ShiftReport as Report, SHIFT_PAYMENT_KINDS, type ShiftView } from '../../shared/domain/shifts';
+import type { BlindShiftReport, CashMovement, ShiftReport as Report, ShiftView } from '../../shared/domain/shifts';
 import {
+  compareWithLastCount,
+  describeCorrection,
+  formatLineAmount,
   formatReportTitle,
   formatUnreportedSalesWarning,
   listCashFlow,
   listChangesSinceClosing,
+  listSalesRows,
   type ReportLine,
 } from '../../shared/i18n/shiftText';
 import { routeQuery, useCall } from '../api/queries';
@@ -27,8 +31,10 @@ interface ShiftReportProps {
 }
 
 /** Shows a shift's cash and sales: an interim "X report" while the shift is open, or the final "Z report" once it is closed. */
-export function ShiftReport({ shift, view }: ShiftReportProps) {
+export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & { onCorrectFloat: (() => void) | undefined }) {
   const { currency } = view.site;
+  const formatCash = (cents: number) => formatMoney(cents, currency);
+  const floatNote = compareWithLastCount(shift, messages, formatCash);
   const z = shift.closed?.z ?? null;
   const title = formatReportTitle(shift.shift, z, messages);
   /** The print queue, or undefined if the clerk may not see it. */
@@ -75,15 +81,40 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
       ) : (
         <ShiftFigures shift={shift} currency={currency} />
       )}
-      {(shift.movements.length > 0 || !shift.hasAllMovements) && <CashMovements shift={shift} view={view} />}
+      {(floatNote !== null || onCorrectFloat !== undefined) && (
+        <div className="flex-row">
+          <p className="fill">{floatNote}</p>
+          {onCorrectFloat !== undefined && (
+            <Button className="not-printed" icon={Pencil} onClick={onCorrectFloat}>
+              {messages.shift.steps.float.title}
+            </Button>
+          )}
+        </div>
+      )}
+      <EntryList
+        title={messages.shift.corrections}
+        entries={shift.corrections.map((entry) => ({ ...entry, text: describeCorrection(entry, messages, formatCash) }))}
+        shift={shift}
+        view={view}
+      />
+      <EntryList
+        title={messages.shift.movements}
+        entries={shift.movements.map(({ kind, cents, reason, ...entry }) => ({
+          ...entry,
+          text: reason,
+          kind: messages.shift[kind],
+          cents: kind === 'in' ? cents : -cents,
+        }))}
+        shift={shift}
+        view={view}
+      />
+      {!shift.hasAllMovements && <p className="dialog-warning">{messages.shift.movementsMissing}</p>}
     </section>
   );
 }
 
 function ShiftFigures({ shift, currency }: { shift: ShiftView; currency: string }) {
   const formatCash = (cents: number) => formatMoney(cents, currency);
-  const { sold, back } = shift.totals;
-  const total = (sums: typeof sold, field: 'tickets' | 'cents') => SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + sums[kind][field], 0);
   return (
     <>
       <dl className="shift-results cluster">
@@ -105,61 +136,55 @@ function ShiftFigures({ shift, currency }: { shift: ShiftView; currency: string 
           <thead>
             <tr>
               <th scope="col">{messages.reports.sales}</th>
-              <th scope="col">{messages.reports.tickets}</th>
               <th scope="col">{messages.shift.sold}</th>
               <th scope="col">{messages.reports.refunded}</th>
+              <th scope="col">{messages.sales.net}</th>
             </tr>
           </thead>
           <tbody>
-            {SHIFT_PAYMENT_KINDS.map((kind) => (
-              <tr key={kind}>
-                <th scope="row">{messages.payment.kinds[kind]}</th>
-                <td>{formatNumber(sold[kind].tickets - back[kind].tickets)}</td>
-                <td>{formatCash(sold[kind].cents)}</td>
-                <td>{formatCash(back[kind].cents)}</td>
+            {listSalesRows(shift, messages, formatCash, formatNumber).map(({ label, values: [sold, back, net], isTotal }) => (
+              <tr key={label} className={isTotal ? 'shift-total' : undefined}>
+                <th scope="row">{label}</th>
+                <td>{sold}</td>
+                <td>{back}</td>
+                <td>{net}</td>
               </tr>
             ))}
           </tbody>
-          <tfoot>
-            <tr>
-              <th scope="row">{messages.common.total}</th>
-              <td>{formatNumber(total(sold, 'tickets') - total(back, 'tickets'))}</td>
-              <td>{formatCash(total(sold, 'cents'))}</td>
-              <td>{formatCash(total(back, 'cents'))}</td>
-            </tr>
-            <tr>
-              <th scope="row" colSpan={4} className="shift-net">
-                {messages.reports.netRevenue}: {formatCash(total(sold, 'cents') - total(back, 'cents'))}
-              </th>
-            </tr>
-          </tfoot>
         </table>
       </div>
     </>
   );
 }
 
-/** Lists each pay-in and pay-out with its reason, time, clerk and approver. */
-function CashMovements({ shift, view: { site, session } }: ShiftReportProps) {
+interface EntryListProps extends ShiftReportProps {
+  readonly title: string;
+  /** `cents` is the effect on the expected cash. */
+  readonly entries: readonly (Pick<CashMovement, 'cents' | 'at' | 'clerk' | 'approver'> & { text: string; kind?: string })[];
+}
+
+/** Lists corrections, or pay-ins and pay-outs, each with its time, clerk and approver. */
+function EntryList({ title, entries, shift, view: { site, session } }: EntryListProps) {
+  if (entries.length === 0) return null;
   return (
     <div>
-      <h4>{messages.shift.movements}</h4>
+      <h4>{title}</h4>
       <ul>
-        {shift.movements.map(({ kind, cents, reason, at, clerk, approver }, index) => (
+        {entries.map(({ kind, cents, text, at, clerk, approver }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
           <li key={index} className="movement">
             <span className="row-text">
-              <strong>{reason}</strong>
+              <strong>{text}</strong>
               <span>
-                {messages.shift[kind]} · {formatShortDateTime(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
+                {kind && `${kind} · `}
+                {formatShortDateTime(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
                 {approver !== null && `, ${messages.shift.approvedBy(findName(session.clerks, approver))}`}
               </span>
             </span>
-            <strong className="numeric">{formatMoney(kind === 'in' ? cents : -cents, site.currency)}</strong>
+            <strong className="numeric">{formatMoney(cents, site.currency)}</strong>
           </li>
         ))}
       </ul>
-      {!shift.hasAllMovements && <p className="dialog-warning">{messages.shift.movementsMissing}</p>}
     </div>
   );
 }
@@ -185,12 +210,13 @@ function AmountList({ lines, currency }: { lines: readonly ReportLine[]; currenc
 }
 
 /** An amount with its label. If `isDifference` is set, the amount is green when it is zero, and red otherwise. */
-function Amount({ label, cents, isDifference, currency, className = '' }: ReportLine & { currency: string; className?: string }) {
+function Amount({ currency, className = '', ...line }: ReportLine & { currency: string; className?: string }) {
+  const { label, cents, isDifference } = line;
   const tone = cents === 0 ? 'sum-good' : 'sum-bad';
   return (
     <div className={`sum ${className} ${isDifference ? tone : ''}`}>
       <dt className="note">{label}</dt>
-      <dd>{formatMoney(cents, currency)}</dd>
+      <dd>{formatLineAmount(line, messages, (amount) => formatMoney(amount, currency))}</dd>
     </div>
   );
 }

@@ -3,8 +3,9 @@ import { ArrowDownToLine, ArrowLeft, ArrowUpFromLine, LockKeyhole } from 'lucide
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useRoute } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
@@ -18,10 +19,11 @@ const SHIFTS_MAX = 50;
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session } = view;
   const [drawerStep, setDrawerStep] = useState<DrawerOperation | null>(null);
-  const [isCounting, setCounting] = useState(false);
-  /** The number of the shift that was selected in the list, or was just closed on this screen. If null, the clerk's open shift is shown. */
+  const [count, setCount] = useState<'close' | 'takeOver' | null>(null);
+  const isCounting = count !== null;
+  /** The number of the shift that was selected in the list, or was just closed on this screen. If null, the kiosk's open shift is shown. */
   const [selectedShiftNumber, setSelectedShiftNumber] = useState<number | null>(null);
-  // Switch to the clerk's new shift as soon as it is opened, whether on this screen or elsewhere.
+  // Switch to the kiosk's new shift as soon as it is opened, whether on this screen or elsewhere.
   const [latestShiftNumber, setLatestShiftNumber] = useState(session.shift?.shift);
   if (session.shift !== null && session.shift.shift !== latestShiftNumber && !isCounting) {
     setLatestShiftNumber(session.shift.shift);
@@ -34,28 +36,27 @@ export function ShiftScreen({ view }: { view: KioskView }) {
     ...routeQuery('shiftReport', shownNumber ?? 0),
     enabled: shownNumber !== null,
   });
-  const startCount = (shift: number) => {
+  const startCount = (shift: number, kind: NonNullable<typeof count> = 'close') => {
     // Keep this shift selected, so that its Z report is shown once it is closed.
     setSelectedShiftNumber(shift);
-    setCounting(true);
+    setCount(kind);
   };
-  const mayListShifts = hasAccess(session, ['reports']);
-  const { data: shifts = null, error } = useQuery({
-    ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }),
-    enabled: mayListShifts,
-  });
+  const { data: shifts = null, error } = useRoute('shifts', { before: null, limit: SHIFTS_MAX });
+  const showsList = hasAccess(session, ['reports']) || Boolean(shifts?.length);
 
   const isOwnShift = shownNumber === session.shift?.shift;
+  const maySell = hasAccess(session, ['sell']);
+  const mayTakeOver = isOwnShift && maySell && session.shift.clerk !== session.clerk?.id;
   const shown = report ?? (isOwnShift ? session.shift : null);
   const listProps = { shifts, selectedShiftNumber: shownNumber, view, onSelect: setSelectedShiftNumber };
   return (
     <div className="page shift">
       <h2 className="visually-hidden">{messages.shift.title}</h2>
       <ErrorLine error={error ?? reportError} />
-      {mayListShifts && <ShiftPicker {...listProps} />}
+      {showsList && <ShiftPicker {...listProps} />}
       <div className="shift-columns">
         <div className="card shift-shown stack-wide scroll printable">
-          {/* The buttons are next to the clerk's name, so that it is clear whose drawer they affect. */}
+          {/* The buttons are next to the kiosk's name, so that it is clear which drawer they affect. */}
           <div className="shift-head">
             {shown === null ? <h3>{messages.shift.title}</h3> : <ShiftSummary shift={shown} view={view} />}
             <div className="cluster not-printed">
@@ -74,7 +75,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                 </Button>
               )}
               {session.shift === null && (
-                <Button kind="primary" disabled={!hasAccess(session, ['sell'])} onClick={() => setDrawerStep('open')}>
+                <Button kind="primary" disabled={!maySell} onClick={() => setDrawerStep('open')}>
                   {messages.shift.open}
                 </Button>
               )}
@@ -93,15 +94,20 @@ export function ShiftScreen({ view }: { view: KioskView }) {
               )}
             </div>
           </div>
-          {shownNumber === null && (
-            <EmptyState
-              title={messages.shift.none}
-              hint={hasAccess(session, ['sell']) ? messages.shift.noneHint : messages.shift.chooseHint}
-            />
+          {mayTakeOver && (
+            <div className="shift-takeover flex-row not-printed">
+              <p className="fill">{messages.shift.takeOverHint(findName(session.clerks, session.shift.clerk))}</p>
+              <Button onClick={() => startCount(shownNumber, 'takeOver')}>{messages.shift.takeOver}</Button>
+            </div>
           )}
-          {report !== null && !isCounting && <ShiftReport shift={report} view={view} />}
+          {shownNumber === null && (
+            <EmptyState title={messages.shift.none} hint={maySell ? messages.shift.noneHint : messages.shift.chooseHint} />
+          )}
+          {report !== null && !isCounting && (
+            <ShiftReport shift={report} view={view} onCorrectFloat={isOwnShift && maySell ? () => setDrawerStep('float') : undefined} />
+          )}
         </div>
-        {mayListShifts && <ShiftList {...listProps} />}
+        {showsList && <ShiftList {...listProps} />}
       </div>
       {drawerStep !== null && (
         <DrawerDialog
@@ -114,7 +120,9 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           onClose={() => setDrawerStep(null)}
         />
       )}
-      {isCounting && report !== null && <CountDialog shift={report} view={view} onClose={() => setCounting(false)} />}
+      {isCounting && report !== null && (
+        <CountDialog shift={report} view={view} isTakeover={count === 'takeOver'} onClose={() => setCount(null)} />
+      )}
     </div>
   );
 }

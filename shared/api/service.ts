@@ -9,6 +9,7 @@ import type { IncidentView } from '../domain/incidents';
 import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import type { ReplacementView, SoldItem } from '../domain/sales';
+import type { PaymentCorrection } from '../domain/shifts';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
@@ -173,6 +174,8 @@ export interface SaleView {
   }[];
   /** The replacements issued for the sale's lost tickets, oldest first. Omitted if there are none. */
   readonly replacements?: readonly ReplacementView[];
+  /** The corrections of the payment, oldest first. Omitted if there are none. */
+  readonly corrections?: readonly PaymentCorrection[];
   readonly items: readonly {
     readonly event: string;
     readonly eventName: string;

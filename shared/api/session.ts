@@ -15,7 +15,7 @@ export interface SessionView {
   readonly state: 'set_up' | 'signed_out' | 'locked' | 'signed_in';
   /** The clerk who is signed in. It stays set while the screen is locked. */
   readonly clerk: ClerkView | null;
-  /** The clerk's open shift at this kiosk, or null. A clerk can't sell without an open shift. */
+  /** This kiosk's open shift, whoever opened it. It is null if there is none, or nobody is signed in. A clerk can't sell without one. */
   readonly shift: ShiftHeader | null;
   /** All clerks of the site, including former ones. */
   readonly clerks: readonly ClerkView[];

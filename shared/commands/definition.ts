@@ -12,7 +12,7 @@ import type { RefusalPhrase } from '../i18n/messages';
  */
 export type RequiredPermission = Permission | 'clerk' | 'operator';
 
-/** The signed-in clerk and their open shift, as passed to a command's permission check. */
+/** The signed-in clerk and the kiosk's open shift, as passed to a command's permission check. */
 export interface ClerkContext {
   readonly id: string;
   readonly shift: number | null;

@@ -23,6 +23,8 @@ const buildActionSchema = <Shift extends z.ZodType>(shift: Shift) =>
   z.discriminatedUnion('kind', [
     /** `float` is the cash in the drawer at the start. */
     z.strictObject({ kind: z.literal('open'), float: centsSchema }),
+    /** Corrects the starting cash. */
+    z.strictObject({ kind: z.literal('float'), shift, float: centsSchema }),
     z.strictObject({ kind: z.literal('close'), shift, counted: centsSchema }),
     /** Cash put into the drawer or taken out, for example change from the bank. */
     z.strictObject({
@@ -34,7 +36,7 @@ const buildActionSchema = <Shift extends z.ZodType>(shift: Shift) =>
   ]);
 
 const opSchema = z.literal('shift');
-/** If the request has no shift number, it applies to the clerk's open shift at this kiosk. */
+/** If the request has no shift number, it applies to this kiosk's open shift. */
 const requestSchema = z.strictObject({ op: opSchema, action: buildActionSchema(shiftNumberSchema.optional()), ...requestFields });
 const commandSchema = z.strictObject({ op: opSchema, ...commandFields, ...offlineFields, action: buildActionSchema(shiftNumberSchema) });
 
@@ -60,7 +62,8 @@ export const shift = {
   requestSchema,
   commandSchema,
   help: [
-    { usage: 'shift open <money> [--clerk NAME]', description: 'a drawer with so much cash in it' },
+    { usage: 'shift open <money> [--clerk NAME]', description: "this kiosk's drawer has so much cash in it" },
+    { usage: 'shift float <money> [--shift N] [--clerk NAME]', description: 'correct the cash that the shift was opened with' },
     { usage: 'shift close <money> [--shift N] [--clerk NAME]', description: 'the cash was counted: the Z report' },
     { usage: 'shift in|out <money> [--shift N] --reason TEXT', description: 'cash put into the drawer, or taken out' },
   ],
@@ -71,6 +74,11 @@ export const shift = {
         const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
         const float = parseCash(positional, 'say how much cash is in the drawer: shift open <money>', currency);
         return { op: 'shift', action: { kind, float }, ...parseRequestOptions(options) };
+      }
+      case 'float': {
+        const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
+        const float = parseCash(positional, 'say how much cash was in the drawer at the start: shift float <money>', currency);
+        return { op: 'shift', action: { kind, shift: parseShiftNumber(options), float }, ...parseRequestOptions(options) };
       }
       case 'close': {
         const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
@@ -86,7 +94,7 @@ export const shift = {
         return { op: 'shift', action: { kind, shift: parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
       }
       default:
-        throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${formatUnexpectedWord(kind)}`);
+        throw new ParseError(`say what to do with the drawer: shift open|float|close|in|out <money>${formatUnexpectedWord(kind)}`);
     }
   },
   formatResponse({ shift: number, expected, closed, requestId }: ShiftResponse, currency) {
@@ -98,6 +106,7 @@ export const shift = {
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
     formatCommand({ action: { action } }, currency) {
       if (action.kind === 'open') return `shift open with ${formatPlainAmount(action.float, currency)}`;
+      if (action.kind === 'float') return `shift float ${formatPlainAmount(action.float, currency)}`;
       if (action.kind === 'close') return `shift close ${action.shift}`;
       return `shift ${action.kind} ${formatPlainAmount(action.cents, currency)} (${action.reason})`;
     },

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
-import type { ShiftReport } from '../domain/shifts';
+import type { CashMovement, Correction, ShiftReport } from '../domain/shifts';
 import type { CommandDefinition } from './definition';
 import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
@@ -34,16 +34,22 @@ export const shifts = {
 } as const satisfies CommandDefinition;
 
 function formatReport(report: ShiftReport, currency: string): string[] {
-  const { shift, kiosk, clerk, float, totals, expected, closed, movements, hasAllMovements } = report;
+  const { shift, kiosk, clerk, float, totals, expected, closed, corrections, movements, hasAllMovements } = report;
   const formatAmount = (cents: number) => formatPlainAmount(cents, currency);
+  const formatTime = (at: number) => `${new Date(at).toISOString().slice(0, 19)}Z`;
+  const formatAuthor = (entry: CashMovement | Correction) =>
+    `by ${entry.clerk}${entry.approver === null ? '' : `, approved by ${entry.approver}`}`;
+  const formatCorrection = ({ sale, from, to }: Correction) =>
+    sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${sale} from ${from} to ${to}`;
   const count = closed === null ? '' : `, ${formatAmount(closed.counted)} counted, difference ${formatAmount(closed.difference)}`;
   return [
     `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${closed.z}`}: ${formatAmount(expected)} expected${count}`,
     `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out`,
     ...movements.map(
-      ({ at, kind, cents, reason, clerk: payer, approver }) =>
-        `  ${new Date(at).toISOString().slice(0, 19)}Z paid ${kind} ${formatAmount(cents)} by ${payer}${approver === null ? '' : `, approved by ${approver}`}: ${JSON.stringify(reason)}`,
+      (entry) =>
+        `  ${formatTime(entry.at)} paid ${entry.kind} ${formatAmount(entry.cents)} ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,
     ),
+    ...corrections.map((entry) => `  ${formatTime(entry.at)} corrected ${formatCorrection(entry)} ${formatAuthor(entry)}`),
     ...(hasAllMovements ? [] : ['  some pay-ins or pay-outs are not listed: this kiosk is still fetching that part of the log']),
   ];
 }

@@ -6,6 +6,11 @@ import { nameIdSchema } from './site';
 /** The clerk name for the user of the command-line client. This user owns the process, may do anything, and needs no PIN or shift. */
 export const OPERATOR = 'operator';
 
+/** Reports whether a clerk's sales and refunds go through a shift's drawer. The operator is not at the counter, unless it opened the shift. */
+export function usesDrawer(clerk: string, shift: { readonly clerk: string }): boolean {
+  return clerk !== OPERATOR || shift.clerk === OPERATOR;
+}
+
 /** The maximum number of clerks at a site, including former clerks. */
 export const MAX_CLERKS = 1_000;
 

@@ -1,6 +1,10 @@
 import type { KioskId, Slot } from '../ballot';
+import type { PaymentKind } from './money';
 
-/** The payment kinds that have a row in a shift's report. The tickets of a split payment are counted under `cash`. */
+/**
+ * The payment kinds that a shift has totals for. Tickets without a price count as `free`, however the rest of their sale was paid. The other
+ * tickets of a split payment count as `cash`.
+ */
 export const SHIFT_PAYMENT_KINDS = ['cash', 'card', 'free'] as const;
 export type TotalsByPaymentKind = Readonly<Record<(typeof SHIFT_PAYMENT_KINDS)[number], PaymentTotals>>;
 
@@ -22,16 +26,41 @@ export interface ShiftTotals {
   readonly rounding: number;
 }
 
-/** A clerk's shift at a kiosk. It serves as the interim (X) report while the shift is open, and as the final (Z) report afterwards. */
+/** A correction of a shift's starting cash, or of how a sale was paid. */
+export type Correction = FloatCorrection | PaymentCorrection;
+export type PaymentCorrection = CorrectionOf<string, PaymentKind>;
+type FloatCorrection = CorrectionOf<null, number>;
+
+interface CorrectionOf<Sale, Value> {
+  readonly sale: Sale;
+  readonly from: Value;
+  readonly to: Value;
+  /** The shift, or null for a sale that was made outside a shift. */
+  readonly shift: number | null;
+  /** By how much the expected cash changed, in cents. */
+  readonly cents: number;
+  readonly at: number;
+  readonly clerk: string;
+  /** The manager who approved the correction with a PIN, or null if no approval was needed. */
+  readonly approver: string | null;
+}
+
+/**
+ * The time between two counts of a kiosk's drawer. Everybody who works at that kiosk shares the shift. It serves as the interim (X) report
+ * while the shift is open, and as the final (Z) report afterwards.
+ */
 export interface ShiftView {
   readonly shift: number;
   readonly kiosk: KioskId;
+  /** The clerk who counted the starting cash. */
   readonly clerk: string;
   /** The time of the log entry that opened the shift, in ms since 1970. */
   readonly openedAt: number;
   readonly openedSlot: Slot;
   /** Cash in the drawer at the start. */
   readonly float: number;
+  /** The cash that was counted at the end of this kiosk's previous shift, or null if there was none. */
+  readonly lastCount: number | null;
   readonly totals: ShiftTotals;
   /** Cash that should be in the drawer. */
   readonly expected: number;
@@ -68,15 +97,18 @@ export interface CashMovement {
   readonly approver: string | null;
 }
 
-/** An X or Z report: a shift with its pay-ins and pay-outs, oldest first. */
+/** An X or Z report: a shift with its corrections, pay-ins and pay-outs, oldest first. */
 export interface ShiftReport extends ShiftView {
+  readonly corrections: readonly Correction[];
   readonly movements: readonly CashMovement[];
   /** False if `movements` is incomplete because this kiosk is still fetching the history. The totals are always complete. */
   readonly hasAllMovements: boolean;
 }
 
 /** An open shift as a clerk without the `reports` permission sees it. It omits everything that would reveal the expected cash. */
-export interface BlindShiftReport extends ShiftHeader, Pick<ShiftReport, 'float' | 'movements' | 'hasAllMovements'> {
+export interface BlindShiftReport
+  extends ShiftHeader,
+    Pick<ShiftReport, 'float' | 'lastCount' | 'corrections' | 'movements' | 'hasAllMovements'> {
   readonly totals: null;
   readonly expected: null;
   readonly closed: null;
@@ -87,8 +119,18 @@ export function toShiftHeader({ shift, kiosk, clerk, openedAt }: ShiftHeader): S
 }
 
 export function toBlindReport(report: ShiftReport): BlindShiftReport {
-  const { float, movements, hasAllMovements } = report;
-  return { ...toShiftHeader(report), float, movements, hasAllMovements, totals: null, expected: null, closed: null };
+  const { float, lastCount, corrections, movements, hasAllMovements } = report;
+  return {
+    ...toShiftHeader(report),
+    float,
+    lastCount,
+    corrections,
+    movements,
+    hasAllMovements,
+    totals: null,
+    expected: null,
+    closed: null,
+  };
 }
 
 /** The result of closing a shift. Amounts are in cents. */

@@ -1,7 +1,14 @@
 // Builds the lines that the on-screen and printed shift reports share. This file must not import schemas, because the page loads it.
 
 import type { KioskView, SaleView } from '../api/service';
-import { type BlindShiftReport, SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../domain/shifts';
+import {
+  type BlindShiftReport,
+  type Correction,
+  SHIFT_PAYMENT_KINDS,
+  type ShiftReport,
+  type ShiftView,
+  type TotalsByPaymentKind,
+} from '../domain/shifts';
 import { computeTakings } from '../domain/takings';
 import { mayBeSellingOffline } from '../readiness/members';
 import type { Catalogue } from './catalogue';
@@ -13,10 +20,60 @@ export interface ReportLine {
   readonly isDifference?: true;
 }
 
+type FormatCash = (cents: number) => string;
+
 /** Returns the title of a shift's report. `z` is the number of the Z (final) report, or null while the shift is open. */
 export function formatReportTitle(shift: number, z: number | null, texts: Catalogue): string {
   if (shift === 0) return texts.reserve.shift;
   return z === null ? texts.shift.x(shift) : texts.shift.z(z);
+}
+
+/** Formats the amount of a line. A difference says whether the drawer is over or short. */
+export function formatLineAmount({ cents, isDifference }: Omit<ReportLine, 'label'>, { shift }: Catalogue, formatCash: FormatCash): string {
+  return isDifference && cents !== 0 ? shift[cents < 0 ? 'short' : 'over'](formatCash(Math.abs(cents))) : formatCash(cents);
+}
+
+/** Says how the starting cash differs from the drawer's last count. Returns null if it does not. */
+export function compareWithLastCount(
+  { float, lastCount }: Pick<ShiftView, 'float' | 'lastCount'>,
+  { shift }: Catalogue,
+  formatCash: FormatCash,
+): string | null {
+  if (lastCount === null || lastCount === float) return null;
+  return shift[float < lastCount ? 'belowLastCount' : 'aboveLastCount'](formatCash(Math.abs(float - lastCount)), formatCash(lastCount));
+}
+
+export function describeCorrection({ sale, from, to }: Correction, { shift, result, payment }: Catalogue, formatCash: FormatCash): string {
+  if (sale === null) return shift.floatCorrected(formatCash(from), formatCash(to));
+  return `${result.sale(sale)}: ${shift.paymentCorrected(payment.kinds[from], payment.kinds[to])}`;
+}
+
+/** A row of a shift's sales. `values` has what was sold, what was refunded, and what remains. */
+export interface SalesRow {
+  readonly label: string;
+  readonly values: readonly [string, string, string];
+  readonly isTotal: boolean;
+}
+
+/** Lists a shift's sales: first the money, and then the tickets. */
+export function listSalesRows(
+  { totals }: ShiftView,
+  { shift, payment, common, reports }: Catalogue,
+  formatCash: FormatCash,
+  formatCount: (count: number) => string,
+): readonly SalesRow[] {
+  const row = (label: string, field: 'cents' | 'tickets', ...kinds: readonly (keyof TotalsByPaymentKind)[]): SalesRow => {
+    const sum = (sums: TotalsByPaymentKind) => kinds.reduce((total, kind) => total + sums[kind][field], 0);
+    const [sold, back, format] = [sum(totals.sold), sum(totals.back), field === 'cents' ? formatCash : formatCount];
+    return { label, values: [format(sold), format(back), format(sold - back)], isTotal: kinds.length > 1 };
+  };
+  return [
+    row(payment.kinds.cash, 'cents', 'cash'),
+    row(payment.kinds.card, 'cents', 'card'),
+    row(common.total, 'cents', ...SHIFT_PAYMENT_KINDS),
+    row(reports.tickets, 'tickets', ...SHIFT_PAYMENT_KINDS),
+    row(shift.freeTickets, 'tickets', 'free'),
+  ];
 }
 
 /** Lists the amounts that add up to the expected cash. */
@@ -39,8 +96,9 @@ export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift
   if (closed === null) return [];
   const { cancelledSince: cancelled, reportedSince: reported } = closed;
   const listSums = (sums: TotalsByPaymentKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
-    SHIFT_PAYMENT_KINDS.filter((kind) => sums[kind].sales > 0).map((kind) => ({
-      label: label(sums[kind].sales, payment.kinds[kind]),
+    SHIFT_PAYMENT_KINDS.filter((kind) => sums[kind].sales > 0 || sums[kind].cents > 0).map((kind) => ({
+      // A split payment is counted under cash, but has a card part too.
+      label: label(Math.max(1, sums[kind].sales), payment.kinds[kind]),
       cents: sign * sums[kind].cents || 0,
     }));
   const changes = [
@@ -71,7 +129,7 @@ export function formatUnreportedSalesWarning(
   view: KioskView,
   unreportedSales: readonly SaleView[],
   { reserve: texts }: Catalogue,
-  formatCash: (cents: number) => string,
+  formatCash: FormatCash,
 ): string | null {
   if (closed !== null) return null;
   if (kiosk !== view.kiosk.id) return mayBeSellingOffline(view, kiosk) ? texts.holderUnreachable(kiosk) : null;

@@ -6,6 +6,7 @@ import { changesState } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
+import type { ShiftsResponse } from '../../../shared/commands/shifts';
 import { encodeTicket, readSaleSecret } from './codes';
 
 type HoldResponse = ResponseTo<HoldResult>;
@@ -50,7 +51,11 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   await run(`event open ${gala}`);
   await run(`event create ${cancelledEvent} --capacity 5 --price adult=20`);
 
-  await run('shift open 100');
+  // An earlier day at this kiosk has left its last shift open.
+  const { shifts } = await run<ShiftsResponse>('shifts');
+  if (shifts.some((shift) => shift.kiosk === kiosk && shift.closed === null)) await run('shift close 80');
+  await run('shift open 10');
+  await run('shift float 100');
   const cashSale = await buy(`2 ${gala}/adult --given 70 --expects 65`);
   const cardSale = await buy(`1 ${gala}/adult + 2 ${gala}/child --pay card`);
   const splitSale = await buy(`3 ${gala}/adult --pay cash=20,card`);

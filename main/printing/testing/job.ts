@@ -58,6 +58,8 @@ export function makeReport(): ShiftReport {
     shift: 3,
     kiosk: 2,
     clerk: 'ann',
+    lastCount: null,
+    corrections: [],
     openedAt: at,
     openedSlot: 2,
     float: 15_000,

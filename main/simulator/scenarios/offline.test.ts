@@ -115,7 +115,7 @@ describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
     expect([openShift(), openShift()]).toMatchObject([{ ok: true, shift: 0 }, { reason: 'not_allowed' }]);
     awaitResult(site, site.buy(3));
     restartOffline(site, 3);
-    expect(site.kiosk(3).engine!.findOpenShift('ann')).toMatchObject({ float: 1_000 });
+    expect(site.kiosk(3).engine!.findOpenShift()).toMatchObject({ float: 1_000 });
     site.heal();
     expect(awaitResult(site, site.buy(3))).toMatchObject({ shift: 1 });
     site.run(1_000);

@@ -23,10 +23,14 @@ export const payment: CommandHandler<PaymentCommand> = {
     const paid = shifts.checkOpen('payment', shift) ?? resolvePayment('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;
     const [before, after] = [toTransaction(sale, currency), toTransaction({ ...sale, payment: paid }, currency)];
-    if (!shifts.hasCash(shift, before.takings.cash - after.takings.cash)) return refuse('payment', 'not_allowed', 'drawer_short');
+    const cents = after.takings.cash - before.takings.cash;
+    if (!shifts.hasCash(shift, -cents)) return refuse('payment', 'not_allowed', 'drawer_short');
     shifts.subtractSale(shift, before);
     shifts.addSale(shift, after);
     sales.correctPayment(sale, paid);
-    return { ok: true, op: 'payment', sale: formatSaleId(sale), total, payment: paid, slot };
+    const { at, clerk, approver = null } = command;
+    const [id, from, to] = [formatSaleId(sale), sale.payment.kind, paid.kind];
+    if (from !== to || cents !== 0) shifts.addCorrection({ shift, sale: id, from, to, cents, at, clerk, approver });
+    return { ok: true, op: 'payment', sale: id, total, payment: paid, slot };
   },
 };

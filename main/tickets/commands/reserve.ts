@@ -129,10 +129,10 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean,
     if (pool.spec.capacity > capacity) notes.push({ kind: 'capacity_raised', sale: recordedId, event });
     return { pool, categoryIndex, price, tickets };
   });
-  // Check that the shift number still refers to this clerk's shift at this kiosk. A recovery may have discarded the original shift, and the
+  // Check that the shift number still refers to a shift at this kiosk. A recovery may have discarded the original shift, and the
   // number may have been reused since.
   const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
-  const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
+  const shift = drawer?.kiosk === offlineSale.kiosk ? offlineSale.shift : null;
   const at = isClearlyAfter(offlineSale.at, state.now) ? state.now : offlineSale.at;
   if (offlineSale.wrongClock || at !== offlineSale.at) notes.push({ kind: 'clock_wrong', sale: recordedId });
   const sale = sales.addReported(

@@ -8,16 +8,7 @@ import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund } from '../../../shared/domain/takings';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId } from '../reserves';
-import {
-  computeTotal,
-  countTickets,
-  findTicketIndex,
-  formatSaleId,
-  listValidIndexes,
-  type Sale,
-  selectTickets,
-  toSoldItems,
-} from '../sales';
+import { computeTotal, findTicketIndex, formatSaleId, listValidIndexes, type Sale, selectTickets, toSoldItems } from '../sales';
 import { toTransaction } from '../shifts';
 import type { CommandHandler, State } from './handler';
 
@@ -63,7 +54,7 @@ export function findCancelTarget(command: Command): RequestId | null {
   return command.op === 'cancel' ? command.target : null;
 }
 
-/** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, even if the sale was paid into another drawer. */
+/** Refunds tickets. Cash is paid from the drawer of the kiosk that makes the refund, even if the sale was paid into another drawer. */
 export const voidSale: CommandHandler<VoidCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],
 
@@ -88,7 +79,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
     if (shiftRefusal !== null) return shiftRefusal;
     if (!shifts.hasCash(shift, refund.cash)) return refuse('void', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
-    shifts.addRefund(shift, { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
+    shifts.addRefund(shift, { ...toTransaction({ ...part, payment: sale.payment }, venueSettings!.currency), takings: refund });
     const used = toSoldItems(selectTickets(sale, usedIndexes));
     return { ok: true, op: 'void', sale: formatSaleId(sale), items: toSoldItems(part), used, total, refund, slot };
   },

@@ -103,7 +103,7 @@ export class Model {
     }
   >();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
-  private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
+  private readonly shifts = new Map<number | null | undefined, { readonly kiosk: number; open: boolean; float: number; cash: number }>();
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
   /** The tickets that an operator has declared unsold, each as "kiosk event number". The kiosk may still report them as sold. */
   private readonly writtenOff = new Set<string>();
@@ -533,18 +533,20 @@ export class Model {
     return this.succeed({ clerk: action.target });
   }
 
-  private manageShift({ action, kiosk, clerk }: CommandOf<'shift'>): ExpectedResult {
+  private manageShift({ action, kiosk }: CommandOf<'shift'>): ExpectedResult {
     const shifts = [...this.shifts.values()];
     if (action.kind === 'open') {
-      const owner = `${kiosk} ${clerk}`;
-      if (shifts.some((shift) => shift.open && shift.owner === owner)) return refuse('not_allowed');
-      this.shifts.set(shifts.length + 1, { owner, open: true, cash: action.float });
+      if (shifts.some((shift) => shift.open && shift.kiosk === kiosk)) return refuse('not_allowed');
+      this.shifts.set(shifts.length + 1, { kiosk, open: true, float: action.float, cash: action.float });
       return this.succeed({ shift: shifts.length + 1, expected: action.float });
     }
     const shift = this.shifts.get(action.shift);
     if (!shift?.open) return refuse('no_shift');
     if (action.kind === 'close') shift.open = false;
-    else if (!this.addCash(action.shift, action.kind === 'in' ? action.cents : -action.cents)) return refuse('not_allowed');
+    else if (action.kind === 'float') {
+      if (!this.addCash(action.shift, action.float - shift.float)) return refuse('not_allowed');
+      shift.float = action.float;
+    } else if (!this.addCash(action.shift, action.kind === 'in' ? action.cents : -action.cents)) return refuse('not_allowed');
     const closed = shift.open ? undefined : { z: shifts.filter(({ open }) => !open).length };
     return this.succeed({ shift: action.shift, expected: shift.cash, closed });
   }
@@ -618,7 +620,7 @@ export class Model {
           `sale ${id} ${isNoted ? 'must not have' : 'lacks'} the note ${kind}`,
         );
       }
-      const shift = this.shifts.get(rest.shift)?.owner === `${kiosk} ${clerk}` ? rest.shift : null;
+      const shift = this.shifts.get(rest.shift)?.kiosk === kiosk ? rest.shift : null;
       const owner = this.members.get(kiosk) === incarnation ? incarnation : undefined;
       const sale = this.addSale({ id, requestId, kiosk, offline: true, owner, shift, payment }, items, rest.remaining);
       assertRule(

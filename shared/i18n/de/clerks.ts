@@ -30,12 +30,21 @@ export const clerkMenu: Catalogue['clerkMenu'] = {
   lock: 'Bildschirm sperren',
   lockHint: 'Nichts geht verloren. Entsperren mit PIN.',
   signOut: 'Abmelden',
-  signOutHint: 'Die Schicht bleibt offen, bis die Kasse gezählt ist.',
+  signOutHint: 'Die Schicht bleibt für die Ablösung offen.',
 };
 
 export const approval: Catalogue['approval'] = {
   title: 'Genehmigung nötig',
   text: 'Dafür muss ein berechtigter Mitarbeiter seine PIN eingeben. Sie bleiben angemeldet.',
+  actions: {
+    refund: (sale) => `Erstattung von Verkauf ${sale}`,
+    inCash: (amount) => `${amount} in bar`,
+    toCard: (amount) => `${amount} auf die Karte`,
+    payment: (sale, kind) => `Zahlungsart von Verkauf ${sale} ändern auf: ${kind}`,
+    replace: (sale) => `Tickets von Verkauf ${sale} ersetzen`,
+    undoScan: 'Einlass rückgängig machen',
+    clerk: (name) => `Zugang von ${name} ändern`,
+  },
   who: 'Genehmigt von',
   pin: 'PIN',
   nobody: 'An diesem Standort hat niemand die Berechtigung dafür.',

@@ -56,7 +56,7 @@ const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_per
   reports: 'für Berichte',
   events: 'zum Verwalten von Veranstaltungen',
   kiosks: 'zum Verwalten von Kiosken',
-  clerks: 'zum Verwalten von Mitarbeitern, Schließen fremder Schichten und Erstatten entwerteter Tickets',
+  clerks: 'zum Verwalten von Mitarbeitern, Schließen von Schichten anderer Kioske und Erstatten entwerteter Tickets',
 };
 
 function amount(cents: number, currency: string): string {
@@ -294,8 +294,8 @@ export const errors: Catalogue['errors'] = {
     `die Summe beträgt ${amount(total, currency)}, also geht ${amount(cash, currency)} nicht als Baranteil; einen kleineren, bar zahlbaren Betrag wählen`,
   drawer_short: () => 'so viel Bargeld ist nicht in der Kasse; nachzählen oder weniger entnehmen',
   refund_short: () => 'für diese Erstattung ist nicht genug Bargeld in der Kasse; Geld einlegen oder an einer anderen Kasse erstatten',
-  shift_elsewhere: (clerk, shift, kiosk) => `${clerk} hat die Schicht ${shift} an Kiosk ${kiosk} offen; zuerst diese schließen`,
-  shift_open_already: (clerk) => `${clerk} hat an diesem Kiosk schon eine Schicht offen; diese verwenden`,
+  float_spent: () => 'mit so wenig Anfangsbestand hätte die Kasse nicht auszahlen können, was sie ausgezahlt hat; den Betrag prüfen',
+  shift_open_already: () => 'an diesem Kiosk ist schon eine Schicht offen; darin weiterarbeiten oder sie zuerst abschließen',
   unknown_shift: (shift) => `die Schicht ${shift} gibt es nicht; bitte eine öffnen`,
   shift_closed: (shift, z) => `die Schicht ${shift} ist geschlossen (Z-Bericht ${z}); eine neue öffnen und erneut versuchen`,
   event_exists: (event) => `die Veranstaltung ${event} gibt es schon; einen anderen Namen wählen oder diese ändern`,
@@ -328,9 +328,9 @@ export const errors: Catalogue['errors'] = {
   cancelling: (id) =>
     `der Abbruch von ${id} ist gespeichert; er gilt, sobald eine Mehrheit erreichbar ist. Bis dahin kann der Verkauf noch gebucht werden`,
   cancels_itself: () => 'eine Anfrage kann sich nicht selbst abbrechen; eine andere Kennung verwenden',
-  no_own_shift: (clerk) => `${clerk} hat an diesem Kiosk keine offene Schicht; bitte eine öffnen`,
-  drawer_closed: (name) => `${name} hat an diesem Kiosk keine offene Schicht; die Kasse zählen und eine öffnen`,
-  cash_back_drawer: (name) => `für eine Barerstattung braucht ${name} eine offene Schicht an diesem Kiosk; bitte eine öffnen`,
+  no_open_shift: () => 'an diesem Kiosk ist keine Schicht offen; bitte eine öffnen',
+  drawer_closed: () => 'an diesem Kiosk ist keine Schicht offen; die Kasse zählen und eine öffnen',
+  cash_back_drawer: () => 'eine Barerstattung braucht eine offene Schicht an diesem Kiosk; die Kasse zählen und eine öffnen',
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort: hier gilt es nicht',
   code_forged: () => 'diesen Code hat dieser Standort nicht signiert: das Ticket ist gefälscht oder verändert',

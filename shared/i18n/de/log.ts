@@ -174,6 +174,7 @@ export const commands: Catalogue['commands'] = {
   newPin: 'neue PIN',
   active: (active) => (active ? 'darf sich wieder anmelden' : 'darf sich nicht mehr anmelden'),
   shiftOpened: (amount) => `Schicht mit ${amount} geöffnet`,
+  floatCorrected: (amount) => `Anfangsbestand auf ${amount} korrigiert`,
   shiftClosed: (shift) => `Schicht ${shift} geschlossen`,
   paidIn: (amount, reason) => `${amount} eingelegt (${reason})`,
   paidOut: (amount, reason) => `${amount} entnommen (${reason})`,

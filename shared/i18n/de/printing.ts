@@ -164,6 +164,7 @@ export const paper: Catalogue['paper'] = {
   open: 'Ohne Termin',
   timeTba: 'Zeit offen',
   receipt: 'Beleg',
+  refundReceipt: 'Erstattungsbeleg',
   total: 'Summe',
   tickets: (numbers, n) => (n === 1 ? `Ticket ${numbers}` : `Tickets ${numbers}`),
   noTaxInvoice: 'Dies ist keine Rechnung im Sinne des Steuerrechts.',

@@ -29,12 +29,21 @@ export const clerkMenu = {
   lock: 'Lock the screen',
   lockHint: 'Nothing is lost. Unlock with your PIN.',
   signOut: 'Sign out',
-  signOutHint: 'The shift stays open until its drawer is counted.',
+  signOutHint: 'The shift stays open for whoever works here next.',
 };
 
 export const approval = {
   title: 'Ask a manager',
   text: 'You need approval for this. Ask somebody with permission to enter a PIN. You stay signed in.',
+  actions: {
+    refund: (sale: string) => `Refund of sale ${sale}`,
+    inCash: (amount: string) => `${amount} in cash`,
+    toCard: (amount: string) => `${amount} to the card`,
+    payment: (sale: string, kind: string) => `Change the payment of sale ${sale} to: ${kind}`,
+    replace: (sale: string) => `Replace tickets of sale ${sale}`,
+    undoScan: 'Undo a check-in',
+    clerk: (name: string) => `Change the account of ${name}`,
+  },
   who: 'Approved by',
   pin: 'PIN',
   nobody: 'Nobody at this site has permission for this.',

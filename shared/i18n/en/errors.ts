@@ -110,7 +110,7 @@ const PERMITTED_ACTIONS = {
   reports: 'viewing reports',
   events: 'changing events',
   kiosks: 'changing the kiosks of the site',
-  clerks: "changing clerks, closing other clerks' shifts and refunding used tickets",
+  clerks: "changing clerks, closing other kiosks' shifts and refunding used tickets",
 } as const;
 
 /**
@@ -297,8 +297,8 @@ export const errors = {
     `the total is ${formatPlainAmount(total, currency)}, so ${formatPlainAmount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
   drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
   refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
-  shift_elsewhere: (clerk: string, shift: number, kiosk: number) => `${clerk} has shift ${shift} open at kiosk ${kiosk}; close it first`,
-  shift_open_already: (clerk: string) => `${clerk} already has a shift open at this kiosk; use that one`,
+  float_spent: () => 'with so little starting cash, the drawer could not have paid what it has paid; check the amount',
+  shift_open_already: () => 'a shift is already open at this kiosk; use that one, or count and close it first',
   unknown_shift: (shift: number) => `there is no shift ${shift}; open one`,
   shift_closed: (shift: number, z: number) => `shift ${shift} was closed (Z report ${z}); open a new one and try again`,
   event_exists: (event: string) => `event ${event} already exists; use another id, or change that one`,
@@ -330,9 +330,9 @@ export const errors = {
   cancelling: (id: string) =>
     `the cancellation of ${id} is saved; it takes effect once a majority is reachable. Until then it may still be sold`,
   cancels_itself: () => 'a request can’t cancel itself: use another id',
-  no_own_shift: (clerk: string) => `${clerk} has no open shift at this kiosk; open one with: shift open <money>`,
-  drawer_closed: (name: string) => `${name} has no open shift at this kiosk; count the drawer and open one`,
-  cash_back_drawer: (name: string) => `a cash refund needs an open shift, and ${name} has none at this kiosk; open one`,
+  no_open_shift: () => 'no shift is open at this kiosk; open one with: shift open <money>',
+  drawer_closed: () => 'no shift is open at this kiosk; count the drawer and open one',
+  cash_back_drawer: () => 'a cash refund needs an open shift, and this kiosk has none; count the drawer and open one',
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
   code_of_other_site: () => 'this ticket is from another site: it is not valid here',
   code_forged: () => 'this code was not signed by this site: the ticket is forged or was changed',

@@ -175,6 +175,7 @@ export const commands = {
   newPin: 'new PIN',
   active: (active: boolean) => (active ? 'can sign in again' : 'can no longer sign in'),
   shiftOpened: (amount: string) => `Shift opened with ${amount}`,
+  floatCorrected: (amount: string) => `Starting cash corrected to ${amount}`,
   shiftClosed: (shift: number) => `Shift ${shift} closed`,
   paidIn: (amount: string, reason: string) => `${amount} paid in (${reason})`,
   paidOut: (amount: string, reason: string) => `${amount} paid out (${reason})`,

@@ -159,6 +159,7 @@ export const paper = {
   open: 'Any day',
   timeTba: 'Time TBA',
   receipt: 'Receipt',
+  refundReceipt: 'Refund receipt',
   total: 'Total',
   tickets: (numbers: string, n: number) => (n === 1 ? `Ticket ${numbers}` : `Tickets ${numbers}`),
   noTaxInvoice: 'This is not a tax invoice.',

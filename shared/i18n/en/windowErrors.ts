@@ -48,7 +48,7 @@ export const errors: MessageFormatters = {
     `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, recover the site under Kiosks`,
-  no_own_shift: (clerk) => `${clerk} has no open shift at this kiosk; open one under Shift`,
+  no_open_shift: () => 'no shift is open at this kiosk; open one under Shift',
   recover_asks: () => 'nothing was changed, because the last seen ticket number of an event is missing; enter one for each event',
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; retire the kiosks that are gone',
   kiosk_nowhere: (kiosk) => `the address of kiosk ${kiosk} is unknown; start that kiosk, or let the machine join with "Add kiosk"`,
