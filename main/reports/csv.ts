@@ -5,8 +5,9 @@ import { formatPlainAmount } from '../../shared/domain/money';
 const BYTE_ORDER_MARK = '\uFEFF';
 const LINE_END = '\r\n';
 
-/** A cell: text, a number, an amount in cents, a time in ms since 1970, or an id that must stay text. */
-export type CsvCell = string | number | { readonly cents: number } | { readonly at: number } | { readonly id: string };
+/** A cell: text, a number, an amount in cents, a time in ms since 1970, a date such as 2026-12-01, or an id that must stay text. */
+export type CsvCell =
+  string | number | { readonly cents: number } | { readonly at: number } | { readonly date: string } | { readonly id: string };
 
 export interface CsvFormat {
   readonly decimalComma: boolean;
@@ -52,6 +53,7 @@ export class CsvTable {
     if (typeof cell === 'number') return String(cell);
     if (typeof cell === 'string') return DATE_PATTERN.test(cell) ? `\t${cell}` : escapeFormula(cell);
     if ('id' in cell) return escapeId(cell.id);
+    if ('date' in cell) return cell.date;
     if ('at' in cell) return new Date(toWallClock(cell.at, timeZone)).toISOString().slice(0, 19).replace('T', ' ');
     const amount = formatPlainAmount(cell.cents, currency);
     return decimalComma ? amount.replace('.', ',') : amount;

@@ -1,30 +1,45 @@
 import path from 'node:path';
-import type { ExportedFile } from '../../shared/api/ipc';
-import type { CsvFile } from '../../shared/api/reports';
+import type { Drive } from '../../shared/api/backups';
 import { appError } from '../../shared/i18n/messages';
 import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
+import { withTimeout } from '../timeout';
 
 /** The maximum number of files with the same base name. */
 const SAME_NAME_FILES_MAX = 1_000;
+const DRIVE_TIMEOUT_MS = 20_000;
 
-/** Writes a CSV export. @throws Error with a message for the clerk */
-export async function writeExport(folder: string, { name, text, rows }: CsvFile): Promise<ExportedFile> {
-  return { file: await writeWithUniqueName(folder, name, text), rows };
+/** Writes a file into a folder, which is made if necessary, and returns its path. @throws Error with a message for the clerk */
+export async function writeToFolder(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
+  const file = await makeFolder(folder, FOLDER_MODE)
+    .then(() => writeWithUniqueName(folder, name, contents))
+    .catch((error: NodeJS.ErrnoException) => {
+      throw appError('export_unwritable', folder, error.code ?? String(error));
+    });
+  if (file === null) throw appError('export_crowded', SAME_NAME_FILES_MAX, folder);
+  return file;
 }
 
-/** Writes a file under an unused name, and returns its path. @throws Error with a message for the clerk */
-export async function writeWithUniqueName(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
-  try {
-    await makeFolder(folder, FOLDER_MODE);
-    const { name: base, ext } = path.parse(path.basename(name));
-    for (let copy = 1; copy <= SAME_NAME_FILES_MAX; copy += 1) {
-      const file = path.join(folder, copy === 1 ? `${base}${ext}` : `${base}-${copy}${ext}`);
-      if ((await createDurably(file, contents).catch(nullIfExists)) !== null) return file;
-    }
-  } catch (error) {
-    throw appError('export_unwritable', folder, (error as NodeJS.ErrnoException).code ?? String(error));
+/** Writes a file to a USB stick, and returns its path once the stick can be pulled. @throws Error with a message for the clerk */
+export async function writeToDrive(drive: Drive, name: string, contents: string | Uint8Array): Promise<string> {
+  const file = await withTimeout(writeWithUniqueName(drive.path, name, contents), DRIVE_TIMEOUT_MS, drive.name).catch(
+    (error: NodeJS.ErrnoException) => {
+      throw error.code === 'ENOSPC'
+        ? appError('stick_full', drive.name)
+        : appError('stick_unwritable', drive.name, error.code ?? error.message);
+    },
+  );
+  if (file === null) throw appError('export_crowded', SAME_NAME_FILES_MAX, drive.path);
+  return file;
+}
+
+/** Writes a file under an unused name, and returns its path. Returns null if all names are taken. */
+async function writeWithUniqueName(folder: string, name: string, contents: string | Uint8Array): Promise<string | null> {
+  const { name: base, ext } = path.parse(path.basename(name));
+  for (let copy = 1; copy <= SAME_NAME_FILES_MAX; copy += 1) {
+    const file = path.join(folder, copy === 1 ? `${base}${ext}` : `${base}-${copy}${ext}`);
+    if ((await createDurably(file, contents).catch(nullIfExists)) !== null) return file;
   }
-  throw appError('export_crowded', SAME_NAME_FILES_MAX, folder);
+  return null;
 }
 
 /** A `catch` handler that returns null if the file already exists, and rethrows any other error. */

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
-import type { ExportQuery, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { ExportQuery, ReportQuery, SalesFigures, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
+import { toDateInput } from '../../shared/domain/day';
 import { findReplacements } from '../../shared/domain/sales';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { VenueSettings } from '../../shared/domain/site';
@@ -15,7 +16,10 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['co
     ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
     ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'approvedBy', 'reason', 'replaced', 'manual'] as const),
   ],
-  report: ['by', 'of', 'name', 'sales', 'tickets', 'amount', 'refundedSales', 'refundedTickets', 'refundedAmount'],
+  report: [
+    ...(['from', 'to', 'by', 'of', 'name', 'sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
+    ...(['refundedAmount', 'admitted', 'noShows'] as const),
+  ],
   shifts: [
     ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
     ...(['cashRefunded', 'cardRefunded', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
@@ -55,7 +59,7 @@ export async function buildExport(
       }
       return table;
     case 'report':
-      return table.add(toReportRows(await source.report(query.query), texts));
+      return table.add(toReportRows(await source.report(query.query), listPeriodDates(query.query, venueSettings.timeZone), texts));
     case 'shifts':
       return table.add(source.shifts(null, SHIFTS_MAX).map(toShiftRow));
     case 'pay-ins-and-outs':
@@ -101,29 +105,45 @@ function toSaleRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   });
 }
 
-function toReportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, texts: CsvTexts): CsvCell[][] {
-  const row = (group: keyof CsvTexts['groups'], key: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
+/** Returns the first and the last day of a period, such as 2026-12-01. An end that is open is empty. */
+export function listPeriodDates({ from, to }: ReportQuery, timeZone: string): readonly [string, string] {
+  return [from === undefined ? '' : toDateInput(from, timeZone), to === undefined ? '' : toDateInput(Math.max(0, to - 1), timeZone)];
+}
+
+/** Returns the figures of the Reports screen, so refunds are already deducted. Each row begins with the period. */
+function toReportRows(report: SalesReport, period: readonly string[], texts: CsvTexts): CsvCell[][] {
+  const start = (group: keyof CsvTexts['groups'], key: CsvCell, name: string) => [
+    ...period.map((date) => ({ date })),
     texts.groups[group],
     key,
     name,
-    figures.sales,
-    figures.tickets,
-    { cents: figures.cents },
-    figures.refundedSales,
-    figures.refundedTickets,
-    { cents: figures.refundedCents },
   ];
-  return [
-    row('total', '', '', totals),
-    ...events.flatMap((event) => [
+  const row = (group: keyof CsvTexts['groups'], key: CsvCell, name: string, figures: SalesFigures): CsvCell[] => [
+    ...start(group, key, name),
+    figures.sales - figures.refundedSales,
+    figures.tickets - figures.refundedTickets,
+    figures.freeTickets,
+    ...[figures.cents - figures.refundedCents, figures.cash, figures.card, figures.rounding, figures.refundedCents].map((cents) => ({
+      cents,
+    })),
+  ];
+  const rows = [
+    row('total', '', '', report.totals),
+    ...report.events.flatMap((event) => [
       row('event', { id: event.event }, event.name, event),
-      ...event.categories.map((category) => row('category', { id: `${event.event}/${category.category}` }, category.name, category)),
+      ...event.categories.map((category) => row('eventCategory', { id: `${event.event}/${category.category}` }, category.name, category)),
     ]),
-    ...hours.map((hour) => row('hour', { at: hour.from }, '', hour)),
-    ...kiosks.map((kiosk) => row('kiosk', kiosk.kiosk, kiosk.name, kiosk)),
-    ...clerks.map((clerk) => row('clerk', { id: clerk.clerk }, clerk.name, clerk)),
-    ...payments.map((payment) => row('payment', payment.payment, texts.payments[payment.payment], payment)),
+    ...report.categories.map((category) => row('category', '', category.name, category)),
+    ...report.days.map((day) => row('day', { at: day.from }, '', day)),
+    ...report.hours.map((hour) => row('hour', { at: hour.from }, '', hour)),
+    ...report.kiosks.map((kiosk) => row('kiosk', kiosk.kiosk, kiosk.name, kiosk)),
+    ...report.clerks.map((clerk) => row('clerk', { id: clerk.clerk }, clerk.name, clerk)),
+    ...report.attendance.map(({ event, name, sold, admitted, noShows }) => [
+      ...start('attendance', { id: event }, name),
+      ...['', sold, '', '', '', '', '', '', admitted, noShows ?? ''],
+    ]),
   ];
+  return rows.map((cells) => COLUMNS.report.map((_, index) => cells[index] ?? ''));
 }
 
 function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, closed }: ShiftView): CsvCell[] {

@@ -287,7 +287,10 @@ describe('reports', () => {
           const figures = (isSold: (sale: SaleView) => boolean, isRefunded = isSold) => {
             const [sold, back] = [sales.filter(isSold), voidedSales.filter(isRefunded)];
             const refundedFigures = { refundedSales: back.length, refundedTickets: countTickets(back), refundedCents: sumCents(back) };
-            return { sales: sold.length, tickets: countTickets(sold), cents: sumCents(sold), ...refundedFigures };
+            const isCash = ({ payment }: SaleView) => payment.kind === 'cash';
+            const cash = sumCents(sold.filter(isCash)) - sumCents(back.filter(isCash));
+            const netFigures = { cash, card: sumCents(sold) - sumCents(back) - cash, rounding: 0, freeTickets: 0 };
+            return { sales: sold.length, tickets: countTickets(sold), cents: sumCents(sold), ...refundedFigures, ...netFigures };
           };
           expect(report.totals).toEqual(figures(() => true));
           const kiosks = [1, 2, 3, 9].map((kiosk) => ({
@@ -301,9 +304,6 @@ describe('reports', () => {
           expect(report.kiosks).toEqual(kiosks.filter((row) => row.sales + row.refundedSales > 0));
           for (const clerk of [...CLERKS, 'max'])
             expect(report.clerks.find((row) => row.clerk === clerk)?.cents ?? 0).toBe(figures((sale) => sale.clerk === clerk).cents);
-          expect(report.payments).toEqual(
-            PAYMENT_KINDS.map((payment) => ({ payment, ...figures((sale) => sale.payment.kind === payment) })),
-          );
           for (const { from, sales: count } of report.hours)
             expect(count).toBe(sales.filter(({ at }) => Math.floor(at / HOUR_MS) * HOUR_MS === from).length);
           const ticketCount = report.events.reduce((sum, { tickets: n, categories }) => {
@@ -342,7 +342,6 @@ describe('reports', () => {
     const report = await createReports(tickets).report({});
     expect(report.events.map(({ event, capacity, remaining, tickets: sold }) => [event, capacity, remaining, sold])).toEqual([
       ['match', 50, 45, 5],
-      ['gala', 50, 50, 0],
     ]);
     expect(report.events[0]!.categories.map(({ category, name, tickets: sold, cents }) => [category, name, sold, cents])).toEqual([
       ['adult', 'Adult', 3, 3_600],
@@ -447,32 +446,31 @@ describe('reports', () => {
     expect(lines[4]).toBe('\t2.1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,,,');
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     expect(report.text.split('\r\n').slice(1)).toEqual([
-      'total,,,2,6,58.00,1,3,29.00',
-      'event,match,Event match,2,2,10.00,1,1,5.00',
-      'category,match/adult,Adult,0,0,0.00,0,0,0.00',
-      'category,match/child,Child,2,2,10.00,1,1,5.00',
-      'event,gala,Event gala,2,4,48.00,1,2,24.00',
-      'category,gala/adult,Adult,2,4,48.00,1,2,24.00',
-      'category,gala/child,Child,0,0,0.00,0,0,0.00',
-      'hour,1970-01-01 00:00:00,,2,6,58.00,0,0,0.00',
-      'hour,1970-01-01 01:00:00,,0,0,0.00,1,3,29.00',
-      'kiosk,1,Gate 1,2,6,58.00,0,0,0.00',
-      'kiosk,9,Gate 9,0,0,0.00,1,3,29.00',
-      'clerk,ann,ann,2,6,58.00,0,0,0.00',
-      'clerk,max,max,0,0,0.00,1,3,29.00',
-      'payment,cash,cash,0,0,0.00,0,0,0.00',
-      'payment,card,card,2,6,58.00,1,3,29.00',
-      'payment,free,free,0,0,0.00,0,0,0.00',
-      'payment,split,cash and card,0,0,0.00,0,0,0.00',
+      ',,total,,,1,3,0,29.00,0.00,29.00,0.00,29.00,,',
+      ',,event,match,Event match,1,1,0,5.00,0.00,5.00,0.00,5.00,,',
+      ',,event and category,match/child,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,,',
+      ',,event,gala,Event gala,1,2,0,24.00,0.00,24.00,0.00,24.00,,',
+      ',,event and category,gala/adult,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,,',
+      ',,category,,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,,',
+      ',,category,,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,,',
+      ',,day,1970-01-01 00:00:00,,1,3,0,29.00,0.00,29.00,0.00,29.00,,',
+      ',,hour,1970-01-01 00:00:00,,2,6,0,58.00,0.00,58.00,0.00,0.00,,',
+      ',,hour,1970-01-01 01:00:00,,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,,',
+      ',,kiosk,1,Gate 1,2,6,0,58.00,0.00,58.00,0.00,0.00,,',
+      ',,kiosk,9,Gate 9,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,,',
+      ',,clerk,ann,ann,2,6,0,58.00,0.00,58.00,0.00,0.00,,',
+      ',,clerk,max,max,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,,',
+      ',,attendance,match,Event match,,1,,,,,,,0,',
+      ',,attendance,gala,Event gala,,2,,,,,,,0,',
       '',
     ]);
     expect(await reports.exportCsv({ what: 'shifts' }, 'en')).toMatchObject({ rows: 0 });
     const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text.split('\r\n');
     expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;Ersetzte Nummern;manuell eingelassen$/);
     expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
-    const germanReport = (await reports.exportCsv({ what: 'report', query: {} }, 'de')).text;
-    expect(germanReport).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
-    expect(germanReport).toMatch(/\r\nZahlungsart;card;Karte;/);
+    const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
+    expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
+    expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;1;3;0;29,00;0,00;29,00;0,00;29,00;;\r\n');
     expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });

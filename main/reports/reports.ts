@@ -8,7 +8,7 @@ import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
 import { toClientKind } from '../history/logEntryView';
 import { CashMovements } from './cashMovements';
-import { buildExport } from './exports';
+import { buildExport, listPeriodDates } from './exports';
 import { SalesTotals, type TotalsDeps } from './salesTotals';
 import { type SearchDeps, searchSales } from './search';
 
@@ -43,7 +43,9 @@ export class Reports {
   /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
   async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
     const table = await buildExport(query, CATALOGUES[language].csv, this.deps.venueSettings(), this);
-    return { name: `${this.deps.site}-${query.what}.csv`, text: table.toText(), rows: table.rowCount };
+    const dates = 'query' in query ? listPeriodDates(query.query, this.deps.venueSettings().timeZone) : [];
+    const name = [this.deps.site, query.what, ...new Set(dates.filter(Boolean))].join('-');
+    return { name: `${name}.csv`, text: table.toText(), rows: table.rowCount };
   }
 
   /** Returns the shifts, open or closed, whose number is less than `before`, newest first. */

@@ -1,27 +1,29 @@
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
+import type { Attendance, EventFigures, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
 import { MINUTE_MS } from '../../shared/constants';
-import { toWallClock } from '../../shared/domain/day';
-import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import { getDayRange, toWallClock } from '../../shared/domain/day';
 import type { VenueSettings } from '../../shared/domain/site';
+import { computeTakings, type Takings } from '../../shared/domain/takings';
 import { SerialQueue } from '../serialQueue';
 import type { Reversal, SaleReportFields, Tickets } from '../tickets';
+import { AdmittedTickets } from './admittedTickets';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
 /** All UTC offsets and daylight saving shifts are multiples of 15 minutes, so a UTC quarter hour never spans two local hours. */
 const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 
-/** Figures for one combination of hour, event, category, kiosk, clerk and payment. */
+/** Figures for one combination of hour, event, category, kiosk and clerk. */
 interface Cell {
   readonly hour: number;
+  /** The start of the hour's day. */
+  readonly day: number;
   readonly event: number;
   readonly category: number;
   readonly kiosk: KioskId;
   readonly clerk: string;
-  readonly payment: PaymentKind;
   readonly figures: Readonly<Record<Scope, MutableFigures>>;
 }
 
@@ -43,7 +45,7 @@ export interface TotalsDeps {
 }
 
 /**
- * Running totals of sales and refunds by hour, event, kiosk, clerk and payment. They are not computed until the first report is requested,
+ * Running totals of sales and refunds by hour, event, kiosk and clerk. They are not computed until the first report is requested,
  * so that they don't slow down startup. Later reports add only the new sales.
  */
 export class SalesTotals {
@@ -51,11 +53,15 @@ export class SalesTotals {
   /** The sums for the last query. They are updated with each new sale, so that refreshing a report need not add up all cells again. */
   private accumulator: ReportAccumulator | null = null;
   private countedState: Tickets | null = null;
+  private admitted: AdmittedTickets | null = null;
+  /** The number of valid tickets, by the index of their event. */
+  private readonly validTickets = new Map<number, number>();
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
   /** Caches the results of `findHourStart`, keyed by UTC quarter hour, because time zone lookups are slow. */
   private readonly hourStarts = new Map<number, number>();
+  private readonly dayStarts = new Map<number, number>();
   private readonly queue = new SerialQueue();
 
   constructor(private readonly deps: TotalsDeps) {}
@@ -74,6 +80,7 @@ export class SalesTotals {
       if (tickets !== this.countedState || tickets.sales.corrections !== this.correctionCount) this.reset(tickets);
       if (this.nextSale < tickets.sales.count) this.countSale(tickets);
       else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
+      else if (this.admitted!.nextRow < tickets.admissions.count) this.admitted!.readNext();
       else return;
       if (rowsLeft > 0) continue;
       rowsLeft = ROWS_PER_YIELD;
@@ -86,6 +93,8 @@ export class SalesTotals {
     this.cells = new Map();
     this.accumulator = null;
     this.countedState = tickets;
+    this.admitted = new AdmittedTickets(tickets);
+    this.validTickets.clear();
     this.correctionCount = tickets.sales.corrections;
     this.nextSale = tickets.sales.first;
     this.nextReversal = 0;
@@ -94,7 +103,7 @@ export class SalesTotals {
   private countSale(tickets: Tickets): void {
     const saleFields = tickets.sales.readReportFields(this.nextSale);
     this.nextSale += 1;
-    if (saleFields !== null) this.add(saleFields, saleFields, 1);
+    if (saleFields !== null) this.add(saleFields, 1, saleFields.lines, this.allocate(saleFields));
   }
 
   private countReversal(tickets: Tickets): void {
@@ -103,38 +112,65 @@ export class SalesTotals {
     const saleFields = tickets.sales.readReportFields(reversal.sale);
     if (saleFields === null) return;
     // Unlike a refund, a cancellation means that the customer never got the tickets, so subtract the sale as if it had never been made.
-    if (reversal.status === 'cancelled') this.add(saleFields, saleFields, -1);
+    if (reversal.status === 'cancelled') this.add(saleFields, -1, saleFields.lines, this.allocate(saleFields));
     else this.countRefund(saleFields, reversal, tickets.reversals.findBySale(reversal.sale));
   }
 
   /** Adds `refund` to the totals. `refunds` lists all refunds of the same sale, oldest first, and includes `refund`. */
   private countRefund(saleFields: SaleReportFields, refund: Reversal, refunds: readonly Reversal[]): void {
     const position = refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === refund.ticketIndexes[0]);
-    const refundedSoFar = refunds.slice(0, position + 1).flatMap(({ ticketIndexes }) => ticketIndexes);
+    const earlierIndexes = refunds.slice(0, position).flatMap(({ ticketIndexes }) => ticketIndexes);
     const lines = selectLines(saleFields.lines, (index) => refund.ticketIndexes.includes(index));
-    const remainingLines = selectLines(saleFields.lines, (index) => !refundedSoFar.includes(index));
-    this.add({ ...saleFields, lines }, refund, 'refund', remainingLines);
+    const linesBefore = selectLines(saleFields.lines, (index) => !earlierIndexes.includes(index));
+    const linesAfter = selectLines(saleFields.lines, (index) => !earlierIndexes.includes(index) && !refund.ticketIndexes.includes(index));
+    const [before, after] = [this.allocate({ ...saleFields, lines: linesBefore }), this.allocate({ ...saleFields, lines: linesAfter })];
+    const takings = before.map(({ cash, card, rounding }, index) => {
+      const kept = after[index]!;
+      return { cash: cash - kept.cash, card: card - kept.card, rounding: rounding - kept.rounding };
+    });
+    this.add(refund, 'refund', lines, takings, linesAfter);
+    const events = lines.map(({ event }) => event);
+    this.admitted!.addRefund(refund.sale, refund.ticketIndexes, events);
+  }
+
+  /** Divides a payment among the lines of its sale. Cash pays for the first lines, and the first line with a price gets the rounding. */
+  private allocate({ payment, lines }: SaleReportFields): readonly Takings[] {
+    const total = lines.reduce((sum, { cents }) => sum + cents, 0);
+    const takings = computeTakings(payment, total, this.deps.venueSettings().currency);
+    const firstPaidIndex = lines.findIndex(({ cents }) => cents > 0);
+    let cashLeft = takings.cash - takings.rounding;
+    return lines.map(({ cents }, index) => {
+      const [cash, rounding] = [Math.min(cents, cashLeft), index === firstPaidIndex ? takings.rounding : 0];
+      cashLeft -= cash;
+      return { cash: cash + rounding, card: cents - cash, rounding };
+    });
   }
 
   /**
-   * Adds a sale or a refund to the totals. The second argument gives its time, kiosk and clerk.
+   * Adds a sale or a refund to the totals. The first argument gives its time, kiosk and clerk.
    * @param effect 1 to add a sale, -1 to subtract a sale, or 'refund' to add a refund
+   * @param takings the money that each of the lines has moved
    * @param remainingLines the tickets that the customer keeps after a refund
    */
   private add(
-    { payment, lines }: SaleReportFields,
     { at, kiosk, clerk }: Pick<SaleReportFields, 'at' | 'kiosk' | 'clerk'>,
     effect: 1 | -1 | 'refund',
+    lines: readonly SaleLine[],
+    takings: readonly Takings[],
     remainingLines: readonly SaleLine[] = [],
   ): void {
     const hour = this.findHourStart(at);
-    for (const line of lines) {
+    const day = getOrCreate(this.dayStarts, hour, () => getDayRange(hour, this.deps.venueSettings().timeZone, 0).from);
+    const sign = effect === 1 ? 1 : -1;
+    for (const [index, line] of lines.entries()) {
       const { event, category, tickets, cents } = line;
-      const delta = emptyCell({ hour, event, category, kiosk, clerk, payment });
-      const cell = getOrCreate(this.cells, `${hour} ${event} ${category} ${kiosk} ${payment} ${clerk}`, () => emptyCell(delta));
+      const { cash, card, rounding } = takings[index]!;
+      const delta = emptyCell({ hour, day, event, category, kiosk, clerk });
+      const cell = getOrCreate(this.cells, `${hour} ${event} ${category} ${kiosk} ${clerk}`, () => emptyCell(delta));
+      this.validTickets.set(event, (this.validTickets.get(event) ?? 0) + sign * tickets);
       for (const scope of SCOPES) {
         const inScope = (other: SaleLine) =>
-          scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
+          other.tickets > 0 && (scope === 'site' || (other.event === event && (scope === 'event' || other.category === category)));
         const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
         const figures = delta.figures[scope];
         if (effect === 'refund') {
@@ -146,6 +182,10 @@ export class SalesTotals {
           figures.tickets += effect * tickets;
           figures.cents += effect * cents;
         }
+        if (cents === 0) figures.freeTickets += sign * tickets;
+        figures.cash += sign * cash;
+        figures.card += sign * card;
+        figures.rounding += sign * rounding;
         addFigures(cell.figures[scope], figures);
       }
       this.accumulator?.add(delta);
@@ -172,30 +212,41 @@ export class SalesTotals {
         if (index % ROWS_PER_YIELD === ROWS_PER_YIELD - 1) await setImmediate();
       }
     }
-    const { totals, events, categories, hours, kiosks, clerks, payments } = this.accumulator!;
-    const eventStates = tickets.events();
+    const { totals, events, categories, hours, days, kiosks, clerks } = this.accumulator!;
+    const eventRows: EventFigures[] = [];
+    const attendance: Attendance[] = [];
+    const categoriesByName = new Map<string, MutableFigures>();
+    for (const [index, { spec, remaining }] of tickets.inventory.pools.entries()) {
+      if (onlyEvent !== undefined && index !== onlyEvent) continue;
+      const { id, name, capacity, starts } = spec;
+      const figures = events.get(index) ?? zeroFigures();
+      const categoryRows = spec.categories
+        .map((category, at) => ({ category: category.id, name: category.name, ...(categories.get(`${index} ${at}`) ?? zeroFigures()) }))
+        .filter(hasActivity);
+      for (const row of categoryRows) addToGroup(categoriesByName, row.name, row);
+      if (categoryRows.length > 0) eventRows.push({ event: id, name, capacity, remaining, ...figures, categories: categoryRows });
+      const sold = this.validTickets.get(index) ?? 0;
+      const startsInPeriod = starts !== undefined && Date.parse(starts) >= from && Date.parse(starts) < to;
+      if (sold === 0 || (categoryRows.length === 0 && !startsInPeriod)) continue;
+      const admitted = this.admitted!.count(index);
+      attendance.push({ event: id, name, sold, admitted, noShows: admitted === 0 ? null : sold - admitted });
+    }
     return {
       applied,
       totals: { ...totals },
-      events: eventStates.flatMap(({ id, name, capacity, remaining }, index) => {
-        if (onlyEvent !== undefined && index !== onlyEvent) return [];
-        const categoryRows = tickets.inventory.pools[index]!.spec.categories.map((category, categoryIndex) => ({
-          category: category.id,
-          name: category.name,
-          ...(categories.get(`${index} ${categoryIndex}`) ?? zeroFigures()),
-        }));
-        return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? zeroFigures()), categories: categoryRows }];
-      }),
+      events: eventRows,
+      categories: [...categoriesByName].map(([name, figures]) => ({ name, ...figures })),
+      attendance,
+      days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),
       kiosks: listGroups(kiosks).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
       clerks: listGroups(clerks).map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
-      payments: PAYMENT_KINDS.map((payment) => ({ payment, ...(payments.get(payment) ?? zeroFigures()) })),
     };
   }
 }
 
-function emptyCell({ hour, event, category, kiosk, clerk, payment }: Omit<Cell, 'figures'>): Cell {
-  return { hour, event, category, kiosk, clerk, payment, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
+function emptyCell({ hour, day, event, category, kiosk, clerk }: Omit<Cell, 'figures'>): Cell {
+  return { hour, day, event, category, kiosk, clerk, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
 }
 
 /** Adds up the cells that match a report's filter, grouped in each of the ways that a report shows. */
@@ -204,14 +255,14 @@ export class ReportAccumulator {
   readonly events = new Map<number, MutableFigures>();
   readonly categories = new Map<string, MutableFigures>();
   readonly hours = new Map<number, MutableFigures>();
+  readonly days = new Map<number, MutableFigures>();
   readonly kiosks = new Map<KioskId, MutableFigures>();
   readonly clerks = new Map<string, MutableFigures>();
-  readonly payments = new Map<PaymentKind, MutableFigures>();
 
   /** @param filter selects the cells in the period [from, to). If `onlyEvent` is set, only the event with that index is counted */
   constructor(readonly filter: { readonly onlyEvent: number | undefined; readonly from: number; readonly to: number }) {}
 
-  add({ hour, event, category, kiosk, clerk, payment, figures }: Cell): void {
+  add({ hour, day, event, category, kiosk, clerk, figures }: Cell): void {
     const { onlyEvent, from, to } = this.filter;
     if (hour < from || hour >= to || (onlyEvent !== undefined && event !== onlyEvent)) return;
     const overall = onlyEvent === undefined ? figures.site : figures.event;
@@ -219,22 +270,21 @@ export class ReportAccumulator {
     addToGroup(this.hours, hour, overall);
     addToGroup(this.kiosks, kiosk, overall);
     addToGroup(this.clerks, clerk, overall);
-    addToGroup(this.payments, payment, overall);
+    addToGroup(this.days, day, overall);
     addToGroup(this.events, event, figures.event);
     addToGroup(this.categories, `${event} ${category}`, figures.category);
   }
 }
 
-/** Filters a sale's lines down to the tickets for which `isSelected` is true. Tickets are indexed consecutively across all lines. */
+/** Reduces each of a sale's lines to the tickets for which `isSelected` is true. Tickets are indexed consecutively across all lines. */
 function selectLines(lines: SaleReportFields['lines'], isSelected: (index: number) => boolean): SaleReportFields['lines'] {
   let nextIndex = 0;
-  const selectedLines = lines.map((line) => {
+  return lines.map((line) => {
     const start = nextIndex;
     nextIndex += line.tickets;
     const ticketCount = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isSelected).length;
     return { ...line, tickets: ticketCount, cents: (line.cents / line.tickets) * ticketCount };
   });
-  return selectedLines.filter(({ tickets }) => tickets > 0);
 }
 
 /** Returns the value for a key, and creates it on first use. */
@@ -249,18 +299,31 @@ function addToGroup<K>(groups: Map<K, MutableFigures>, key: K, figures: SalesFig
 
 /** Returns the groups that have sales or refunds, sorted by key. */
 function listGroups<K extends number | string>(groups: ReadonlyMap<K, SalesFigures>): [K, SalesFigures][] {
-  return [...groups].filter(([, { tickets, refundedTickets }]) => tickets > 0 || refundedTickets > 0).sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...groups].filter(([, figures]) => hasActivity(figures)).sort(([a], [b]) => (a < b ? -1 : 1));
+}
+
+/** A refund of a split payment can move cash to a line that keeps its tickets, so money counts too. */
+function hasActivity({ tickets, refundedTickets, cash, card }: SalesFigures): boolean {
+  return tickets > 0 || refundedTickets > 0 || cash !== 0 || card !== 0;
 }
 
 function zeroFigures(): MutableFigures {
-  return { sales: 0, tickets: 0, cents: 0, refundedSales: 0, refundedTickets: 0, refundedCents: 0 };
+  return {
+    sales: 0,
+    tickets: 0,
+    cents: 0,
+    refundedSales: 0,
+    refundedTickets: 0,
+    refundedCents: 0,
+    freeTickets: 0,
+    cash: 0,
+    card: 0,
+    rounding: 0,
+  };
 }
 
-function addFigures(sum: MutableFigures, { sales, tickets, cents, refundedSales, refundedTickets, refundedCents }: SalesFigures): void {
-  sum.sales += sales;
-  sum.tickets += tickets;
-  sum.cents += cents;
-  sum.refundedSales += refundedSales;
-  sum.refundedTickets += refundedTickets;
-  sum.refundedCents += refundedCents;
+const FIGURE_NAMES = Object.keys(zeroFigures()) as readonly (keyof SalesFigures)[];
+
+function addFigures(sum: MutableFigures, figures: SalesFigures): void {
+  for (const name of FIGURE_NAMES) sum[name] += figures[name];
 }

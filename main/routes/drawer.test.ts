@@ -1,10 +1,13 @@
+import { readdir } from 'node:fs/promises';
 import { describe, expect, it, vi } from 'vitest';
+import type { Drive } from '../../shared/api/backups';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Approval } from '../../shared/api/session';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import { shifts } from '../../shared/commands/shifts';
 import type { Permission } from '../../shared/constants';
+import { tempPath } from '../../shared/testing/folder';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { Reports, type ReportsDeps } from '../reports/reports';
@@ -19,7 +22,7 @@ const MIA: Approval = { clerk: 'mia', pin: '4711' };
 const payOut = (cents: number, reason = 'safe') => ({ op: 'shift', action: { kind: 'out', shift: 1, cents, reason } }) as const;
 
 /** A kiosk at which Ann, who may not see reports, has opened shift 1 with 100.00 and has sold for 36.00 in cash. Mia may see reports. */
-async function createKiosk() {
+async function createKiosk(drives: readonly Drive[] = []) {
   const state = { tickets: bootstrapSite(event('match', 100)), firstSlot: 1 };
   const entries: LogEntryView[] = [];
   const apply = (fields: object) => {
@@ -57,7 +60,9 @@ async function createKiosk() {
   const routes = createRunningRoutes({
     log,
     openDrawer: () => {},
-    kiosk: { service: { handle, currency: 'USD' }, session, reports, outbox },
+    mode: 'counter',
+    getPrintDeps: () => ({ language: 'en' }),
+    kiosk: { service: { handle, currency: 'USD' }, session, reports, outbox, backups: { listDrives: async () => drives } },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);
@@ -79,6 +84,14 @@ describe('the cash drawer', () => {
     };
     expect([opens('card', true), opens('cash', true), opens('card', false), opens('cash', false)]).toEqual([false, true, false, false]);
   });
+});
+
+it('a locked kiosk exports only to a stick that is plugged in', async () => {
+  const { routes } = await createKiosk([{ path: tempPath(), name: 'OFFICE' }]);
+  const save = (drive: string | null) => routes.exportCsv.handle({ query: { what: 'shifts' }, drive });
+  for (const drive of [null, tempPath('other')]) await expect(save(drive)).rejects.toThrow('no USB stick was found');
+  await save(tempPath());
+  expect(await readdir(tempPath())).toEqual(['ucsb-shifts.csv']);
 });
 
 describe('a shift’s report', () => {

@@ -40,7 +40,7 @@ import {
 import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
-import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
+import { writeToDrive, writeToFolder } from '../reports/exportFiles';
 import { findLedgers } from '../requests/handlers/reserves';
 import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
@@ -100,6 +100,8 @@ const pageRequestSchema = requestSchema.refine(
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
 const shiftNumberSchema = z.int().min(0).max(0xffff_ffff);
+/** The path of the USB stick that a file is saved to, or null for the kiosk's own folder. */
+const exportDriveSchema = z.string().max(4_096).nullable();
 /** If `printer` is null, the pages are saved to a folder as a PDF instead of being printed. */
 const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPER_TYPES) });
 /** If `tickets` is omitted, all of the sale's tickets are printed. */
@@ -207,6 +209,15 @@ export function createRunningRoutes(deps: RouteDeps) {
     const unreportedSales = (view.reserve?.unreported ?? []).flatMap((id) => service.sale(id) ?? []);
     const slip = layOutShiftReport(report, { printedAt: Date.now() - view.clockOffMs, view, unreportedSales }, context);
     return queue.addReport({ shift: number, z: report.closed?.z ?? null }, slip, clerk);
+  };
+  /** Saves an export, and returns its path. Nobody can get at the folder of a locked kiosk, so it saves only to a USB stick. */
+  const saveExport = async (drivePath: string | null, name: string, contents: string | Uint8Array) => {
+    const clerk = currentClerkId();
+    const drive = drivePath === null ? undefined : (await kiosk.backups.listDrives()).find(({ path }) => path === drivePath);
+    if (drive === undefined && (drivePath !== null || mode === 'counter')) throw appError('stick_missing');
+    const file = await (drive === undefined ? writeToFolder(exportFolder, name, contents) : writeToDrive(drive, name, contents));
+    lastExport = { file, clerk };
+    return file;
   };
   const findSale = (id: string) => {
     const sale = service.sale(id);
@@ -336,20 +347,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     /** Queues an X or Z report for the selected printer, and returns the id of the print job. */
     printShiftReport: route(['sell', 'reports'], shiftNumberSchema, printShiftReport),
 
-    exportCsv: route(['reports'], exportSchema, async (query) => {
-      const clerkId = currentClerkId();
-      const result = await writeExport(exportFolder, await reports.exportCsv(query, getPrintDeps().language));
-      lastExport = { file: result.file, clerk: clerkId };
-      return result;
+    exportCsv: route(['reports'], z.strictObject({ query: exportSchema, drive: exportDriveSchema }), async ({ query, drive }) => {
+      const { name, text, rows } = await reports.exportCsv(query, getPrintDeps().language);
+      return { file: await saveExport(drive, name, text), rows };
     }),
     /** Saves the report that is on screen as a PDF with the given name, and returns the file's path. */
-    exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
-      lastExport = {
-        clerk: currentClerkId(),
-        file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheetSize(getPrintDeps().site))),
-      };
-      return lastExport.file;
-    }),
+    exportPdf: route(['sell', 'reports'], z.strictObject({ name: nameIdSchema, drive: exportDriveSchema }), async ({ name, drive }) =>
+      saveExport(drive, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheetSize(getPrintDeps().site))),
+    ),
     openFile: route(
       (file) => {
         const job = findJobByFile(file);
@@ -418,7 +423,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       return [...unprinted, ...remoteSales].flatMap(({ sale }) => service.sale(sale) ?? []);
     }),
 
-    drives: route(['kiosks'], noArgument, () => kiosk.backups.listDrives()),
+    drives: route(['sell', 'reports', 'kiosks'], noArgument, () => kiosk.backups.listDrives()),
     chooseBackupTarget: managerRoute(['kiosks'], approvalArgumentSchema.extend({ target: backupTargetSchema }), ({ target }) =>
       kiosk.backups.chooseTarget(target),
     ),

@@ -34,6 +34,17 @@ export class Admissions {
     }
   }
 
+  /** The number of rows. */
+  get count(): number {
+    return this.rows.count;
+  }
+
+  /** Returns the ticket that a row is about. */
+  readKey(row: number): TicketKey {
+    const reader = new RowReader(this.rows.read(row));
+    return { sale: reader.u32(), ticketIndex: reader.u8() };
+  }
+
   /** Records that a ticket's holder has entered, for the first time or again. */
   add(key: TicketKey, admission: Admission): void {
     const previous = this.find(key);

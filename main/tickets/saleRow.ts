@@ -1,6 +1,7 @@
 import type { SaleStatus } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import type { PaymentDetails } from '../../shared/domain/payment';
 import { invariant } from '../../shared/invariant';
 import type { Row } from './rows';
 
@@ -113,7 +114,7 @@ export interface SaleReportFields {
   readonly kiosk: KioskId;
   readonly clerk: string;
   readonly at: number;
-  readonly payment: PaymentKind;
+  readonly payment: Pick<PaymentDetails, 'kind' | 'given'>;
   readonly lines: readonly {
     /** The event's index in `Inventory.pools`. */
     readonly event: number;
@@ -127,8 +128,9 @@ export interface SaleReportFields {
 /** Reads only the fields that reports need from a sale's row. Returns null for a request that was cancelled before it made a sale. */
 export function readSaleReportFields({ view, start }: Row): SaleReportFields | null {
   if (unpackStatus(view.getUint8(start + ROW_OFFSETS.status)) === 'never') return null;
-  const payment = PAYMENT_KINDS[view.getUint8(start + ROW_OFFSETS.payment)];
-  invariant(payment !== undefined, 'a sale was paid in no known way');
+  const kind = PAYMENT_KINDS[view.getUint8(start + ROW_OFFSETS.payment)];
+  invariant(kind !== undefined, 'a sale was paid in no known way');
+  const payment = { kind, given: view.getUint32(start + ROW_OFFSETS.payment + 1) };
   const clerkOffset = start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id);
   const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkOffset + 2, view.getUint16(clerkOffset)));
   const itemsOffset = findLineItemsOffset(view, clerkOffset);

@@ -6,17 +6,22 @@ const ZONE = 'America/Los_Angeles';
 const NOW = Date.parse('2026-11-29T03:30:00Z');
 
 describe('the selected period', () => {
-  it('is a day at the site, or all time', () => {
+  it('is one or more days at the site, or all time', () => {
     const rangeFor = (kind: Parameters<typeof createPeriod>[0]) => resolvePeriod(createPeriod(kind, NOW, ZONE), NOW, ZONE);
     expect(rangeFor('today')).toEqual(getDayRange(NOW, ZONE, 0));
     expect(rangeFor('yesterday')).toEqual(getDayRange(NOW, ZONE, 1));
     expect(rangeFor('all')).toEqual({});
-    // The date defaults to today in the site's time zone.
-    expect(rangeFor('day')).toEqual(getDayRange(NOW, ZONE, 0));
-    expect(resolvePeriod({ kind: 'day', date: '2026-11-01' }, NOW, ZONE)).toEqual(getDayRange(Date.parse('2026-11-01T20:00:00Z'), ZONE, 0));
+    // The dates default to this month so far, in the site's time zone.
+    expect(rangeFor('dates')).toEqual({ from: Date.parse('2026-11-01T00:00:00-07:00'), to: getDayRange(NOW, ZONE, 0).to });
+    expect(resolvePeriod({ kind: 'dates', first: '2026-11-01', last: '2026-11-01' }, NOW, ZONE)).toEqual(
+      getDayRange(Date.parse('2026-11-01T20:00:00Z'), ZONE, 0),
+    );
+    const december = { from: Date.parse('2026-12-01T00:00:00-08:00'), to: Date.parse('2027-01-01T00:00:00-08:00') };
+    expect(resolvePeriod({ kind: 'dates', first: '2026-12-01', last: '2026-12-31' }, NOW, ZONE)).toEqual(december);
+    expect(resolvePeriod({ kind: 'dates', first: '2026-12-31', last: '2026-12-01' }, NOW, ZONE)).toEqual(december);
   });
 
   it('matches nothing while its date is incomplete', () => {
-    expect(resolvePeriod({ kind: 'day', date: '' }, NOW, ZONE)).toEqual({ from: 0, to: 0 });
+    expect(resolvePeriod({ kind: 'dates', first: '', last: '2026-12-31' }, NOW, ZONE)).toEqual({ from: 0, to: 0 });
   });
 });

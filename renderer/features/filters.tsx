@@ -18,44 +18,42 @@ export function listEventOptions(events: readonly EventState[]): readonly Option
   return sortByDate(events, getSiteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }
 
-export const PERIOD_KINDS = ['today', 'yesterday', 'day', 'all'] as const;
+export const PERIOD_KINDS = ['today', 'yesterday', 'dates', 'all'] as const;
 export type PeriodKind = (typeof PERIOD_KINDS)[number];
 
 export interface Period {
   readonly kind: PeriodKind;
-  readonly date: string;
+  /** The first and the last day of the kind `dates`, such as 2026-12-01. */
+  readonly first: string;
+  readonly last: string;
 }
 
-/** Returns a period of this kind. For `day`, the date defaults to today. */
+/** Returns a period of this kind. For `dates`, it runs from the first of this month until today. */
 export function createPeriod(kind: PeriodKind, now: number, timeZone: string): Period {
-  return { kind, date: kind === 'day' ? toDateInput(now, timeZone) : '' };
+  const today = toDateInput(now, timeZone);
+  return { kind, first: today.replace(/\d+$/, '01'), last: today };
 }
 
 /**
  * Returns the start and end of a period in ms since 1970. Both are omitted for the period `all`. An incomplete date gives an empty range.
  */
-export function resolvePeriod({ kind, date }: Period, now: number, timeZone: string): Partial<DayRange> {
+export function resolvePeriod({ kind, first, last }: Period, now: number, timeZone: string): Partial<DayRange> {
   if (kind === 'all') return {};
-  if (kind === 'day') return parseDayRange(date, timeZone) ?? { from: 0, to: 0 };
-  return getDayRange(now, timeZone, kind === 'today' ? 0 : 1);
+  if (kind !== 'dates') return getDayRange(now, timeZone, kind === 'today' ? 0 : 1);
+  const [start, end] = [first, last].sort().map((date) => parseDayRange(date, timeZone));
+  return start && end ? { from: Math.max(0, start.from), to: Math.max(0, end.to) } : { from: 0, to: 0 };
 }
 
-export function DayField({
-  period: { kind, date },
-  timeZone,
-  onPeriodChange,
-}: {
-  period: Period;
-  timeZone: string;
-  onPeriodChange: (period: Period) => void;
-}) {
-  return (
+export function PeriodFields({ period, timeZone, onChange }: { period: Period; timeZone: string; onChange: (period: Period) => void }) {
+  if (period.kind !== 'dates') return null;
+  return (['first', 'last'] as const).map((end) => (
     <DateField
+      key={end}
       type="date"
-      label={messages.sales.periods.day}
+      label={messages.sales.dates[end]}
       timeZone={timeZone}
-      value={date}
-      onValue={(next) => onPeriodChange({ kind, date: next })}
+      value={period[end]}
+      onValue={(date) => onChange({ ...period, [end]: date })}
     />
-  );
+  ));
 }

@@ -1,12 +1,12 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { EventFigures, ReportQuery, SalesFigures } from '../../shared/api/reports';
+import type { Attendance, ReportQuery, SalesFigures } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { getSiteTime, useNow } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
-import { ALL, createPeriod, DayField, listEventOptions, PERIOD_KINDS, type Period, Picker, resolvePeriod } from '../features/filters';
+import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../features/filters';
 import { messages } from '../messages';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl, toOptions } from '../ui/fields';
@@ -20,12 +20,15 @@ const CLOCK_INTERVAL_MS = 30_000;
 export function ReportsScreen({ view }: { view: KioskView }) {
   const texts = messages.reports;
   const { currency, timeZone } = view.site;
-  const [period, setPeriod] = useState<Period>({ kind: 'today', date: '' });
+  const [period, setPeriod] = useState<Period>({ kind: 'today', first: '', last: '' });
   const [event, setEvent] = useState(ALL);
   const query: ReportQuery = { ...resolvePeriod(period, getSiteTime(), timeZone), ...(event === ALL ? {} : { event }) };
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
   const now = useNow(CLOCK_INTERVAL_MS);
   const unreportedCount = view.reserve?.unreported.length ?? 0;
+  const days = query.from === undefined || !query.to ? [] : [query.from, query.to - 1];
+  const formatDays = (format: typeof toDateInput) => [...new Set(days.map((at) => format(at, timeZone)))];
+  const money = (cents: number) => formatMoney(cents, currency);
   return (
     <div className="page reports">
       <h2 className="visually-hidden">{messages.nav.reports}</h2>
@@ -36,7 +39,6 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           onChange={(kind) => setPeriod(createPeriod(kind, getSiteTime(), timeZone))}
         />
-        {period.kind === 'day' && <DayField timeZone={timeZone} period={period} onPeriodChange={setPeriod} />}
         <Picker
           label={messages.sales.event}
           value={event}
@@ -46,16 +48,21 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         />
         <div className="page-actions cluster">
           <CsvButton query={{ what: 'report', query }} />
-          <PdfButton name={`report-${query.from === undefined ? period.kind : toDateInput(query.from, timeZone)}`} />
+          <PdfButton name={['report', ...formatDays(toDateInput)].join('-')} />
         </div>
       </div>
+      {period.kind === 'dates' && (
+        <div className="reports-dates cluster not-printed">
+          <PeriodFields timeZone={timeZone} period={period} onChange={setPeriod} />
+        </div>
+      )}
       <ErrorLine error={error} />
       {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
       {report !== null && (
         <ScrollRegion className="reports-body stack-wide printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title">
             <h2>
-              {texts.heading}: {query.from === undefined ? texts.allTime : formatDate(query.from, timeZone)}
+              {texts.heading}: {formatDays(formatDate).join(' – ') || texts.allTime}
             </h2>
             <p>
               {view.events.find(({ id }) => id === event)?.name ?? messages.log.allEvents} ·{' '}
@@ -65,39 +72,54 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
           <p className="note">{texts.scope}</p>
           <ul className="tiles">
-            <StatTile label={texts.netRevenue} value={formatMoney(report.totals.cents - report.totals.refundedCents, currency)} />
+            <StatTile label={texts.netRevenue} value={money(report.totals.cents - report.totals.refundedCents)} />
             <StatTile label={texts.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
             <StatTile label={texts.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
-            <StatTile label={texts.refunded} value={formatMoney(report.totals.refundedCents, currency)} />
+            <StatTile label={texts.refunded} value={money(report.totals.refundedCents)} />
           </ul>
-          {report.totals.tickets === 0 && report.totals.refundedTickets === 0 ? (
-            <EmptyState title={texts.none} hint={period.kind === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
+          {report.events.length === 0 ? (
+            <>
+              <EmptyState title={texts.none} hint={period.kind === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
+              <AttendanceTable rows={report.attendance} />
+            </>
           ) : (
             <div className="reports-tables">
               <div className="stack-wide">
-                <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
-                <BreakdownTable title={texts.perEvent} currency={currency} rows={report.events.filter(hasTickets)} showsRemaining />
-                <BreakdownTable
-                  title={texts.perHour}
-                  currency={currency}
-                  rows={report.hours.map((row) => ({ ...row, name: formatHour(row.from, timeZone) }))}
-                />
-              </div>
-              <div className="stack-wide">
-                <BreakdownTable
+                <Table
                   title={texts.perPayment}
-                  currency={currency}
-                  rows={report.payments
-                    .filter(({ tickets, cents, refundedCents, refundedTickets }) => tickets + cents + refundedTickets + refundedCents > 0)
-                    .map((row) => ({ ...row, name: messages.payment.kinds[row.payment] }))}
+                  columns={[messages.common.total]}
+                  rows={[
+                    [messages.payment.kinds.cash, money(report.totals.cash)],
+                    [messages.payment.kinds.card, money(report.totals.card)],
+                    ...(report.totals.rounding === 0 ? [] : [[texts.roundingInCash, money(report.totals.rounding)]]),
+                    [texts.freeTickets, formatNumber(report.totals.freeTickets)],
+                  ]}
                 />
-                <BreakdownTable title={texts.perCategory} currency={currency} rows={sumCategories(report.events)} />
+                <BreakdownTable title={texts.perCategory} currency={currency} rows={report.categories} />
                 <BreakdownTable
                   title={texts.perKiosk}
                   currency={currency}
                   rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.kioskName(row.kiosk, row.name) }))}
                 />
                 <BreakdownTable title={texts.perClerk} currency={currency} rows={report.clerks} />
+              </div>
+              <div className="stack-wide">
+                <BreakdownTable title={texts.perEvent} currency={currency} rows={report.events} showsRemaining />
+                <AttendanceTable rows={report.attendance} />
+                <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
+                {report.days.length > 1 ? (
+                  <BreakdownTable
+                    title={texts.perDay}
+                    currency={currency}
+                    rows={report.days.map((row) => ({ ...row, name: formatDate(row.from, timeZone) }))}
+                  />
+                ) : (
+                  <BreakdownTable
+                    title={texts.perHour}
+                    currency={currency}
+                    rows={report.hours.map((row) => ({ ...row, name: formatHour(row.from, timeZone) }))}
+                  />
+                )}
               </div>
             </div>
           )}
@@ -122,25 +144,6 @@ interface BreakdownRow extends Pick<SalesFigures, 'tickets' | 'cents' | 'refunde
   readonly remaining?: number;
 }
 
-function hasTickets({ tickets, refundedTickets }: SalesFigures): boolean {
-  return tickets > 0 || refundedTickets > 0;
-}
-
-/** Returns one row per category name, with that category's figures summed across all events. */
-function sumCategories(events: readonly EventFigures[]): BreakdownRow[] {
-  const categories = events.flatMap((event) => event.categories).filter(hasTickets);
-  return [...new Set(categories.map(({ name }) => name))].map((name) => {
-    const sum = (field: keyof SalesFigures) => categories.reduce((total, row) => total + (row.name === name ? row[field] : 0), 0);
-    return {
-      name,
-      tickets: sum('tickets'),
-      cents: sum('cents'),
-      refundedTickets: sum('refundedTickets'),
-      refundedCents: sum('refundedCents'),
-    };
-  });
-}
-
 interface BreakdownTableProps {
   readonly title: string;
   readonly currency: string;
@@ -151,31 +154,65 @@ interface BreakdownTableProps {
 
 /** A table of tickets and revenue, after refunds. */
 function BreakdownTable({ title, currency, rows, showsRemaining }: BreakdownTableProps) {
+  const texts = messages.reports;
+  return (
+    <Table
+      title={title}
+      columns={[texts.tickets, ...(showsRemaining ? [texts.remaining] : []), texts.revenue]}
+      rows={rows.map((row) => [
+        row.name,
+        formatNumber(row.tickets - row.refundedTickets),
+        ...(showsRemaining ? [formatNumber(row.remaining ?? 0)] : []),
+        formatMoney(row.cents - row.refundedCents, currency),
+      ])}
+    />
+  );
+}
+
+function AttendanceTable({ rows }: { rows: readonly Attendance[] }) {
+  const texts = messages.reports;
+  return (
+    <Table
+      title={texts.attendance}
+      columns={[texts.soldInAll, texts.admitted, texts.noShows]}
+      rows={rows.map(({ name, sold, admitted, noShows }) => [
+        name,
+        formatNumber(sold),
+        formatNumber(admitted),
+        noShows === null ? '–' : formatNumber(noShows),
+      ])}
+    />
+  );
+}
+
+/** Each row begins with its name, which is followed by a value for each of the `columns`. A table without rows is not shown. */
+function Table({ title, columns, rows }: { title: string; columns: readonly string[]; rows: readonly (readonly string[])[] }) {
+  if (rows.length === 0) return null;
   return (
     <section className="card breakdown">
       <table className="figures numeric">
         <caption className="visually-hidden">{title}</caption>
         <thead>
           <tr>
-            <th scope="col">{title}</th>
-            <th scope="col">{messages.reports.tickets}</th>
-            {showsRemaining && <th scope="col">{messages.reports.remaining}</th>}
-            <th scope="col">{messages.reports.revenue}</th>
+            {[title, ...columns].map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
-          {rows.map((row, index) => (
+          {rows.map(([name, ...values], index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can have the same name
             <tr key={index}>
-              <th scope="row">{row.name}</th>
-              <td>{formatNumber(row.tickets - row.refundedTickets)}</td>
-              {showsRemaining && <td>{formatNumber(row.remaining ?? 0)}</td>}
-              <td>{formatMoney(row.cents - row.refundedCents, currency)}</td>
+              <th scope="row">{name}</th>
+              {columns.map((column, at) => (
+                <td key={column}>{values[at]}</td>
+              ))}
             </tr>
           ))}
         </tbody>
       </table>
-      {rows.length === 0 && <p className="empty">{messages.reports.none}</p>}
     </section>
   );
 }

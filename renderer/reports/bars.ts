@@ -20,7 +20,7 @@ interface Bar {
   cents: number;
 }
 
-type HourFigures = SalesFigures & { readonly from: number };
+type HourFigures = Pick<SalesFigures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> & { readonly from: number };
 
 /** Converts hourly figures to chart data. Refunds are subtracted, and hours or days without sales are filled in with empty bars. */
 export function toBars(hours: readonly HourFigures[], timeZone: string): Bars {

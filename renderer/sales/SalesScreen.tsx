@@ -11,10 +11,10 @@ import { CsvButton } from '../features/ExportButton';
 import {
   ALL,
   createPeriod,
-  DayField,
   listEventOptions,
   PERIOD_KINDS,
   type Period,
+  PeriodFields,
   type PeriodKind,
   Picker,
   resolvePeriod,
@@ -49,7 +49,15 @@ interface Filters {
   readonly status: string;
 }
 
-const NO_FILTERS: Filters = { text: '', time: { kind: 'all', date: '' }, event: ALL, clerk: ALL, kiosk: ALL, payment: ALL, status: ALL };
+const NO_FILTERS: Filters = {
+  text: '',
+  time: { kind: 'all', first: '', last: '' },
+  event: ALL,
+  clerk: ALL,
+  kiosk: ALL,
+  payment: ALL,
+  status: ALL,
+};
 
 /** Finds sales by number, event, time, clerk or a scanned ticket. */
 export function SalesScreen({ view, onPrint }: SalesScreenProps) {
@@ -133,9 +141,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, getSiteTime(), view.site.timeZone) })}
             options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           />
-          {filters.time.kind === 'day' && (
-            <DayField timeZone={view.site.timeZone} period={filters.time} onPeriodChange={(time) => update({ time })} />
-          )}
+          <PeriodFields timeZone={view.site.timeZone} period={filters.time} onChange={(time) => update({ time })} />
           {renderPicker('event', listEventOptions(view.events))}
         </div>
         <Button icon={SlidersHorizontal} aria-expanded={showsAllFilters} onClick={() => setExpanded(!isExpanded)}>

@@ -75,12 +75,6 @@ export interface ConsoleOutput {
   readonly needsPin?: boolean;
 }
 
-export interface ExportedFile {
-  readonly file: string;
-  /** The number of rows, not counting the header. */
-  readonly rows: number;
-}
-
 export interface RemoteSale extends SaleRef {
   /** True if the kiosk that made the sale is unreachable. */
   readonly isKioskUnreachable: boolean;

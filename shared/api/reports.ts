@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
-import { PAYMENT_KINDS, type PaymentKind } from '../domain/money';
+import { PAYMENT_KINDS } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
 import type { SaleView } from './service';
 
@@ -58,6 +58,22 @@ export interface SalesFigures {
   readonly refundedSales: number;
   readonly refundedTickets: number;
   readonly refundedCents: number;
+  /** The tickets without a price, after refunds. */
+  readonly freeTickets: number;
+  /** What was taken in cash and by card, after refunds. `cash` includes `rounding`, which is not revenue. */
+  readonly cash: number;
+  readonly card: number;
+  readonly rounding: number;
+}
+
+/** How many of an event's tickets were used. It covers all valid tickets, whenever they were sold. */
+export interface Attendance {
+  readonly event: string;
+  readonly name: string;
+  readonly sold: number;
+  readonly admitted: number;
+  /** The tickets that were not used. It is null until the first guest is admitted. */
+  readonly noShows: number | null;
 }
 
 export interface EventFigures extends SalesFigures {
@@ -72,12 +88,18 @@ export interface EventFigures extends SalesFigures {
 export interface SalesReport {
   readonly applied: Slot;
   readonly totals: SalesFigures;
+  /** The events that have sales or refunds in the period. */
   readonly events: readonly EventFigures[];
+  /** The categories of those events. Categories with the same name are added up, so a sale may be counted more than once. */
+  readonly categories: readonly (SalesFigures & { readonly name: string })[];
+  /** The attendance of those events, and of the events that start in the period. */
+  readonly attendance: readonly Attendance[];
   /** Totals for each hour with sales or refunds, in the site's time zone, oldest first. `from` is the hour's start in ms since 1970. */
   readonly hours: readonly (SalesFigures & { readonly from: number })[];
+  /** Like `hours`, but for each day. */
+  readonly days: readonly (SalesFigures & { readonly from: number })[];
   readonly kiosks: readonly (SalesFigures & { readonly kiosk: KioskId; readonly name: string })[];
   readonly clerks: readonly (SalesFigures & { readonly clerk: string; readonly name: string })[];
-  readonly payments: readonly (SalesFigures & { readonly payment: PaymentKind })[];
 }
 
 /** A log entry that changed the membership. */

@@ -10,7 +10,7 @@ import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../ope
 import { joinSite } from '../../pairing/joiner';
 import { type Drivers, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
 import { getPrintFolder, PrintQueueStore } from '../../printing/store';
-import { writeWithUniqueName } from '../../reports/exportFiles';
+import { writeToFolder } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../routes/routes';
 import type { KioskFiles } from '../../site/create';
 import { appHomeFolder, dataFolder, restoredDataFolder } from '../../site/folders';
@@ -152,7 +152,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       const { language } = choices;
       const slip = layOutRecoverySheet(sheet, language);
       const { document } = await renderSlips([slip], { paper: 'sheet', sheet: sheetSize, language }, drivers.renderPdf);
-      return writeWithUniqueName(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
+      return writeToFolder(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
     startSelling: route('anyone', noArgumentSchema, () => onFinish(requireFinished().installation)),
   };

@@ -403,6 +403,10 @@ export const errors: Catalogue['errors'] = {
   not_leading: (kiosk) => `Kiosk ${kiosk} hat die Führung nicht übernommen; prüfen, ob er läuft, und erneut versuchen`,
   export_unwritable: (folder, code) =>
     `nichts wurde gespeichert: ${folder} lässt sich nicht schreiben (${code}); dort Speicherplatz freigeben`,
+  stick_missing: () => 'nichts wurde gespeichert, weil kein USB-Stick gefunden wurde; einen einstecken, kurz warten und erneut versuchen',
+  stick_full: (name) => `nichts wurde gespeichert, weil der USB-Stick ${name} voll ist; einen anderen verwenden`,
+  stick_unwritable: (name, code) =>
+    `der USB-Stick ${name} lässt sich nicht beschreiben (${code}); neu einstecken oder einen anderen verwenden`,
   export_crowded: (names, folder) => `nichts wurde gespeichert: in ${folder} gibt es ${names} Dateien dieses Namens; einige davon löschen`,
   misunderstood: (detail) => `ungültige Anfrage; ${systemMessage(detail)}`,
   foreign_page: () => 'nur die eigene Seite des Kiosks darf Anfragen senden; bitte neu laden',

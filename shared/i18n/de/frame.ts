@@ -140,6 +140,9 @@ export const errorCode: Catalogue['errorCode'] = (kiosk, code) => (kiosk === nul
 export const exports: Catalogue['exports'] = {
   pdf: 'PDF',
   csv: 'CSV',
+  where: 'Wo soll die Datei gespeichert werden?',
+  stick: (name) => `USB-Stick ${name}`,
+  here: 'Dieser Computer',
   saved: (file) => `Gespeichert als ${file}`,
   savedRows: (file, rows) => `${rows} Zeilen gespeichert als ${file}`,
 };

@@ -408,6 +408,10 @@ export const errors = {
   not_leading: (kiosk: number) => `kiosk ${kiosk} has not become the leader; check that it is running, and try again`,
   export_unwritable: (folder: string, code: string) =>
     `nothing was exported: ${folder} can't be written to (${code}); free some space or check its permissions`,
+  stick_missing: () => 'nothing was saved, because no USB stick was found; plug one in, wait a few seconds and try again',
+  stick_full: (name: string) => `nothing was saved, because the USB stick ${name} is full; use another one`,
+  stick_unwritable: (name: string, code: string) =>
+    `the USB stick ${name} can't be written to (${code}); plug it in again, or use another one`,
   file_not_opened: (file: string) => `${file} could not be opened; open it from the file manager`,
   export_crowded: (names: number, folder: string) =>
     `nothing was exported: there are already ${names} files with that name in ${folder}; delete some`,

@@ -134,6 +134,9 @@ export const errorCode = (kiosk: number | null, code: string) => (kiosk === null
 export const exports = {
   pdf: 'PDF',
   csv: 'CSV',
+  where: 'Where should the file be saved?',
+  stick: (name: string) => `USB stick ${name}`,
+  here: 'This computer',
   saved: (file: string) => `Saved as ${file}`,
   savedRows: (file: string, rows: number) => `${rows} rows saved as ${file}`,
 };
