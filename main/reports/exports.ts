@@ -18,7 +18,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['co
   ],
   report: [
     ...(['from', 'to', 'by', 'of', 'name', 'sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
-    ...(['refundedAmount', 'admitted', 'noShows'] as const),
+    ...(['refundedAmount', 'admitted', 'noShows', 'eventName', 'approvedBy'] as const),
   ],
   shifts: [
     ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
@@ -141,6 +141,10 @@ function toReportRows(report: SalesReport, period: readonly string[], texts: Csv
     ...report.attendance.map(({ event, name, sold, admitted, noShows }) => [
       ...start('attendance', { id: event }, name),
       ...['', sold, '', '', '', '', '', '', admitted, noShows ?? ''],
+    ]),
+    ...report.comps.map(({ sale, guest, tickets, eventName, clerk, approver }) => [
+      ...start('comp', { id: sale }, guest),
+      ...['', tickets, '', '', '', '', '', '', '', '', eventName, { id: approver ?? clerk }],
     ]),
   ];
   return rows.map((cells) => COLUMNS.report.map((_, index) => cells[index] ?? ''));

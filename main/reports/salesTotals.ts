@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { Attendance, EventFigures, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
+import type { Attendance, CompRow, EventFigures, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
 import { MINUTE_MS } from '../../shared/constants';
 import { getDayRange, toWallClock } from '../../shared/domain/day';
@@ -56,6 +56,8 @@ export class SalesTotals {
   private admitted: AdmittedTickets | null = null;
   /** The number of valid tickets, by the index of their event. */
   private readonly validTickets = new Map<number, number>();
+  /** The rows and the hours of the sales that have complimentary tickets. */
+  private compSales: { readonly row: number; readonly hour: number }[] = [];
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
@@ -95,6 +97,7 @@ export class SalesTotals {
     this.countedState = tickets;
     this.admitted = new AdmittedTickets(tickets);
     this.validTickets.clear();
+    this.compSales = [];
     this.correctionCount = tickets.sales.corrections;
     this.nextSale = tickets.sales.first;
     this.nextReversal = 0;
@@ -102,6 +105,7 @@ export class SalesTotals {
 
   private countSale(tickets: Tickets): void {
     const saleFields = tickets.sales.readReportFields(this.nextSale);
+    if (saleFields?.hasComps) this.compSales.push({ row: this.nextSale, hour: this.findHourStart(saleFields.at) });
     this.nextSale += 1;
     if (saleFields !== null) this.add(saleFields, 1, saleFields.lines, this.allocate(saleFields));
   }
@@ -237,12 +241,25 @@ export class SalesTotals {
       events: eventRows,
       categories: [...categoriesByName].map(([name, figures]) => ({ name, ...figures })),
       attendance,
+      comps: this.compSales.flatMap(({ row, hour }) => (hour >= from && hour < to ? listComps(tickets, row, event) : [])),
       days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),
       kiosks: listGroups(kiosks).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
       clerks: listGroups(clerks).map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
     };
   }
+}
+
+/** Lists the comps of the sale in a row. A category may have changed since, so every free ticket of such a sale counts. */
+function listComps(tickets: Tickets, row: number, onlyEvent: string | undefined): CompRow[] {
+  const record = tickets.sales.read(row);
+  const { sale, at, clerk, items } = tickets.view(record);
+  return items.flatMap(({ event, eventName, categoryName, price, states }, index) => {
+    const { pool, categoryIndex } = record.items[index]!;
+    const count = states.filter((state) => state !== 'void').length;
+    const isListed = count > 0 && event === (onlyEvent ?? event) && (price === 0 || pool.spec.categories[categoryIndex]!.comp);
+    return isListed ? [{ ...record.comp!, sale, at, clerk, eventName, categoryName, tickets: count }] : [];
+  });
 }
 
 function emptyCell({ hour, day, event, category, kiosk, clerk }: Omit<Cell, 'figures'>): Cell {

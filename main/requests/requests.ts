@@ -341,6 +341,7 @@ export class Requests implements KioskService {
     const payment = request.payment ?? pendingBuy?.payment;
     const expects = request.expects ?? pendingBuy?.expects;
     const hold = request.hold ?? pendingBuy?.hold;
+    const guest = request.guest ?? pendingBuy?.guest;
     return {
       op: 'buy',
       ...base,
@@ -348,6 +349,7 @@ export class Requests implements KioskService {
       ...(payment === undefined ? {} : { payment }),
       ...(expects === undefined ? {} : { expects }),
       ...(hold === undefined ? {} : { hold }),
+      ...(guest === undefined ? {} : { guest }),
       secret: randomInt(1, SECRET_LIMIT),
       ...this.submitter.buildShiftField(base.clerk),
     };

@@ -294,7 +294,11 @@ export class ClerkSession {
   }
 
   private async checkApproval(request: Request, permission: Permission, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
-    if (approval === null) return { ...refusal(request, 'not_permitted', messageFields('not_permitted', permission)), needs: permission };
+    if (approval === null) {
+      const isComp = request.op === 'buy' && request.guest !== undefined;
+      const message = isComp ? messageFields('comp_needs_manager') : messageFields('not_permitted', permission);
+      return { ...refusal(request, 'not_permitted', message), needs: permission };
+    }
     const result = await this.checkPin(approval.clerk, approval.pin);
     if (!result.ok) return refusal(request, 'wrong_pin', result);
     if (this.deps.engine.tickets.clerks.get(approval.clerk)?.permissions.includes(permission) !== true)

@@ -232,7 +232,19 @@ export class Ledger {
     invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
     const id = formatOfflineSaleId(reserve.id, (this.reserveUsage.get(reserve.id)?.sales ?? 0) + 1);
     const remaining = unsoldByEvent.get(items[0]!.event)!.length;
-    const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items };
+    const sale = {
+      sale: id,
+      requestId,
+      kiosk,
+      clerk,
+      at,
+      shift,
+      secret,
+      payment,
+      remaining,
+      items,
+      ...(order.comp && { comp: order.comp }),
+    };
     const opening = this.unreportedOpening;
     return { t: 'sale', sale, ...(opening !== null && usesDrawer(clerk, opening) && { opening: opening.requestId }) };
   }

@@ -27,9 +27,13 @@ export function unpackReceiptClaims(byte: number): number {
 /**
  * Byte offsets of the fields in a sale's row. These fields come first, with their sizes in bytes: slot (8), index (2), kiosk (1), status
  * and receipt claims (1), time (8), remaining (4), kind of payment (1), cash given (4), shift (4) and secret (4). They are followed by the
- * request id, the clerk, one byte of print claims per ticket, and the line items. The row of an offline sale ends with its sale id.
+ * request id, the clerk, one byte of print claims per ticket, and the line items. The row of an offline sale continues with its sale id,
+ * and that of a sale with comps ends with their guest and approver.
  */
 export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
+
+/** A flag in a row's index field. It marks a sale with complimentary tickets. */
+export const COMP_FLAG = 0x2000;
 
 /** Search criteria for sales. A sale matches if it meets all criteria that are given. */
 export interface SaleCriteria {
@@ -115,6 +119,7 @@ export interface SaleReportFields {
   readonly clerk: string;
   readonly at: number;
   readonly payment: Pick<PaymentDetails, 'kind' | 'given'>;
+  readonly hasComps: boolean;
   readonly lines: readonly {
     /** The event's index in `Inventory.pools`. */
     readonly event: number;
@@ -145,5 +150,6 @@ export function readSaleReportFields({ view, start }: Row): SaleReportFields | n
     for (let range = 0; range < rangeCount; range += 1, offset += RANGE_BYTES) tickets += view.getUint16(offset + 4);
     return { event, category, tickets, cents: price * tickets };
   });
-  return { kiosk: view.getUint8(start + ROW_OFFSETS.kiosk), clerk, at: view.getFloat64(start + ROW_OFFSETS.at), payment, lines };
+  const hasComps = (view.getUint16(start + ROW_OFFSETS.index) & COMP_FLAG) !== 0;
+  return { kiosk: view.getUint8(start + ROW_OFFSETS.kiosk), clerk, at: view.getFloat64(start + ROW_OFFSETS.at), payment, hasComps, lines };
 }

@@ -6,7 +6,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
 import type { ReserveSale } from '../../shared/domain/reserves';
-import type { Admission, SoldItem } from '../../shared/domain/sales';
+import type { Admission, Comp, SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
@@ -16,6 +16,7 @@ import { RequestIndex } from './requestIndex';
 import type { Reversal } from './reversals';
 import { RowReader, type Rows, RowWriter } from './rows';
 import {
+  COMP_FLAG,
   packStatus,
   RECEIPT_CLAIMS_MAX,
   ROW_OFFSETS,
@@ -37,7 +38,7 @@ const CONFIRMED = 128;
 const OFFLINE_FLAG = 0x8000;
 /** A flag in a row's index field. It marks a sale that is owned by the kiosk that made it; see `NewSale.own`. */
 const OWNED_FLAG = 0x4000;
-const FLAGS = OFFLINE_FLAG | OWNED_FLAG;
+const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
@@ -78,6 +79,8 @@ export interface NewSale {
   /** The number of tickets left after this sale. If the sale covers several events, this refers to the first item's event. */
   readonly remaining: number;
   readonly items: readonly SaleItem[];
+  /** Set if the sale has complimentary tickets. */
+  readonly comp?: Comp | undefined;
 }
 
 export interface Sale extends NewSale {
@@ -310,7 +313,8 @@ export class Sales {
   private write(sale: NewSale, status: RowStatus): void {
     const ticketCount = countTickets(sale);
     const writer = new RowWriter();
-    const index = sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0);
+    const index =
+      sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0) | (sale.comp ? COMP_FLAG : 0);
     writer.u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
@@ -324,6 +328,7 @@ export class Sales {
       for (const [first, count] of ranges) writer.u32(first).u16(count);
     }
     if (sale.offlineId !== undefined) writer.ascii(sale.offlineId);
+    if (sale.comp !== undefined) writer.text(sale.comp.guest).text(sale.comp.approver ?? '');
     this.index.add(sale.requestId, writer.addTo(this.rows));
   }
 
@@ -367,6 +372,7 @@ export class Sales {
       slot,
       index,
       offlineId: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
+      comp: indexWithFlags & COMP_FLAG ? { guest: reader.text(), approver: reader.text() || null } : undefined,
       own: (indexWithFlags & OWNED_FLAG) !== 0,
       kiosk,
       clerk,
@@ -518,6 +524,7 @@ export function toSaleView(
     total: computeTotal(sale),
     payment,
     shift,
+    ...(sale.comp && { comp: sale.comp }),
     receipts,
     reversals: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
       const part = selectTickets(sale, ticketIndexes);

@@ -79,6 +79,15 @@ export function TicketFields({ form, currency, event, onChange }: TicketFieldsPr
               />
               {texts.checkId}
             </label>
+            <label className="check control flex-row">
+              <input
+                type="checkbox"
+                aria-label={texts.categoryComp(index + 1)}
+                checked={category.comp === true}
+                onChange={({ target }) => setCategory(category.key, { comp: target.checked })}
+              />
+              {texts.comp}
+            </label>
             <IconButton
               icon={X}
               kind="quiet"

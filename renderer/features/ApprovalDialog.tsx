@@ -14,7 +14,7 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
-import { findName } from './orderText';
+import { findLineNames, findName } from './orderText';
 
 interface PinDialogProps {
   /** The permission that the approver must have. */
@@ -71,7 +71,7 @@ function Subject({ request }: { request: PageRequest }) {
 }
 
 /** Returns the action and then its amounts. It returns nothing for a request whose dialog or console line already names it. */
-function describeRequest(request: PageRequest, { site, session }: KioskView, saleTotal: number | undefined): readonly string[] {
+function describeRequest(request: PageRequest, { site, session, events }: KioskView, saleTotal: number | undefined): readonly string[] {
   const texts = messages.approval.actions;
   const money = (cents: number) => formatMoney(cents, site.currency);
   switch (request.op) {
@@ -90,6 +90,13 @@ function describeRequest(request: PageRequest, { site, session }: KioskView, sal
       if (action.kind === 'close') return [messages.shift.close, money(action.counted)];
       if (action.kind === 'open' || action.kind === 'float') return [messages.shift.steps[action.kind].title, money(action.float)];
       return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
+    }
+    case 'buy': {
+      if (request.guest === undefined) return [];
+      const lines = request.items.map(
+        ({ n, event = '', category = '' }) => `${n} × ${findLineNames({ event, category }, events).categoryName}`,
+      );
+      return [messages.comps.for(request.guest), lines.join(', ')];
     }
     case 'replace':
       return [texts.replace(request.sale)];

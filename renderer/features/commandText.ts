@@ -190,8 +190,12 @@ function describeEventAction(action: EventAction, site: SiteContext): string {
   const priceText = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, site.currency)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
     categories
-      .map(({ name, price, quota, checkId }) => {
-        const rules = joinParts(quota !== undefined && texts.quota(quota), checkId === true && texts.checkId);
+      .map(({ name, price, quota, checkId, comp }) => {
+        const rules = joinParts(
+          quota !== undefined && texts.quota(quota),
+          checkId === true && texts.checkId,
+          comp === true && messages.reports.comps,
+        );
         return priceText(name, price) + (rules === '' ? '' : ` (${rules})`);
       })
       .join(', ');

@@ -39,6 +39,8 @@ export interface CategoryForm {
   readonly quota: string;
   /** Whether the gate checks the guest's ID. */
   readonly checkId?: boolean;
+  /** Whether a ticket needs a guest's name and a manager's approval. */
+  readonly comp?: boolean;
 }
 
 export type FormError =
@@ -71,13 +73,14 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Si
     capacity: String(event.capacity),
     reentry: event.reentry === true,
     keep: event.keep ? String(event.keep) : '',
-    categories: event.categories.map(({ id, name, price, quota, checkId = false }, key) => ({
+    categories: event.categories.map(({ id, name, price, quota, checkId = false, comp }, key) => ({
       id,
       key,
       name,
       price: formatTypedAmount(price, currency),
       quota: quota === undefined ? '' : String(quota),
       checkId,
+      ...(comp && { comp }),
     })),
   };
 }
@@ -123,6 +126,7 @@ export function toEventAction(
       price,
       ...(quota === '' ? {} : { quota: Number(quota) }),
       ...(category.checkId ? { checkId: true } : {}),
+      ...(category.comp ? { comp: true } : {}),
     });
   }
   const allDay = form.allDay === true && form.starts !== '';
@@ -150,7 +154,14 @@ export function toEventAction(
   const hasSameCategories =
     JSON.stringify(categories) ===
     JSON.stringify(
-      event.categories.map(({ id, name, price, quota, checkId }) => ({ id, name, price, quota, checkId: checkId || undefined })),
+      event.categories.map(({ id, name, price, quota, checkId, comp }) => ({
+        id,
+        name,
+        price,
+        quota,
+        checkId: checkId || undefined,
+        comp: comp || undefined,
+      })),
     );
   const changes = {
     ...(name === event.name ? {} : { name }),

@@ -96,8 +96,9 @@ export interface Action {
    * Sends a request, and prompts for a manager's PIN if one is required. Resolves with the final response, which the caller must show.
    * Resolves with null if there is nothing to show: the call was a double tap, nobody approved the request, or `detach` was called.
    * @param approval a PIN that a manager has already entered
+   * @param onUnapproved receives the refusal if nobody approved the request
    */
-  run(request: MutatingRequest, approval?: Approval): Promise<Response | null>;
+  run(request: MutatingRequest, approval?: Approval, onUnapproved?: (refusal: Response) => void): Promise<Response | null>;
   /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
@@ -137,7 +138,7 @@ export function useAction(onDetach?: () => void): Action {
     if (supersededId !== undefined) updateWatches(({ id }) => id === supersededId);
   }, [supersededId]);
 
-  const run = async (input: MutatingRequest, earlierApproval?: Approval) => {
+  const run = async (input: MutatingRequest, earlierApproval?: Approval, onUnapproved?: (refusal: Response) => void) => {
     const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
     // If an identical request is still in flight (say, a ticket is scanned twice), reuse its id, so that both get the same outcome.
@@ -156,7 +157,10 @@ export function useAction(onDetach?: () => void): Action {
         ? firstResponse
         : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, requiredPermission, onEnd }));
     setApprovalPrompt((old) => (old?.request === request ? null : old));
-    if (response === null) updateWatches((other) => other === watch);
+    if (response === null) {
+      updateWatches((other) => other === watch);
+      onUnapproved?.(firstResponse);
+    }
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));
     const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isDelayedAction(watch.id);

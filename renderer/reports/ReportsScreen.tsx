@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Attendance, ReportQuery, SalesFigures } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
@@ -7,6 +7,7 @@ import { getSiteTime, useNow } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../features/filters';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl, toOptions } from '../ui/fields';
@@ -106,6 +107,19 @@ export function ReportsScreen({ view }: { view: KioskView }) {
               <div className="stack-wide">
                 <BreakdownTable title={texts.perEvent} currency={currency} rows={report.events} showsRemaining />
                 <AttendanceTable rows={report.attendance} />
+                <Table
+                  title={texts.comps}
+                  columns={[texts.tickets]}
+                  rows={report.comps.map(({ sale, guest, eventName, categoryName, tickets, clerk, approver }) => [
+                    <span key={sale} className="flex-column">
+                      {guest}
+                      <span className="note">
+                        {[categoryName, eventName, messages.shift.approvedBy(findName(view.session.clerks, approver ?? clerk))].join(' · ')}
+                      </span>
+                    </span>,
+                    formatNumber(tickets),
+                  ])}
+                />
                 <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
                 {report.days.length > 1 ? (
                   <BreakdownTable
@@ -186,7 +200,7 @@ function AttendanceTable({ rows }: { rows: readonly Attendance[] }) {
 }
 
 /** Each row begins with its name, which is followed by a value for each of the `columns`. A table without rows is not shown. */
-function Table({ title, columns, rows }: { title: string; columns: readonly string[]; rows: readonly (readonly string[])[] }) {
+function Table({ title, columns, rows }: { title: string; columns: readonly string[]; rows: readonly (readonly ReactNode[])[] }) {
   if (rows.length === 0) return null;
   return (
     <section className="card breakdown">

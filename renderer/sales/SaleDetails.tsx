@@ -70,6 +70,11 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         <div className="stack">
           <ul className="details-sums">
             <SummaryRow label={messages.common.total} amount={money(sale.total)} />
+            {sale.comp && (
+              <SummaryRow label={messages.comps.for(sale.comp.guest)}>
+                {messages.shift.approvedBy(clerkName(sale.comp.approver ?? sale.clerk))}
+              </SummaryRow>
+            )}
             {reversals.map((reversal) => (
               <SummaryRow
                 key={reversal.slot}

@@ -17,6 +17,7 @@ import { ChargeDialog } from './ChargeDialog';
 import { CheckoutPanel } from './CheckoutPanel';
 import { type Cart, totalPrice } from './cart';
 import { EventTile } from './EventTile';
+import { GuestDialog } from './GuestDialog';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel, type ResultPanelProps } from './ResultPanel';
@@ -37,6 +38,8 @@ interface OrderDraft {
   readonly cart: Cart;
   readonly tender: Tender;
   readonly hold: string | undefined;
+  /** Who gets the complimentary tickets. */
+  readonly guest?: string | undefined;
 }
 
 /** The Sell screen. A sale is confirmed only after it is recorded in the log or, while offline, in the kiosk's own ledger. */
@@ -54,11 +57,16 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   const saleToRefund = useSaleView(refundSaleId);
   const [cardOrder, setCardOrder] = useState<OrderDraft | null>(null);
   const [openingShift, setOpeningShift] = useState(false);
+  const [compOrder, setCompOrder] = useState<OrderDraft | null>(null);
+  const isComp = (line: Cart[number]) =>
+    events.find(({ id }) => id === line.event)?.categories.some(({ id, comp }) => comp && id === line.category);
   const beginSale = (draft: OrderDraft) => {
-    if (draft.tender.kind === 'card' && totalPrice(draft.cart) > 0) setCardOrder(draft);
+    setCompOrder(null);
+    if (draft.guest === undefined && draft.cart.some(isComp)) setCompOrder(draft);
+    else if (draft.tender.kind === 'card' && totalPrice(draft.cart) > 0) setCardOrder(draft);
     else sellNow(draft);
   };
-  const sellNow = ({ cart: lines, tender, hold: holdId }: OrderDraft) => {
+  const sellNow = ({ cart: lines, tender, hold: holdId, guest }: OrderDraft) => {
     const expectedTotal = totalPrice(lines);
     setCardOrder(null);
     sale.begin({
@@ -66,6 +74,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
       payment: toPayment(tender, expectedTotal),
       expects: expectedTotal,
       ...(holdId === undefined ? {} : { hold: holdId }),
+      ...(guest === undefined ? {} : { guest }),
     });
     // Empty the cart, so that a second Enter does not sell again.
     order.setCart([]);
@@ -80,7 +89,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   /** The last order, if it was refused. A retry uses its payment method and hold. */
   const refusedOrder = sale.state.kind === 'refused' ? sale.state.pending.order : null;
   const retryTender = refusedOrder === null ? EXACT_CASH : toTender(refusedOrder.payment);
-  const retry = (offer: Cart) => beginSale({ cart: offer, tender: retryTender, hold: refusedOrder?.hold });
+  const retry = (offer: Cart) => beginSale({ cart: offer, tender: retryTender, hold: refusedOrder?.hold, guest: refusedOrder?.guest });
   const restoreCart = (refusedCart: Cart) => {
     sale.dismiss();
     order.setCart(refusedCart, refusedOrder?.hold);
@@ -175,6 +184,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
         <DrawerDialog step="open" view={view} onDone={() => setOpeningShift(false)} onClose={() => setOpeningShift(false)} />
       )}
       {saleToRefund !== null && <VoidDialog sale={saleToRefund} view={view} onClose={() => setRefundSaleId(null)} />}
+      {compOrder !== null && <GuestDialog onGuest={(guest) => beginSale({ ...compOrder, guest })} onClose={() => setCompOrder(null)} />}
       {cardOrder !== null && (
         <ChargeDialog
           amount={totalPrice(cardOrder.cart) - cashPart(cardOrder.tender, totalPrice(cardOrder.cart))}

@@ -133,8 +133,9 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   const sell = async (pending: PendingSale) => {
     transition({ kind: 'selling', pending });
     const items = pending.order.items.map(({ event, category, n }) => ({ event, category, n }));
-    const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items });
-    if (response !== null) transition(stateAfterResponse(pending, response));
+    const show = (response: Response) => transition(stateAfterResponse(pending, response));
+    const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items }, undefined, show);
+    if (response !== null) show(response);
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: resume the sale only once, on mount, with its original request id
   useEffect(() => {
@@ -175,8 +176,8 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     hasUnseenRefusal: unseenRefusal === state,
     /** True if the last sale was undone at this kiosk, so this clerk must return the money. */
     wasUndoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
-    /** The "Checking" dialog, which is shown if an undo is slow to complete. */
-    dialog: refund.dialog,
+    /** The dialog in which a manager approves comps, or the "Checking" dialog, which is shown if an undo is slow to complete. */
+    dialog: buy.approval || refund.dialog,
     begin(order: Order) {
       // Ignore the call if a sale is already pending, so that a double tap does not sell twice.
       if (getSavedCheckout().pending === null) void sell({ id: newRequestId(), order });

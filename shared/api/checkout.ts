@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { MAX_ITEMS_PER_BUY } from '../constants';
+import { customerNameSchema } from '../domain/events';
 import { requestIdSchema, saleIdSchema } from '../domain/ids';
 import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
@@ -26,6 +27,8 @@ const orderSchema = z.strictObject({
   expects: centsSchema,
   /** The id of the hold (a reservation for a customer) that the tickets are taken from, if any. */
   hold: saleIdSchema.optional(),
+  /** Who gets the complimentary tickets, if there are any. */
+  guest: customerNameSchema.optional(),
 });
 export type Order = Readonly<z.infer<typeof orderSchema>>;
 

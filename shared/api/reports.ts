@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import { PAYMENT_KINDS } from '../domain/money';
+import type { Comp } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import type { SaleView } from './service';
 
@@ -76,6 +77,16 @@ export interface Attendance {
   readonly noShows: number | null;
 }
 
+/** The complimentary tickets of one category that a guest was given, without those that were refunded. */
+export interface CompRow extends Comp {
+  readonly sale: string;
+  readonly at: number;
+  readonly clerk: string;
+  readonly eventName: string;
+  readonly categoryName: string;
+  readonly tickets: number;
+}
+
 export interface EventFigures extends SalesFigures {
   readonly event: string;
   readonly name: string;
@@ -94,6 +105,8 @@ export interface SalesReport {
   readonly categories: readonly (SalesFigures & { readonly name: string })[];
   /** The attendance of those events, and of the events that start in the period. */
   readonly attendance: readonly Attendance[];
+  /** The comps that were given in the period, in log order. */
+  readonly comps: readonly CompRow[];
   /** Totals for each hour with sales or refunds, in the site's time zone, oldest first. `from` is the hour's start in ms since 1970. */
   readonly hours: readonly (SalesFigures & { readonly from: number })[];
   /** Like `hours`, but for each day. */

@@ -8,7 +8,8 @@ import type { FaultKind } from '../domain/faults';
 import type { IncidentView } from '../domain/incidents';
 import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
-import type { ReplacementView, SoldItem } from '../domain/sales';
+import type { Comp, ReplacementView, SoldItem } from '../domain/sales';
+
 import type { PaymentCorrection } from '../domain/shifts';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
@@ -158,6 +159,8 @@ export interface SaleView {
   readonly payment: PaymentDetails;
   /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
+  /** Set if the sale has complimentary tickets. */
+  readonly comp?: Comp;
   /** How many times the receipt has been claimed for printing. */
   readonly receipts: number;
   /** The refunds and cancellations of the sale's tickets, oldest first. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { CUSTOMER_NAME_LENGTH_MAX, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { customerNameSchema } from '../domain/events';
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
@@ -20,6 +21,7 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   rejectExtraWords,
+  splitFreeText,
   splitOptions,
 } from './parsing';
 import { parseDigits, quote } from './typedText';
@@ -33,6 +35,8 @@ const optionalFields = {
   expects: centsSchema.optional(),
   /** The hold to sell from. If more tickets are requested than the hold contains, the rest come from the event's general pool. */
   hold: saleIdSchema.optional(),
+  /** Who gets the complimentary tickets. A sale that has any needs this name, and only a manager may give it. */
+  guest: customerNameSchema.optional(),
 };
 
 /** A request for `n` tickets. `event` defaults to the next event with tickets on sale, and `category` to that event's first category. */
@@ -96,19 +100,20 @@ export interface BuyResponse extends ResponseTo<BuyResult> {
 
 export const buy = {
   op: 'buy',
-  permission: 'sell',
+  permission: ({ guest }: BuyRequest) => (guest === undefined ? 'sell' : 'clerks'),
   refusalPhrase: 'sold',
   requestSchema,
   commandSchema,
   help: [
     {
       usage:
-        'buy <n> [event[/category]] [+ <n> event/category ...] [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY] [--hold HOLD] [--id ID] [--timeout MS] [--clerk NAME]',
-      description: 'buy tickets, all or none; for exact cash, unless said otherwise',
+        'buy <n> [event[/category]] [+ <n> event/category ...] [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY] [--hold HOLD] [--id ID] [--timeout MS] [--clerk NAME] [--guest NAME]',
+      description: 'buy tickets, all or none; for exact cash, unless said otherwise; --guest, for comps, takes the rest of the line',
     },
   ],
   parse(words, currency): BuyRequest {
-    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'pay', 'given', 'expects', 'hold']);
+    const { before, text: guest } = splitFreeText(words, 'guest', CUSTOMER_NAME_LENGTH_MAX);
+    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'pay', 'given', 'expects', 'hold']);
     const lines: string[][] = [[]];
     for (const word of positional) {
       if (word === '+') lines.push([]);
@@ -120,7 +125,15 @@ export const buy = {
     if (ticketCount > MAX_TICKETS_PER_BUY) throw new ParseError(formatTooManyTickets(String(ticketCount)));
     const payment = parsePayment(options, currency);
     const expects = parseOptional(options.get('expects'), (text) => parseAmount(text, '--expects', currency));
-    return { op: 'buy', items, payment, expects, hold: parseOptional(options.get('hold'), parseHoldId), ...parseRequestOptions(options) };
+    return {
+      op: 'buy',
+      items,
+      payment,
+      expects,
+      hold: parseOptional(options.get('hold'), parseHoldId),
+      guest,
+      ...parseRequestOptions(options),
+    };
   },
   formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
     const itemsText = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');

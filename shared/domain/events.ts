@@ -3,6 +3,8 @@ import { CUSTOMER_NAME_LENGTH_MAX } from '../constants';
 import { saleIdSchema } from './ids';
 import type { CategorySpec, EventSpec } from './site';
 
+export const customerNameSchema = z.string().trim().min(1).max(CUSTOMER_NAME_LENGTH_MAX);
+
 /** A hold: tickets set aside for a customer. They get their ticket numbers only when they are sold. */
 export const holdSchema = z.strictObject({
   /** The hold's id, such as 12.1. Like a sale id, it consists of the command's log slot and its position in that slot's batch. */
@@ -10,7 +12,7 @@ export const holdSchema = z.strictObject({
   /** The number of tickets held. */
   n: z.int().min(1),
   /** The name of the customer who will collect the tickets. */
-  for: z.string().trim().min(1).max(CUSTOMER_NAME_LENGTH_MAX),
+  for: customerNameSchema,
   /** When unsold tickets return to the pool, as ISO 8601 with offset. */
   until: z.iso.datetime({ offset: true }),
 });

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../ballot';
 import { MAX_CAPACITY, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { customerNameSchema } from './events';
 import { clerkSchema, requestIdSchema, reserveIdSchema, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './ids';
 import { PAYMENT_KINDS } from './money';
 import { centsSchema } from './payment';
@@ -61,6 +62,7 @@ export const reserveSaleSchema = z.strictObject({
   shift: shiftNumberSchema.nullable(),
   secret: saleSecretSchema,
   payment: z.strictObject({ kind: z.enum(PAYMENT_KINDS), given: centsSchema, change: centsSchema, rounding: z.int() }),
+  comp: z.strictObject({ guest: customerNameSchema, approver: clerkSchema.nullable() }).optional(),
   /** How many tickets for the first item's event were left in the reserve after this sale. */
   remaining: z.int().min(0).max(MAX_CAPACITY),
   items: z

@@ -8,6 +8,13 @@ export interface SoldItem {
   readonly tickets: readonly number[];
 }
 
+/** Says whom the complimentary tickets of a sale were given to. */
+export interface Comp {
+  readonly guest: string;
+  /** The manager who approved them with a PIN, or null if the seller needed no approval. */
+  readonly approver: string | null;
+}
+
 /** When and where somebody was admitted with a ticket. */
 export interface Admission {
   readonly kiosk: KioskId;

@@ -27,6 +27,8 @@ export const categorySchema = z.strictObject({
   quota: z.int().min(1).max(MAX_CAPACITY).optional(),
   /** Whether gate staff must check the holder's ID, for example for student tickets. The default is false. */
   checkId: z.boolean().optional(),
+  /** Whether these are complimentary tickets, which need a guest's name and a manager's approval. The default is false. */
+  comp: z.boolean().optional(),
 });
 export type CategorySpec = z.infer<typeof categorySchema>;
 

@@ -59,7 +59,7 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   const cashSale = await buy(`2 ${gala}/adult --given 70 --expects 65`);
   const cardSale = await buy(`1 ${gala}/adult + 2 ${gala}/child --pay card`);
   const splitSale = await buy(`3 ${gala}/adult --pay cash=20,card`);
-  await buy(`1 ${gala}/guest --pay free`);
+  await buy(`1 ${gala}/guest --pay free --guest Rosa Ortega`);
   const mixedSale = await buy(`1 ${cancelledEvent} + 1 ${gala}`);
   const matchSale = await buy('1 match');
   await run(`payment ${cardSale.sale} cash`);

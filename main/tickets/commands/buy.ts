@@ -2,6 +2,7 @@ import type { Command } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import { roundToCoins } from '../../../shared/domain/money';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
+import type { Comp } from '../../../shared/domain/sales';
 import { computePaymentDetails } from '../../../shared/domain/takings';
 import type { Pool } from '../pool';
 import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknownEvent, refuseUnknownHold } from '../refusals';
@@ -19,7 +20,7 @@ export const buy: CommandHandler<BuyCommand> = {
     const { inventory, shifts, sales, venueSettings } = state;
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
-    const { quantities, lines, total } = order;
+    const { quantities, lines, total, comp } = order;
     const heldTickets = command.hold === undefined ? null : inventory.findHold(command.hold);
     if (command.hold !== undefined && (heldTickets === null || !quantities.has(heldTickets.pool)))
       return refuseUnknownHold('buy', command.hold);
@@ -52,7 +53,7 @@ export const buy: CommandHandler<BuyCommand> = {
     }
     const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: line.pool.take(n, line.categoryIndex) }));
     const remaining = items[0]!.pool.remaining;
-    const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, own, remaining, items };
+    const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, own, remaining, items, comp };
     sales.add(sale);
     shifts.addSale(shift, toTransaction(sale, currency));
     return toBuyResult(sale);
@@ -68,13 +69,15 @@ interface Order {
   readonly lines: readonly OrderLine[];
   /** The total price in cents. */
   readonly total: number;
+  readonly comp: Comp | undefined;
 }
 
-/** Resolves the items of a buy, and refuses it if an event or a category is not on sale. */
+/** Resolves the items of a buy, and refuses it if an event or a category is not on sale, or if comps lack a name. */
 export function resolveOrder({ inventory }: State, command: BuyCommand): Order | Refused {
   const quantities = new Map<Pool, number>();
   const lines: OrderLine[] = [];
   let total = 0;
+  let comp: Comp | undefined;
   for (const { event, category, n } of command.items) {
     const pool = inventory.get(event);
     if (pool === undefined) return refuseUnknownEvent('buy', event, inventory.ids);
@@ -82,12 +85,16 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
     if (closedRefusal !== null) return closedRefusal;
     const categoryIndex = pool.indexOf(category);
     if (categoryIndex === -1) return refuseUnknownCategory('buy', pool, category);
-    const { price } = pool.spec.categories[categoryIndex]!;
+    const { price, name, comp: isComp } = pool.spec.categories[categoryIndex]!;
+    if (isComp) {
+      if (command.guest === undefined) return refuse('buy', 'not_allowed', 'comp_needs_guest', name);
+      comp = { guest: command.guest, approver: command.approver ?? null };
+    }
     quantities.set(pool, (quantities.get(pool) ?? 0) + n);
     lines.push({ pool, categoryIndex, price, n });
     total += price * n;
   }
-  return { quantities, lines, total };
+  return { quantities, lines, total, comp };
 }
 
 /** Computes the payment of a buy, and refuses it if the customer was quoted a different total. */

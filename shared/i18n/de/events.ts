@@ -57,6 +57,8 @@ export const events: Catalogue['events'] = {
   categoryName: (n) => `Name der Kategorie ${n}`,
   categoryPrice: (n) => `Preis der Kategorie ${n}`,
   categoryQuota: (n) => `Kontingent der Kategorie ${n}`,
+  comp: 'Gast',
+  categoryComp: (n) => `Gast: Kategorie ${n} gibt es nur als Ehrenkarte, mit Namen und Genehmigung`,
   categoryCheckId: (n) => `Ausweis prüfen bei Kategorie ${n}`,
   checkId: 'Ausweis prüfen',
   quotaHint: 'Kein Limit',

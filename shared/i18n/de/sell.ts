@@ -62,6 +62,12 @@ export const cart: Catalogue['cart'] = {
   gone: 'nicht im Verkauf',
 };
 
+export const comps: Catalogue['comps'] = {
+  title: 'Wer bekommt die Ehrenkarten?',
+  guest: 'Name des Gastes',
+  for: (guest) => `Ehrenkarten für ${guest}`,
+};
+
 export const payment: Catalogue['payment'] = {
   kinds: { cash: 'Bar', card: 'Karte', free: 'Gratis', split: 'Bar und Karte' },
   parts: (cash, card) => `${cash} bar, ${card} mit Karte`,

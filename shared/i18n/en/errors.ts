@@ -226,6 +226,8 @@ export const errors = {
   sold_out: (name: string) => `${name} is sold out; choose another event, or ask a manager to raise its capacity`,
   not_enough: (name: string, remaining: number, requested: number) =>
     `only ${remaining} of ${name} left, but ${requested} requested; choose fewer`,
+  comp_needs_guest: (category: string) => `${category} tickets are comps; give the name of the guest`,
+  comp_needs_manager: () => 'comps need the approval of a manager; ask one for a PIN',
   category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another category`,
   category_not_enough: (category: string, name: string, remaining: number, requested: number) =>
     `only ${remaining} ${category} tickets left for ${name}, but ${requested} requested; choose fewer`,

@@ -56,6 +56,8 @@ export const events = {
   categoryName: (n: number) => `Name of category ${n}`,
   categoryPrice: (n: number) => `Price of category ${n}`,
   categoryQuota: (n: number) => `Quota of category ${n}`,
+  comp: 'Comp',
+  categoryComp: (n: number) => `Comp: category ${n} needs a guest’s name and a manager’s approval`,
   categoryCheckId: (n: number) => `Check ID for category ${n}`,
   checkId: 'Check ID',
   quotaHint: 'No quota',

@@ -62,6 +62,12 @@ export const cart = {
   gone: 'not for sale',
 };
 
+export const comps = {
+  title: 'Who gets the comps?',
+  guest: 'Name of the guest',
+  for: (guest: string) => `Comps for ${guest}`,
+};
+
 export const payment = {
   kinds: { cash: 'Cash', card: 'Card', free: 'Free', split: 'Cash and card' },
   parts: (cash: string, card: string) => `${cash} in cash, ${card} by card`,

@@ -1,0 +1,76 @@
+import { expect, test } from './harness/cluster';
+import { executeOk } from './helpers/api';
+import { eventTile, goToScreen, openKioskWithShift, press, resize, resultPanel, selectSale, signIn, signOut } from './helpers/clerk';
+import { auditScreen } from './helpers/looks';
+
+const GAME = "Men's Soccer vs. California State University, Fullerton";
+const CATEGORIES = [
+  { id: 'adult', name: 'Adult', price: 1_500 },
+  { id: 'student', name: 'UCSB Student', price: 0 },
+  { id: 'youth', name: 'Youth (12 and under)', price: 700 },
+  { id: 'senior', name: 'Senior / Military', price: 1_000 },
+  { id: 'guest', name: 'Player guest', price: 0 },
+];
+
+test('Reports says how much came in cash, who got in for free and how many came, for any dates', async ({ soloSite }) => {
+  const { app, page } = await openKioskWithShift(soloSite);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await resize(app, page, 1_024, 600);
+  const dialog = page.getByRole('dialog').last();
+  const line = (category: string, n: number) => ({ event: 'game', category, n });
+  await executeOk(page, {
+    op: 'event',
+    action: { kind: 'create', event: { id: 'game', name: GAME, capacity: 500, categories: CATEGORIES } },
+  });
+  await executeOk(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '2222', permissions: ['sell'] } });
+  await executeOk(page, { op: 'buy', items: [line('adult', 2), line('student', 3)], payment: { kind: 'split', cash: 1_000 } });
+  await executeOk(page, { op: 'buy', items: [line('youth', 1)] });
+
+  await test.step('a comp needs a name and a manager', async () => {
+    await goToScreen(page, 'Events');
+    await press(page, `Edit ${GAME}`);
+    await dialog.getByLabel('Comp: category 5').check();
+    await auditScreen(page, 'comp-price');
+    await press(dialog, 'Save');
+    await expect(dialog).toBeHidden();
+    expect(await soloSite.ask(1, { op: 'buy', items: [line('guest', 1)] })).toMatchObject({ said: { code: 'comp_needs_guest' } });
+    await signOut(page, 'Maria');
+    await signIn(page, 'Ann', '2222');
+    await goToScreen(page, 'Sell');
+    const sellComps = async () => {
+      await page.locator('.sell-button').click();
+      await dialog.getByLabel('Name of the guest').fill('Rosa Villanueva-Ortega');
+      await press(dialog, 'Continue');
+      await expect(page.getByTestId('approval-subject')).toHaveText('Comps for Rosa Villanueva-Ortega2 × Player guest');
+    };
+    await eventTile(page, 'Fullerton').click();
+    await press(page, /^Player guest/, '2');
+    await sellComps();
+    await press(dialog, 'Cancel');
+    await expect(resultPanel(page)).toContainText('Comps need the approval of a manager');
+    await auditScreen(page, 'comp-unapproved');
+    await press(page, /^Player guest/, '2');
+    await sellComps();
+    await dialog.getByLabel('PIN').fill('4711');
+    await press(dialog, 'Approve');
+    await press(page, 'Later');
+    await expect(await selectSale(page)).toContainText('Comps for Rosa Villanueva-Ortegaapproved by Maria');
+  });
+
+  await signOut(page, 'Ann');
+  await signIn(page, 'Maria', '4711');
+  await goToScreen(page, 'Reports');
+  await page.getByText('Dates', { exact: true }).click();
+  const table = (name: string) => page.getByRole('table', { name }).locator('tbody');
+  await expect(table('By payment')).toHaveText('Cash$17.00Card$20.00Free tickets5');
+  await expect(table('Attendance')).toHaveText(`${GAME}80–`);
+  await expect(table('Comps')).toHaveText(/^Rosa Villanueva-Ortega.*approved by Maria2$/);
+  await auditScreen(page, 'reports-small');
+  await resize(app, page, 1_366, 768);
+  await auditScreen(page, 'reports-large');
+  await page.getByLabel('From', { exact: true }).fill('2020-12-01');
+  await page.getByLabel('To', { exact: true }).fill('2020-12-31');
+  await expect(page.getByTestId('report')).toContainText('No sales in this period');
+  await press(page, 'CSV');
+  await expect(page.getByTestId('toast')).toContainText('report-2020-12-01-2020-12-31.csv');
+});
