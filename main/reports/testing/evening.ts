@@ -1,0 +1,357 @@
+import { commandSchema } from '../../../shared/commands';
+import type { BuyCommand } from '../../../shared/commands/buy';
+import type { ShiftCommand } from '../../../shared/commands/shift';
+import { HOUR_MS, MINUTE_MS } from '../../../shared/constants';
+import type { EventSpec } from '../../../shared/domain/site';
+import type { AppliedEntry } from '../../log/appliedEntry';
+import type { Value } from '../../log/values';
+import { ballot } from '../../paxos/fixtures';
+import { Ledger, Tickets } from '../../tickets';
+import { batch, bootstrap } from '../../tickets/fixtures';
+
+/** The site is 8 hours behind UTC in December. */
+export const TIME_ZONE = 'America/Los_Angeles';
+export const FIRST_DAY = Date.parse('2026-12-04T00:00:00-08:00');
+
+const CATEGORIES = [
+  { id: 'adult', name: 'Adult', price: 1_503 },
+  { id: 'youth', name: 'Youth (12 and under)', price: 701 },
+  { id: 'student', name: 'UCSB Student', price: 0 },
+  { id: 'guest', name: 'Player guest', price: 0, comp: true },
+];
+const EVENTS: readonly EventSpec[] = [
+  { id: 'men', name: "Men's Soccer vs. Fullerton", capacity: 5_000, categories: CATEGORIES, keep: 100, reentry: true },
+  { id: 'women', name: "Women's Soccer vs. Fullerton", capacity: 5_000, categories: CATEGORIES, keep: 100, reentry: true },
+];
+const CLERKS = ['ann', 'ben', 'mia'];
+const INCARNATION = 'incarnation1';
+const SECRET = 7;
+
+interface Dice {
+  int(min: number, max: number): number;
+  chance(probability: number): boolean;
+  pick<T>(items: readonly T[]): T;
+}
+
+/** A shift, as the people at its drawer know it. */
+export interface Drawer {
+  readonly kiosk: number;
+  /** It is 0 while the shift is known only to a kiosk that is cut off. */
+  number: number;
+  float: number;
+  /** The cash that is in the drawer. */
+  cash: number;
+  /** By how much the drawer was miscounted, or null while it is open. */
+  miscount: number | null;
+}
+
+/** Who did something, where and when. */
+export interface Deed {
+  readonly at: number;
+  readonly kiosk: number;
+  readonly clerk: string;
+  readonly drawer: Drawer;
+}
+
+export interface Ticket {
+  readonly event: string;
+  readonly category: string;
+  readonly number: number;
+  readonly price: number;
+  presence: 'absent' | 'in' | 'out';
+  refund: Deed | null;
+}
+
+export interface Sale extends Deed {
+  readonly id: string;
+  readonly requestId: string;
+  readonly guest: string | undefined;
+  readonly tickets: readonly Ticket[];
+  /** What the customer has paid in the first place. */
+  paid: Money;
+  readonly refunds: (Deed & Money)[];
+}
+
+export interface Money {
+  readonly cash: number;
+  readonly card: number;
+}
+
+/**
+ * Works a random evening, which runs past midnight, at two kiosks. Beside the log it keeps its own record of what the clerks did. That
+ * record takes only ids and numbers from the log's results, and computes every amount itself.
+ */
+export class Evening {
+  tickets = new Tickets();
+  readonly entries: AppliedEntry[] = [];
+  sales: Sale[] = [];
+  readonly drawers: Drawer[] = [];
+  /** The names of the things that have happened. */
+  readonly happenings = new Set<string>();
+  private now = FIRST_DAY + 19 * HOUR_MS;
+  private requestCount = 0;
+  private lastReserve: string | null = null;
+  private readonly ledger = new Ledger(() => this.tickets, []);
+
+  constructor(
+    private readonly dice: Dice,
+    readonly currency: 'USD' | 'CHF',
+  ) {
+    const first = bootstrap(...EVENTS);
+    this.apply({ ...first, locality: { ...first.locality, currency, timeZone: TIME_ZONE } });
+  }
+
+  step(): void {
+    const { dice } = this;
+    this.now += dice.int(0, 15) * MINUTE_MS;
+    if (dice.chance(0.05)) this.tickets = new Tickets(this.tickets.snapshot());
+    const kiosk = dice.int(1, 2);
+    if (kiosk === 1 && dice.chance(0.15)) {
+      this.workOffline();
+      return;
+    }
+    const deed = {
+      at: this.now,
+      kiosk,
+      clerk: dice.pick(CLERKS),
+      drawer: this.findDrawer(kiosk) ?? this.open(kiosk, dice.int(0, 40) * 500),
+    };
+    const actions = [this.sell, this.sell, this.sell, this.refund, this.correctPayment, this.cancel, this.moveCash, this.scan, this.count];
+    dice.pick(actions).call(this, deed);
+  }
+
+  private sell(deed: Deed): void {
+    const order = this.drawOrder();
+    const { event, n } = order.items[0]!;
+    const action = { kind: 'make', event, n, for: 'Smith', until: '2027-01-01T00:00:00Z' };
+    const held = this.dice.chance(0.2) ? this.run('hold', { op: 'hold', action }, deed) : null;
+    const result = this.run('sale', { ...order, shift: deed.drawer.number, ...(held?.op === 'hold' && { hold: held.hold }) }, deed);
+    if (result.op === 'buy') this.recordSale(deed, order, result, `r${this.requestCount}`);
+  }
+
+  private drawOrder() {
+    const { dice } = this;
+    const items = Array.from({ length: dice.int(1, 3) }, () => ({
+      event: dice.pick(EVENTS).id,
+      category: dice.pick([...CATEGORIES, CATEGORIES[0]!]).id,
+      n: dice.int(1, 3),
+    }));
+    const total = sum(items, ({ category, n }) => n * findPrice(category));
+    const guest = items.some(({ category }) => category === 'guest') ? `Guest ${this.requestCount}` : undefined;
+    return { op: 'buy', items, secret: SECRET, ...this.drawPayment(total), ...(guest && { guest, approver: 'mia' }) } as const;
+  }
+
+  private drawPayment(total: number) {
+    const cash = this.dice.int(1, 4) * 500;
+    const split = cash < total ? [{ kind: 'split', cash } as const] : [];
+    return { payment: this.dice.pick([{ kind: 'cash', given: total + 2_000 } as const, { kind: 'card' } as const, ...split]) };
+  }
+
+  private pay({ payment }: ReturnType<Evening['drawPayment']>, total: number): Money {
+    this.happenings.add(payment.kind);
+    if (payment.kind === 'cash') return { cash: this.toCoins(total), card: 0 };
+    const cash = payment.kind === 'split' ? payment.cash : 0;
+    return { cash, card: total - cash };
+  }
+
+  private toCoins(cents: number): number {
+    return this.currency === 'CHF' ? Math.round(cents / 5) * 5 : cents;
+  }
+
+  private recordSale(
+    deed: Deed,
+    order: ReturnType<Evening['drawOrder']>,
+    sold: { readonly sale: string; readonly items: readonly { readonly tickets: readonly number[] }[] },
+    requestId: string,
+  ): void {
+    const tickets = order.items.flatMap(({ event, category }, index) =>
+      sold.items[index]!.tickets.map(
+        (number): Ticket => ({ event, category, number, price: findPrice(category), presence: 'absent', refund: null }),
+      ),
+    );
+    const paid = this.pay(order, sumPrices(tickets));
+    deed.drawer.cash += paid.cash;
+    this.sales.push({ ...deed, id: sold.sale, requestId, guest: order.guest, tickets, paid, refunds: [] });
+  }
+
+  private refund(deed: Deed): void {
+    const sale = this.pickSale(({ tickets }) => tickets.some(isValid));
+    if (sale === undefined) return;
+    const valid = sale.tickets.filter(isValid);
+    const tickets = valid.filter((_, index) => index === 0 || this.dice.chance(0.5));
+    const price = sumPrices(tickets);
+    // The card gets its money back first.
+    const card = Math.min(price, sale.paid.card - sum(sale.refunds, (refund) => refund.card));
+    const rest = sumPrices(valid) - price;
+    const cash = card === price ? 0 : sale.paid.cash - sum(sale.refunds, (refund) => refund.cash) - this.toCoins(rest);
+    if (cash > deed.drawer.cash) return;
+    const named = tickets.map(({ event, number }) => ({ event, number }));
+    const happening = sale.drawer === deed.drawer ? 'refund' : 'refund in another shift';
+    this.run(happening, { op: 'void', sale: sale.id, tickets: named, manager: true, shift: deed.drawer.number }, deed);
+    if (sale.at < FIRST_DAY + 24 * HOUR_MS && deed.at >= FIRST_DAY + 24 * HOUR_MS) this.happenings.add('refund on another day');
+    for (const ticket of tickets) ticket.refund = deed;
+    deed.drawer.cash -= cash;
+    sale.refunds.push({ ...deed, cash, card });
+  }
+
+  private correctPayment(deed: Deed): void {
+    const sale = this.pickUntouchedSale(deed);
+    if (sale === undefined) return;
+    const payment = this.drawPayment(sumPrices(sale.tickets));
+    this.run('payment corrected', { op: 'payment', sale: sale.id, ...payment }, deed);
+    const paid = this.pay(payment, sumPrices(sale.tickets));
+    deed.drawer.cash += paid.cash - sale.paid.cash;
+    sale.paid = paid;
+  }
+
+  private cancel(deed: Deed): void {
+    const sale = this.pickUntouchedSale(deed);
+    if (sale === undefined || sale.tickets.some(({ presence }) => presence !== 'absent')) return;
+    this.run('cancellation', { op: 'cancel', target: sale.requestId, incarnation: INCARNATION }, deed);
+    deed.drawer.cash -= sale.paid.cash;
+    this.sales = this.sales.filter((other) => other !== sale);
+  }
+
+  private moveCash(deed: Deed): void {
+    const { drawer } = deed;
+    const [kind, cents] = [this.dice.pick(['in', 'out', 'float'] as const), this.dice.int(1, 10) * 500];
+    const change = { in: cents, out: -cents, float: cents - drawer.float }[kind];
+    if (drawer.cash + change < 0) return;
+    const fields = kind === 'float' ? { float: cents } : { cents, reason: 'bank' };
+    this.run(`shift ${kind}`, { op: 'shift', action: { kind, shift: drawer.number, ...fields } }, deed);
+    drawer.cash += change;
+    if (kind === 'float') drawer.float = cents;
+  }
+
+  private scan(deed: Deed): void {
+    const sale = this.pickSale(({ tickets }) => tickets.some(isValid));
+    for (const ticket of sale?.tickets.filter((other) => isValid(other) && this.dice.chance(0.7)) ?? []) {
+      const { event, number, presence } = ticket;
+      const scan = (action: string) =>
+        this.run(`scan ${action}`, { op: 'admit', action, sale: sale!.id, event, number, secret: SECRET, gate: event }, deed);
+      scan(presence === 'in' ? 'out' : 'in');
+      ticket.presence = presence === 'in' ? 'out' : 'in';
+      if (presence !== 'absent' || this.dice.chance(0.8)) continue;
+      scan('undo');
+      ticket.presence = 'absent';
+    }
+  }
+
+  /** Counts a drawer and closes its shift. Often the clerk takes over at once, with the counted cash. */
+  private count(deed: Deed): void {
+    const counted = this.close(deed);
+    if (this.dice.chance(0.5)) return;
+    this.happenings.add('handover');
+    this.open(deed.kiosk, counted);
+  }
+
+  private close({ drawer, ...deed }: Deed): number {
+    drawer.miscount = Math.max(-drawer.cash, this.dice.pick([0, 0, -100, 500])) || 0;
+    const counted = drawer.cash + drawer.miscount;
+    this.run('count', { op: 'shift', action: { kind: 'close', shift: drawer.number, counted } }, deed);
+    return counted;
+  }
+
+  private open(kiosk: number, float: number): Drawer {
+    const result = this.run('opening', { op: 'shift', action: { kind: 'open', float } }, { kiosk, clerk: this.dice.pick(CLERKS) });
+    return this.addDrawer(kiosk, result.op === 'shift' ? result.shift : 0, float);
+  }
+
+  private addDrawer(kiosk: number, number: number, float: number): Drawer {
+    const drawer = { kiosk, number, float, cash: float, miscount: null };
+    this.drawers.push(drawer);
+    return drawer;
+  }
+
+  /** Cuts kiosk 1 off for a few sales by any clerks. It may open its shift meanwhile, or a manager may close it from kiosk 2. */
+  private workOffline(): void {
+    const { dice, ledger } = this;
+    const origin = { kiosk: 1, clerk: 'ann' };
+    const wanted = EVENTS.map(({ id }) => ({ event: id, n: 50 }));
+    const lent = this.run('outage', { op: 'lend', incarnation: INCARNATION, after: this.lastReserve, wanted }, origin);
+    const reserve = structuredClone(this.tickets.reserves.get((lent.op === 'lend' && lent.reserve) || '')!);
+    this.lastReserve = reserve.id;
+    const drawer = this.findDrawer(1) ?? this.addDrawer(1, 0, 10_000);
+    if (drawer.number === 0) {
+      const opening = this.toCommand({ op: 'shift', action: { kind: 'open', float: drawer.float } }, origin) as ShiftCommand;
+      ledger.add(unlessRefused(ledger.planCommand(opening, this.now, [])));
+    }
+    for (let count = dice.int(1, 4); count > 0; count -= 1) {
+      this.now += dice.int(0, 15) * MINUTE_MS;
+      const [deed, order] = [{ at: this.now, kiosk: 1, clerk: dice.pick(CLERKS), drawer }, this.drawOrder()];
+      const command = this.toCommand({ ...order, ...(drawer.number > 0 && { shift: drawer.number }) }, deed) as BuyCommand;
+      const record = unlessRefused(ledger.planSale(command, reserve, this.now));
+      ledger.add(record);
+      if (order.guest !== undefined) this.happenings.add('offline comp');
+      this.recordSale(deed, order, record.sale, command.requestId);
+    }
+    if (drawer.number > 0 && dice.chance(0.3)) {
+      this.happenings.add('count during an outage');
+      this.close({ at: this.now, kiosk: 2, clerk: 'mia', drawer });
+    }
+    for (const opening of ledger.unreportedCommands()) {
+      const result = this.run('offline opening', opening, opening);
+      if (result.op === 'shift') drawer.number = result.shift;
+    }
+    this.run(
+      'report',
+      { op: 'settle', incarnation: INCARNATION, reserve: reserve.id, sales: ledger.unreportedSales(), last: true },
+      origin,
+    );
+  }
+
+  private findDrawer(kiosk: number): Drawer | undefined {
+    return this.drawers.find((drawer) => drawer.kiosk === kiosk && drawer.miscount === null);
+  }
+
+  private pickSale(isWanted: (sale: Sale) => boolean): Sale | undefined {
+    const sales = this.sales.filter(isWanted);
+    return sales.length === 0 ? undefined : this.dice.pick(sales);
+  }
+
+  /** Picks a sale of this shift that has no refunds, and whose cash is still in the drawer. */
+  private pickUntouchedSale({ drawer }: Deed): Sale | undefined {
+    return this.pickSale((sale) => sale.drawer === drawer && sale.refunds.length === 0 && sale.paid.cash <= drawer.cash);
+  }
+
+  private toCommand(fields: object, { kiosk, clerk }: Pick<Deed, 'kiosk' | 'clerk'>) {
+    this.requestCount += 1;
+    return commandSchema.parse({ requestId: `r${this.requestCount}`, kiosk, clerk, issued: this.tickets.applied, at: this.now, ...fields });
+  }
+
+  /** Applies a command that must succeed. */
+  private run(happening: string, fields: object, origin: Pick<Deed, 'kiosk' | 'clerk'>) {
+    this.happenings.add(happening);
+    const result = this.apply(batch(this.toCommand(fields, origin)))!;
+    if (!result.ok) throw new Error(`${happening}: ${result.message}`);
+    return result;
+  }
+
+  private apply(value: Value) {
+    const slot = this.tickets.applied + 1;
+    const results = this.tickets.apply(slot, value);
+    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.tickets.hash });
+    return results[0];
+  }
+}
+
+function unlessRefused<Plan extends object>(plan: Plan) {
+  if ('message' in plan) throw new Error(String(plan.message));
+  return plan as Exclude<Plan, { readonly ok: false }>;
+}
+
+function findPrice(category: string): number {
+  return CATEGORIES.find(({ id }) => id === category)!.price;
+}
+
+function sumPrices(tickets: readonly Ticket[]): number {
+  return sum(tickets, ({ price }) => price);
+}
+
+export function isValid({ refund }: Ticket): boolean {
+  return refund === null;
+}
+
+export function sum<T>(items: readonly T[], getValue: (item: T) => number): number {
+  return items.reduce((total, item) => total + getValue(item), 0);
+}
