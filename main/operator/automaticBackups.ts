@@ -96,6 +96,11 @@ export class AutomaticBackups {
     return this.deps.runJob('drives', null, INTERACTIVE_TIMEOUT_MS);
   }
 
+  /** Copies a file to a drive under `name`, and returns the path of the copy. @throws AppError if that fails, or the drive hangs */
+  copyToDrive(file: string, drive: Drive, name: string): Promise<string> {
+    return this.deps.runJob('copy', { file, drive, name }, INTERACTIVE_TIMEOUT_MS);
+  }
+
   /**
    * Makes `target` the drive or folder for all later backups, and starts the first one.
    * @throws AppError if `target` can't be used. The previous target is then kept

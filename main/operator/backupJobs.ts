@@ -1,8 +1,10 @@
-import { mkdir, readdir, rm, stat, utimes } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, stat, utimes } from 'node:fs/promises';
 import path from 'node:path';
+import type { Drive } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
 import { isPossibleTime } from '../../shared/clocks';
-import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { writeToDrive } from '../reports/exportFiles';
 import { readKeys } from '../site/keyFiles';
 import { type KioskLocation, locateKiosk, type Result, toFailure } from '../site/load';
 import { TEMP_SUFFIX, writeDurably } from '../storage/files';
@@ -20,7 +22,7 @@ const FILE_DATE_STEP_MS = 2_000;
 const FILE_TIME_PATTERN = /\d{4}-\d\d-\d\dT[\d-]{12}Z/;
 
 /**
- * The operations on the backup drive. A kiosk runs them in a child process, because a hung drive would block the I/O threads that the
+ * The operations on drives. A kiosk runs them in a child process, because a hung drive would block the I/O threads that the
  * journal needs, and because verifying a long history takes minutes.
  */
 export const BACKUP_JOBS = {
@@ -28,8 +30,18 @@ export const BACKUP_JOBS = {
   prepare: prepareTarget,
   probe: probeTarget,
   backUp,
+  copy: copyToDrive,
 };
 export type BackupJobs = typeof BACKUP_JOBS;
+
+/** Copies an export to a USB stick. The result is the path of the copy. */
+async function copyToDrive({ file, drive, name }: { file: string; drive: Drive; name: string }): Promise<Result<string>> {
+  try {
+    return { ok: true, value: await writeToDrive(drive, name, await readFile(file)) };
+  } catch (error) {
+    return toFailure(describeError(error));
+  }
+}
 
 /**
  * Creates the backups folder in `target`, and checks that it is writable. In the result, `isOnOwnDisk` is true if the target is on the same

@@ -18,7 +18,7 @@ it('exported files can be read only by their owner, and replace no others', asyn
 
 it('a stick that is gone or full gets an error that says so', async () => {
   const stick = { path: tempPath('gone'), name: 'OFFICE' };
-  await expect(writeToDrive(stick, 'sales.csv', '')).rejects.toThrow("the USB stick OFFICE can't be written to (ENOENT)");
+  await expect(writeToDrive(stick, 'sales.csv', new Uint8Array())).rejects.toThrow("the USB stick OFFICE can't be written to (ENOENT)");
   vi.spyOn(files, 'createDurably').mockRejectedValueOnce(Object.assign(new Error('no space'), { code: 'ENOSPC' }));
-  await expect(writeToDrive(stick, 'sales.csv', '')).rejects.toThrow('the USB stick OFFICE is full');
+  await expect(writeToDrive(stick, 'sales.csv', new Uint8Array())).rejects.toThrow('the USB stick OFFICE is full');
 });

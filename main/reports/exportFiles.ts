@@ -2,11 +2,9 @@ import path from 'node:path';
 import type { Drive } from '../../shared/api/backups';
 import { appError } from '../../shared/i18n/messages';
 import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
-import { withTimeout } from '../timeout';
 
 /** The maximum number of files with the same base name. */
 const SAME_NAME_FILES_MAX = 1_000;
-const DRIVE_TIMEOUT_MS = 20_000;
 
 /** Writes a file into a folder, which is made if necessary, and returns its path. @throws Error with a message for the clerk */
 export async function writeToFolder(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
@@ -19,15 +17,16 @@ export async function writeToFolder(folder: string, name: string, contents: stri
   return file;
 }
 
-/** Writes a file to a USB stick, and returns its path once the stick can be pulled. @throws Error with a message for the clerk */
-export async function writeToDrive(drive: Drive, name: string, contents: string | Uint8Array): Promise<string> {
-  const file = await withTimeout(writeWithUniqueName(drive.path, name, contents), DRIVE_TIMEOUT_MS, drive.name).catch(
-    (error: NodeJS.ErrnoException) => {
-      throw error.code === 'ENOSPC'
-        ? appError('stick_full', drive.name)
-        : appError('stick_unwritable', drive.name, error.code ?? error.message);
-    },
-  );
+/**
+ * Writes a file to a USB stick, and returns its path once the stick can be pulled. A stick can hang, so call this only in a child process.
+ * @throws Error with a message for the clerk
+ */
+export async function writeToDrive(drive: Drive, name: string, contents: Uint8Array): Promise<string> {
+  const file = await writeWithUniqueName(drive.path, name, contents).catch((error: NodeJS.ErrnoException) => {
+    throw error.code === 'ENOSPC'
+      ? appError('stick_full', drive.name)
+      : appError('stick_unwritable', drive.name, error.code ?? error.message);
+  });
   if (file === null) throw appError('export_crowded', SAME_NAME_FILES_MAX, drive.path);
   return file;
 }

@@ -1,4 +1,4 @@
-import { readdir } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { describe, expect, it, vi } from 'vitest';
 import type { Drive } from '../../shared/api/backups';
 import type { LogEntryView } from '../../shared/api/log';
@@ -8,8 +8,10 @@ import type { ShiftCommand } from '../../shared/commands/shift';
 import { shifts } from '../../shared/commands/shifts';
 import type { Permission } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
+import { unwrap } from '../cli/command';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { BACKUP_JOBS } from '../operator/backupJobs';
 import { Reports, type ReportsDeps } from '../reports/reports';
 import { needsCashDrawer } from '../requests/cashDrawer';
 import { resultToResponse } from '../requests/outbox';
@@ -57,12 +59,17 @@ async function createKiosk(drives: readonly Drive[] = []) {
   const session = createSession(state.tickets);
   const outbox = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }), acknowledge() {} };
   const log = vi.fn();
+  const backups = {
+    listDrives: async () => drives,
+    copyToDrive: async (file: string, drive: Drive, name: string) => unwrap(await BACKUP_JOBS.copy({ file, drive, name })),
+  };
   const routes = createRunningRoutes({
     log,
     openDrawer: () => {},
     mode: 'counter',
+    exportFolder: tempPath('exports'),
     getPrintDeps: () => ({ language: 'en' }),
-    kiosk: { service: { handle, currency: 'USD' }, session, reports, outbox, backups: { listDrives: async () => drives } },
+    kiosk: { service: { handle, currency: 'USD' }, session, reports, outbox, backups },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);
@@ -87,11 +94,13 @@ describe('the cash drawer', () => {
 });
 
 it('a locked kiosk exports only to a stick that is plugged in', async () => {
-  const { routes } = await createKiosk([{ path: tempPath(), name: 'OFFICE' }]);
+  const { routes } = await createKiosk([{ path: tempPath('stick'), name: 'OFFICE' }]);
   const save = (drive: string | null) => routes.exportCsv.handle({ query: { what: 'shifts' }, drive });
   for (const drive of [null, tempPath('other')]) await expect(save(drive)).rejects.toThrow('no USB stick was found');
-  await save(tempPath());
-  expect(await readdir(tempPath())).toEqual(['ucsb-shifts.csv']);
+  await expect(save(tempPath('stick'))).rejects.toThrow("the USB stick OFFICE can't be written to");
+  await mkdir(tempPath('stick'));
+  await save(tempPath('stick'));
+  expect([await readdir(tempPath('stick')), await readdir(tempPath('exports'))]).toEqual([['ucsb-shifts.csv'], []]);
 });
 
 describe('a shift’s report', () => {

@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import { z } from 'zod';
 import { type Access, hasAccess, MANAGER_PERMISSIONS, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import { type CheckoutState, checkoutStateSchema } from '../../shared/api/checkout';
@@ -40,7 +41,7 @@ import {
 import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
-import { writeToDrive, writeToFolder } from '../reports/exportFiles';
+import { writeToFolder } from '../reports/exportFiles';
 import { findLedgers } from '../requests/handlers/reserves';
 import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
@@ -215,7 +216,9 @@ export function createRunningRoutes(deps: RouteDeps) {
     const clerk = currentClerkId();
     const drive = drivePath === null ? undefined : (await kiosk.backups.listDrives()).find(({ path }) => path === drivePath);
     if (drive === undefined && (drivePath !== null || mode === 'counter')) throw appError('stick_missing');
-    const file = await (drive === undefined ? writeToFolder(exportFolder, name, contents) : writeToDrive(drive, name, contents));
+    const local = await writeToFolder(exportFolder, name, contents);
+    const file =
+      drive === undefined ? local : await kiosk.backups.copyToDrive(local, drive, name).finally(() => rm(local, { force: true }));
     lastExport = { file, clerk };
     return file;
   };

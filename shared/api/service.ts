@@ -9,7 +9,6 @@ import type { IncidentView } from '../domain/incidents';
 import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import type { Comp, ReplacementView, SoldItem } from '../domain/sales';
-
 import type { PaymentCorrection } from '../domain/shifts';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
