@@ -446,12 +446,14 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
       const { z, cash } = day.tills[kiosk];
       const sum = (kind?: string) => day.totals((at, { order }) => at === kiosk && order.pay === (kind ?? order.pay));
       const money = ({ cents, refunds } = sum()) => [cents, refunds, cents - refunds].map(formatDollars);
-      const count = ({ tickets, refundedTickets } = sum()) => [tickets, refundedTickets, tickets - refundedTickets].map(String);
-      expect(z!.kinds, `kiosk ${kiosk}`).toMatchObject({
+      const count = (sold: number, refunded: number) => [sold, refunded, sold - refunded].map(String);
+      const { tickets, refundedTickets, free, refundedFree } = sum();
+      expect(z!.kinds, `kiosk ${kiosk}`).toEqual({
         Cash: money(sum('cash')),
         Card: money(sum('card')),
         Total: money(),
-        Tickets: count(),
+        Tickets: count(tickets, refundedTickets),
+        'Free tickets among them': count(free, refundedFree),
       });
       expect(z!.sums, `kiosk ${kiosk}`).toMatchObject({
         'Starting cash': formatDollars(FLOATS[kiosk]),
@@ -565,7 +567,16 @@ class Day {
     const refunds = this.refunds.filter((entry) => filter(entry.kiosk, entry.sold)).map((entry) => entry.sold);
     const sumCents = (entries: readonly RecordedSale[]) => entries.reduce((sum, { total }) => sum + total, 0);
     const countTickets = (entries: readonly RecordedSale[]) => entries.reduce((sum, entry) => sum + entry.tickets.length, 0);
-    return { tickets: countTickets(sales), cents: sumCents(sales), refunds: sumCents(refunds), refundedTickets: countTickets(refunds) };
+    const countFree = (entries: readonly RecordedSale[]) =>
+      entries.flatMap(({ order }) => order.lines).reduce((sum, { event, category, n }) => sum + (event.prices[category] === 0 ? n : 0), 0);
+    return {
+      tickets: countTickets(sales),
+      cents: sumCents(sales),
+      refunds: sumCents(refunds),
+      refundedTickets: countTickets(refunds),
+      free: countFree(sales),
+      refundedFree: countFree(refunds),
+    };
   }
 
   /** Kills a kiosk as a power cut would, restarts it, and signs its clerk in again. */

@@ -141,8 +141,11 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 
   await goToScreen(page, 'Shift');
   await button(page, 'Open a shift').click();
-  await typeAmount(page, 'Starting cash', 10_000);
+  await typeAmount(page, 'Starting cash', 1_000);
   await tapDuringStall(cluster, button(page, 'Open'), report('X report'));
+  await button(page, 'Correct the starting cash').click();
+  await typeAmount(page, 'Starting cash', 10_000);
+  await tapDuringStall(cluster, button(page, 'Change to $100.00'), text('The starting cash is now $100.00.'));
   await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay in', 10_000), text('$100.00 paid in.'));
   await tapDuringStall(cluster, await fillDrawerDialog(page, 'Pay out', 5_000), report('Expected in the drawer$150.00'));
 
