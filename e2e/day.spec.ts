@@ -453,7 +453,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
         Card: money(sum('card')),
         Total: money(),
         Tickets: count(tickets, refundedTickets),
-        'Free tickets among them': count(free, refundedFree),
+        'Of which free': count(free, refundedFree),
       });
       expect(z!.sums, `kiosk ${kiosk}`).toMatchObject({
         'Starting cash': formatDollars(FLOATS[kiosk]),

@@ -107,19 +107,6 @@ export function ReportsScreen({ view }: { view: KioskView }) {
               <div className="stack-wide">
                 <BreakdownTable title={texts.perEvent} currency={currency} rows={report.events} showsRemaining />
                 <AttendanceTable rows={report.attendance} />
-                <Table
-                  title={texts.comps}
-                  columns={[texts.tickets]}
-                  rows={report.comps.map(({ sale, guest, eventName, categoryName, tickets, clerk, approver }) => [
-                    <span key={sale} className="flex-column">
-                      {guest}
-                      <span className="note">
-                        {[categoryName, eventName, messages.shift.approvedBy(findName(view.session.clerks, approver ?? clerk))].join(' · ')}
-                      </span>
-                    </span>,
-                    formatNumber(tickets),
-                  ])}
-                />
                 <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
                 {report.days.length > 1 ? (
                   <BreakdownTable
@@ -134,6 +121,19 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                     rows={report.hours.map((row) => ({ ...row, name: formatHour(row.from, timeZone) }))}
                   />
                 )}
+                <Table
+                  title={texts.comps}
+                  columns={[texts.tickets]}
+                  rows={report.comps.map(({ sale, guest, eventName, categoryName, tickets, clerk, approver }) => [
+                    <span key={sale} className="flex-column">
+                      {guest}
+                      <span className="note">
+                        {[categoryName, eventName, messages.shift.approvedBy(findName(view.session.clerks, approver ?? clerk))].join(' · ')}
+                      </span>
+                    </span>,
+                    formatNumber(tickets),
+                  ])}
+                />
               </div>
             </div>
           )}

@@ -1,5 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { EyeOff, Pencil, Printer } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
@@ -46,6 +47,16 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
       onSuccess: () => queue === undefined && toast(messages.shift.queued),
       onError: (error) => toast(toDisplayError(error)),
     });
+  const floatRow = (floatNote !== null || onCorrectFloat !== undefined) && (
+    <div className="shift-float flex-row">
+      <p className="fill text-warn">{floatNote}</p>
+      {onCorrectFloat !== undefined && (
+        <Button className="not-printed" icon={Pencil} onClick={onCorrectFloat}>
+          {messages.shift.steps.float.title}
+        </Button>
+      )}
+    </div>
+  );
   return (
     <section className="shift-report stack-wide" aria-label={title} data-testid="shift-report">
       <header>
@@ -73,23 +84,14 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
           <dl className="shift-results cluster">
             <Amount label={messages.shift.float} cents={shift.float} currency={currency} />
           </dl>
+          {floatRow}
           <p className="shift-blind flex-row">
             <EyeOff aria-hidden="true" />
             {messages.shift.blindCountHint}
           </p>
         </>
       ) : (
-        <ShiftFigures shift={shift} currency={currency} />
-      )}
-      {(floatNote !== null || onCorrectFloat !== undefined) && (
-        <div className="flex-row">
-          <p className="fill">{floatNote}</p>
-          {onCorrectFloat !== undefined && (
-            <Button className="not-printed" icon={Pencil} onClick={onCorrectFloat}>
-              {messages.shift.steps.float.title}
-            </Button>
-          )}
-        </div>
+        <ShiftFigures shift={shift} currency={currency} floatRow={floatRow} />
       )}
       <EntryList
         title={messages.shift.corrections}
@@ -113,7 +115,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   );
 }
 
-function ShiftFigures({ shift, currency }: { shift: ShiftView; currency: string }) {
+function ShiftFigures({ shift, currency, floatRow }: { shift: ShiftView; currency: string; floatRow: ReactNode }) {
   const formatCash = (cents: number) => formatMoney(cents, currency);
   return (
     <>
@@ -127,6 +129,7 @@ function ShiftFigures({ shift, currency }: { shift: ShiftView; currency: string 
         )}
       </dl>
       <AmountList lines={listChangesSinceClosing(shift, messages)} currency={currency} />
+      {floatRow}
       <div className="shift-figures cluster">
         <div>
           <h4>{messages.shift.drawer}</h4>

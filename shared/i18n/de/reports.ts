@@ -35,7 +35,7 @@ export const shift: Catalogue['shift'] = {
   lastCount: (amount) => `Zuletzt wurden an diesem Kiosk ${amount} gezählt.`,
   belowLastCount: (amount, last) => `Der Anfangsbestand liegt ${amount} unter der letzten Zählung (${last}).`,
   aboveLastCount: (amount, last) => `Der Anfangsbestand liegt ${amount} über der letzten Zählung (${last}).`,
-  freeTickets: 'Davon Gratistickets',
+  freeTickets: 'Davon gratis',
   approvedBy: (name) => `genehmigt von ${name}`,
   movementsMissing: 'Einige fehlen noch, weil dieser Kiosk den Teil des Protokolls noch lädt. Die Summen enthalten sie.',
   blindCountHint: 'Verkäufe und Sollbestand erscheinen nach dem Kassenabschluss.',

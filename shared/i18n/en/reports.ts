@@ -34,7 +34,7 @@ export const shift = {
   lastCount: (amount: string) => `The last count at this kiosk was ${amount}.`,
   belowLastCount: (amount: string, last: string) => `The starting cash is ${amount} less than the last count, ${last}.`,
   aboveLastCount: (amount: string, last: string) => `The starting cash is ${amount} more than the last count, ${last}.`,
-  freeTickets: 'Free tickets among them',
+  freeTickets: 'Of which free',
   approvedBy: (name: string) => `approved by ${name}`,
   movementsMissing: 'Some are not listed yet, because this kiosk is still fetching that part of the log. The totals include them.',
   blindCountHint: 'The sales and the expected amount are shown once you have counted and closed the shift.',
