@@ -1,6 +1,7 @@
 import type { ElectronApplication, Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { HOUR_MS } from '../shared/constants';
+import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, test } from './harness/cluster';
 import { call, execute, executeOk } from './helpers/api';
 import { enterPin, goToScreen, lockScreen, openKioskWithShift, press, resize, scanBarcode } from './helpers/clerk';
@@ -83,4 +84,64 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await page.getByLabel('Entry for').selectOption('men');
   await scanBarcode(page, evening[1]);
   await expect(verdict).toContainText('Checked in');
+});
+
+test('a game is postponed by hand or by its feed, and its tickets follow it', async ({ soloSite }) => {
+  const { app, page } = await openKioskWithShift(soloSite);
+  const [used, unused] = await sellGame(page, 'men', MEN, { starts: inHours(0), salesEnd: inHours(2) });
+  const [verdict, card, dialog] = [page.getByTestId('verdict'), page.getByTestId('event-men'), page.getByRole('dialog')];
+  await goToScreen(page, 'Gate');
+  await scanBarcode(page, used);
+  await expect(verdict).toContainText('Checked in');
+  await goToScreen(page, 'Events');
+  await press(page, `Edit ${MEN}`);
+  await auditSizes(app, page, 'edit');
+  await press(page, 'Call off this event');
+  await auditScreen(page, 'call-off');
+  await press(page, 'Postpone instead');
+  await expect(dialog).toContainText('Sold tickets stay valid');
+  await press(page, 'Postpone');
+  await expect(card).toHaveAttribute('data-phase', 'postponed');
+  await auditSizes(app, page, 'postponed');
+  await goToScreen(page, 'Sell');
+  await expect(page.locator('.event', { hasText: 'Postponed' })).toBeDisabled();
+  await goToScreen(page, 'Gate');
+  await scanBarcode(page, unused);
+  await expect(verdict).toContainText(/Postponed.*stay valid/);
+  await auditScreen(page, 'postponed-at-the-gate');
+
+  await goToScreen(page, 'Events');
+  await press(page, `New date for ${MEN}`);
+  const time = (await dialog.getByLabel('Starts').inputValue()).slice(10);
+  const salesEndTime = (await dialog.getByLabel('Sales end').inputValue()).slice(10);
+  await dialog.getByLabel('Starts').fill(`2090-01-09${time}`);
+  await expect(dialog.getByLabel('Sales end')).toHaveValue(`2090-01-09${salesEndTime}`);
+  await press(page, 'Save');
+  await expect(dialog).toContainText('1 guest is checked in');
+  await auditScreen(page, 'valid-again');
+  await press(page, 'Make them valid');
+  await expect(page.getByTestId('toast')).toContainText('are valid again');
+  await expect(card).toHaveAttribute('data-phase', 'on_sale');
+  await goToScreen(page, 'Gate');
+  await page.getByLabel('Entry for').selectOption('men');
+  await scanBarcode(page, used);
+  await expect(verdict).toContainText('Checked in');
+
+  await goToScreen(page, 'Events');
+  const chooseCalendar = async (name: string, day: string) => {
+    const buffer = buildCalendar(buildGame('a', name, `:209001${day}T190000`), buildGame('b', WOMEN, ':20900120T120000'));
+    await press(page, 'Import calendar');
+    await dialog.locator('[type=file]').setInputFiles({ name: 'a.ics', mimeType: 'text/calendar', buffer });
+  };
+  await chooseCalendar(`POSTPONED: ${MEN}`, '09');
+  await expect(dialog.getByRole('checkbox', { name: /pauses sales/ })).toBeChecked();
+  await expect(dialog.getByRole('checkbox', { name: /Home or away/ })).not.toBeChecked();
+  await auditSizes(app, page, 'postponed-in-the-feed');
+  await press(page, 'Continue', 'Import', 'Done');
+  await expect(card).toHaveAttribute('data-phase', 'postponed');
+  await chooseCalendar(MEN, '16');
+  await expect(dialog.getByRole('checkbox', { name: /Moved from/ })).toBeChecked();
+  await auditScreen(page, 'moved-in-the-feed');
+  await press(page, 'Continue', 'Import', 'Done');
+  await expect(card).toContainText(/On sale.*Jan 16, 2090/);
 });

@@ -160,6 +160,52 @@ describe('a second import', () => {
   });
 });
 
+describe('a game that is rained out', () => {
+  const game = (name: string, day: string, uid = 'a') => buildGame(uid, name, `:202701${day}T190000`, HOME);
+  const [original, postponed, replay] = [game('Us vs A', '09'), game('POSTPONED: Us vs A', '09'), game('Us vs A', '16')];
+  const id = 'a-01-09';
+  beforeEach(async () => void (await importGames('', original)));
+
+  it.each(['2027-01-09', '2027-01-11'])('is postponed by its feed on %s, and moved by its new date', async (today) => {
+    apply({ kind: 'change', event: id, salesEnd: '2027-01-09T20:00:00-08:00' });
+    vi.setSystemTime(`${today}T12:00:00Z`);
+    expect(formatImport(await importGames('', postponed))).toContain('0 moved, 1 postponed');
+    expect(findEvent('a')).toMatchObject({ postponed: true, open: false });
+    vi.setSystemTime('2027-01-13T12:00:00Z');
+    expect(await importGames('--all --moves', postponed)).toMatchObject({ games: [{ status: 'postponed', outcome: 'skipped' }] });
+    expect(await importGames('', replay)).toMatchObject({ games: [{ status: 'moved', outcome: 'imported' }] });
+    expect(findEvent('a')).toMatchObject({ open: true, starts: '2027-01-16T19:00:00-08:00', salesEnd: '2027-01-16T20:00:00-08:00' });
+  });
+
+  it.each([
+    ['postpone', original, 'postponed_here'],
+    ['cancel', replay, 'cancelled_here'],
+    ['cancel', postponed, 'cancelled_here'],
+  ] as const)('is not called imported after a manager’s %s', async (kind, entry, status) => {
+    apply({ kind, event: id });
+    expect(await importGames('--all --moves', entry)).toMatchObject({ games: [{ status, outcome: 'skipped' }] });
+    expect(findEvent('a').open).toBe(false);
+  });
+
+  it('keeps a new date that a manager entered before the feed did', async () => {
+    apply({ kind: 'change', event: id, starts: '2027-01-16T19:00:00-08:00' });
+    await importGames('--all --moves', postponed);
+    expect(findEvent('a').open).toBe(true);
+  });
+
+  it('is not added twice if its new date has an entry of its own', async () => {
+    const games = [postponed, game('Us vs A', '16', 'b')];
+    expect(await importGames('', ...games)).toMatchObject({ games: [{ outcome: 'imported' }, { similar: id, outcome: 'skipped' }] });
+  });
+
+  it('follows its feed even if it was typed by hand', async () => {
+    apply({ kind: 'create', event: { ...event('typed', 9), name: 'Derby with B', starts: '2027-01-10T19:00:00-08:00' } });
+    await importGames('', game('Us vs B (postponed)', '10', 'b'));
+    await importGames('', game('Us vs B', '17', 'b'));
+    expect(findEvent('b')).toMatchObject({ id: 'typed', starts: '2027-01-17T19:00:00-08:00', open: true });
+  });
+});
+
 describe('a game without a time', () => {
   // The clocks go back on this day, so it has 25 hours.
   const day = parseDayRange('2027-11-07', STATUS.timeZone)!;

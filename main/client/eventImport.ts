@@ -5,7 +5,6 @@ import type { Refusal, Response } from '../../shared/api/responses';
 import { CALENDAR_TIMEOUT_MS, type Calendar, type CalendarEntry } from '../../shared/calendar/entry';
 import type { Venue } from '../../shared/calendar/games';
 import {
-  canImport,
   checkEventLimit,
   type Game,
   isAlreadyImported,
@@ -84,9 +83,8 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
   const plan = planImport(entries, events, site, Date.now());
   const filter = { text: options.get('match') ?? '', place: options.get('place') ?? '' };
   const games = plan.games.filter((game) => matchesFilter(game, filter));
-  const chosen = games.filter(
-    (game) => canImport(game) && (isSelectedByDefault(game, filter) || options.has(game.status === 'moved' ? 'moves' : 'all')),
-  );
+  const isAskedFor = ({ status }: Game) => (status === 'new' && options.has('all')) || (status === 'moved' && options.has('moves'));
+  const chosen = games.filter((game) => isSelectedByDefault(game, filter) || isAskedFor(game));
   const reports = new Map(games.map((game) => [game, toGameReport(game, chosen.includes(game))]));
   const dryRun = options.has('dry-run');
   const report = { op: 'event', dryRun, games: [...reports.values()], missing: plan.missing.map(({ id }) => id), unreadable } as const;
@@ -96,7 +94,7 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
   if (template === null && chosen.some(({ status }) => status === 'new'))
     throw new ParseError('say how many tickets the new events have, and what they cost: --capacity N --price CATEGORY=MONEY,...');
   for (const game of chosen) {
-    const response = await execute({ op: 'event', action: toImportAction(game, template, site.timeZone), ...requestOptions });
+    const response = await execute({ op: 'event', action: toImportAction(game, template), ...requestOptions });
     if (!response.ok && !isAlreadyImported(response)) return { ...response, ...report };
     Object.assign(reports.get(game)!, response.ok ? { outcome: 'imported' } : { outcome: 'skipped', status: 'unchanged' });
   }
@@ -167,20 +165,25 @@ export function formatImport(response: ImportResponse): string {
   const count = (isCounted: (game: GameReport) => boolean) => games.filter(isCounted).length;
   const done = (status: Game['status']) => count((game) => game.status === status && game.outcome === (dryRun ? 'chosen' : 'imported'));
   const skipped = count(({ outcome, status }) => outcome === 'skipped' && status !== 'past' && status !== 'unchanged');
+  const postponedText = done('postponed') === 0 ? '' : `${done('postponed')} postponed, `;
   return [
     ...lines,
     ...unreadable.map((name) => `left out, because its name, date or time zone can't be read: ${name}`),
     ...(missing.length === 0 ? [] : [`imported earlier, but not in this file: ${missing.join(', ')}`]),
-    `${dryRun ? 'dry run, nothing was changed: ' : ''}${done('new')} new, ${done('moved')} moved, ${done('typed')} linked, ` +
+    `${dryRun ? 'dry run, nothing was changed: ' : ''}${done('new')} new, ${done('moved')} moved, ${postponedText}${done('typed')} linked, ` +
       `${count(({ status }) => status === 'unchanged')} unchanged, ${skipped} skipped, ${count(({ status }) => status === 'past')} past`,
     ...error,
   ].join('\n');
 }
 
-function describeGameStatus({ status, venue, event, from, sold, similar, outcome }: GameReport): string {
+function describeGameStatus({ status, venue, place, event, from, sold, similar, outcome }: GameReport): string {
   const soldText = sold ? `, with ${sold} sold` : '';
   if (from !== undefined) return `${event} from ${formatStart(from)}${soldText}${outcome === 'skipped' ? '; --moves applies this' : ''}`;
   if (status === 'cancelled') return event === undefined ? '' : `${event} was left as it is${soldText}; see event cancel`;
+  if (status === 'cancelled_here') return `${event} is cancelled for good; see event create`;
+  if (status === 'postponed_here') return `${event} is postponed, but the calendar has no new date; see event open`;
+  if (status === 'postponed' && event !== undefined) return `${event}${outcome === 'skipped' ? ' was left as it is' : ''}${soldText}`;
   if (status !== 'new' || outcome !== 'skipped') return event ?? '';
-  return `${similar === undefined ? (venue === 'away' ? 'away' : 'not at the usual place') : `may be ${similar}`}; --all takes it`;
+  const where = venue === 'away' ? 'away' : place === '' ? 'may be home or away' : 'not at the usual place';
+  return `${similar === undefined ? where : `may be ${similar}`}; --all takes it`;
 }

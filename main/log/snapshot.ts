@@ -65,6 +65,9 @@ const poolSchema = z.strictObject({
   /** Present if a manager opened the event at the log's time `at`, after its sales had ended at `end`. `salesEnd` is its setting then. */
   reopening: z.strictObject({ at: z.int().min(0), end: z.int(), salesEnd: z.string().optional() }).optional(),
   cancelled: z.literal(true).optional(),
+  postponed: z.literal(true).optional(),
+  /** The slot and the log's time at which the used tickets were last made valid again. */
+  revalidation: z.strictObject({ slot: z.int().min(1), at: z.int().min(0) }).optional(),
   /** The ranges of unsold ticket numbers. */
   free: rangesSchema,
   /** The number of tickets sold in each category. */

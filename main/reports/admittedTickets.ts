@@ -38,8 +38,8 @@ export class AdmittedTickets {
   }
 
   count(event: number): number {
-    const { spec, insideCount } = this.tickets.inventory.pools[event]!;
-    const state = `${insideCount} ${spec.starts}`;
+    const { spec, insideCount, revalidation } = this.tickets.inventory.pools[event]!;
+    const state = `${insideCount} ${spec.starts} ${revalidation?.slot}`;
     if (this.counts.get(event)?.state !== state) {
       const isUsed = (key: number) =>
         this.tickets.admissions.find({ sale: Math.floor(key / TICKET_INDEX_LIMIT), ticketIndex: key % TICKET_INDEX_LIMIT }) !== null;

@@ -73,5 +73,6 @@ function isUnresolved(tickets: Tickets, note: ReconciliationNote, isRecent: bool
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');
   const isRefunded = ({ event, tickets: numbers, states }: SaleView['items'][number]) =>
     event === note.event && states[numbers.indexOf(note.number)] === 'void';
-  return (isRecent || !isOver(inventory.get(note.event)!.spec, now)) && !sales().some((sale) => sale?.items.some(isRefunded));
+  const { spec, isPostponed } = inventory.get(note.event)!;
+  return (isRecent || isPostponed || !isOver(spec, now)) && !sales().some((sale) => sale?.items.some(isRefunded));
 }

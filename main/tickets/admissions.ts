@@ -45,6 +45,16 @@ export class Admissions {
     return { sale: reader.u32(), ticketIndex: reader.u8() };
   }
 
+  /** Returns the tickets that were ever admitted and whose `sale` is from `first` to `last`. A ticket may be listed more than once. */
+  listKeys(first: number, last: number): TicketKey[] {
+    const keys: TicketKey[] = [];
+    for (let row = this.rows.first; row < this.rows.count; row += 1) {
+      const key = this.readKey(row);
+      if (key.sale >= first && key.sale <= last) keys.push(key);
+    }
+    return keys;
+  }
+
   /** Records that a ticket's holder has entered, for the first time or again. */
   add(key: TicketKey, admission: Admission): void {
     const previous = this.find(key);
@@ -85,6 +95,12 @@ export class Admissions {
   /** Records that a ticket's holder has left. `leftAt` is in ms since 1970. */
   leave(key: TicketKey, last: LastAdmission, leftAt: number): void {
     this.supersede(last, key, { ...last, presence: 'out', leftAt });
+  }
+
+  /** Forgets all admissions of a ticket. */
+  clear(key: TicketKey): void {
+    const last = this.find(key);
+    if (last !== null) this.rows.setByte(last.row, STATE_OFFSET, STATE_OBSOLETE);
   }
 
   /** Undoes an admission, which returns the ticket to its previous state. */

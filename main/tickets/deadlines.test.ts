@@ -56,12 +56,12 @@ describe('sales end by themselves', () => {
   it('never before the event starts', () => {
     change(DURING_MATCH, { kind: 'change', event: 'match', ends: '2026-12-18T22:00:00-08:00' });
     const postponement = { kind: 'change', event: 'match', starts: '2026-12-20T19:00:00-08:00' } as const;
-    expect(change(MATCH_END, postponement)).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(change(MATCH_END, { ...postponement, ends: '2026-12-18T22:00:00-08:00' })).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(change(MATCH_END, { ...postponement, ends: '2026-12-20T22:00:00-08:00' })).toMatchObject({ ok: true });
     expect(canSell(MATCH_END)).toBe(true);
   });
 
-  it('later if the event is postponed', () => {
+  it('later if the event is moved', () => {
     setTime(tickets, MATCH_END);
     change(MATCH_END, { kind: 'change', event: 'match', starts: '2026-12-20T19:00:00-08:00' });
     expect(canSell(MATCH_END)).toBe(true);

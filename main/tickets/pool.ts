@@ -29,7 +29,7 @@ type PoolSpec = PoolState['spec'];
 type Category = PoolSpec['categories'][number];
 
 /** Changes to an event's times. A null value removes that time. */
-type EventTimesPatch = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | null };
+type EventTimesPatch = { readonly [Time in Exclude<keyof EventTimes, 'postponed'>]?: EventTimes[Time] | null };
 
 /**
  * The tickets of one event, numbered from 1. Normally the lowest free number is sold first. Each recovery reverses that order, because the
@@ -67,6 +67,9 @@ export class Pool {
   now = 0;
   /** Whether the event was cancelled. A cancelled event never goes on sale again. */
   isCancelled = false;
+  /** Whether the event waits for a new date. This is separate from `isOpen`, so that the new date does not undo a manual close. */
+  isPostponed = false;
+  revalidation: PoolState['revalidation'];
 
   constructor(public spec: PoolSpec) {
     this.freeRanges = [[1, spec.capacity]];
@@ -176,12 +179,12 @@ export class Pool {
   }
 
   get isOnSale(): boolean {
-    return this.isOpen && !this.haveSalesEnded;
+    return this.isOpen && !this.isPostponed && !this.haveSalesEnded;
   }
 
   /** Whether sales have reached their scheduled end. This is derived from the log's time, so they resume if that is set back. */
   get haveSalesEnded(): boolean {
-    return this.isOpen && !this.isReopened && this.isPastSalesEnd;
+    return this.isOpen && !this.isPostponed && !this.isReopened && this.isPastSalesEnd;
   }
 
   /** When sales will end automatically, in ms since 1970. Null if the event is not on sale or no end is scheduled. */
@@ -213,11 +216,12 @@ export class Pool {
 
   /**
    * Reopens sales. If the scheduled end of sales has passed, sales continue until the event is over. If the event itself is already over,
-   * they continue until somebody closes them.
+   * they continue until somebody closes them. A postponed event takes place as scheduled after all.
    */
   reopen(): void {
     const { spec, now, isPastSalesEnd } = this;
     this.isOpen = true;
+    this.isPostponed = false;
     if (isPastSalesEnd) this.reopening = { end: getSalesEndTime(spec)!, salesEnd: spec.salesEnd, ...this.reopening, at: now };
     if (isPastSalesEnd && !isOver(spec, now)) this.spec = { ...spec, salesEnd: undefined };
     this.isReopened = this.isPastSalesEnd;
@@ -232,13 +236,15 @@ export class Pool {
   cancel(): void {
     this.close();
     this.isCancelled = true;
+    this.isPostponed = false;
     this.holds = new Holds();
   }
 
-  /** Changes the event's times; null removes a time. A past event goes back on sale if it is postponed. */
+  /** Changes the event's times; null removes a time. A start ends a postponement, and a later one puts a past event back on sale. */
   setTimes(times: EventTimesPatch): void {
     const retained = Object.entries({ ...this.spec, ...times }).filter(([, value]) => value !== null && value !== undefined);
     this.spec = Object.fromEntries(retained) as unknown as PoolSpec;
+    if (typeof times.starts === 'string') this.isPostponed = false;
     this.isReopened &&= this.isPastSalesEnd;
     this.reopening = undefined;
   }
@@ -402,6 +408,7 @@ export class Pool {
       ...(this.haveSalesEnded ? { ended: true } : {}),
       ...(this.isReopened ? { reopened: true } : {}),
       ...(this.isCancelled ? { cancelled: true } : {}),
+      ...(this.isPostponed ? { postponed: true } : {}),
       ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
       ...(lostHolds.length > 0 ? { lostHolds } : {}),
       ...(lent > 0 ? { lent } : {}),
@@ -418,6 +425,8 @@ export class Pool {
       ...(this.isReopened ? { reopened: true } : {}),
       ...(this.reopening === undefined ? {} : { reopening: this.reopening }),
       ...(this.isCancelled ? { cancelled: true } : {}),
+      ...(this.isPostponed ? { postponed: true } : {}),
+      ...(this.revalidation === undefined ? {} : { revalidation: this.revalidation }),
       free: this.freeRanges,
       taken: this.spec.categories.map((_, index) => this.soldByCategory[index] ?? 0),
       ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
@@ -438,6 +447,8 @@ export class Pool {
     pool.isReopened = rest.reopened === true;
     pool.reopening = rest.reopening;
     pool.isCancelled = cancelled === true;
+    pool.isPostponed = rest.postponed === true;
+    pool.revalidation = rest.revalidation;
     pool.freeRanges = [...free];
     pool.soldByCategory = [...taken];
     pool.freeCount = countNumbers(free);
@@ -547,9 +558,9 @@ export class Inventory {
     return [...this.byId.keys()];
   }
 
-  /** The events that are not cancelled. */
+  /** The events that are neither cancelled nor postponed. */
   get schedule(): readonly EventTimes[] {
-    return this.pools.filter(({ isCancelled }) => !isCancelled).map(({ spec }) => spec);
+    return this.pools.filter(({ isCancelled, isPostponed }) => !isCancelled && !isPostponed).map(({ spec }) => spec);
   }
 
   /**

@@ -17,7 +17,7 @@ const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, even
 /** The outcomes that the random logs must reach, so that the comparison with the model covers them. Refusals are named by message code. */
 const OUTCOMES = {
   buy: `ok sold_out not_enough category_sold_out category_not_enough closed sales_ended event_cancelled unknown_event unknown_category
-    unknown_hold price_changed not_paid not_free part_unfit shift_closed unknown_shift cancelled id_reused`,
+    event_postponed unknown_hold price_changed not_paid not_free part_unfit shift_closed unknown_shift cancelled id_reused`,
   hold: 'ok sold_out not_enough closed unknown_event unknown_hold hold_past hold_after_sales',
   cancel: 'ok not_cancellable printed already_void refunded_in_part refund_short',
   void: 'ok unknown_sale not_all_of_sale already_void sale_cancelled ticket_refunded used_refund shift_closed refund_short',
@@ -26,7 +26,7 @@ const OUTCOMES = {
   print: 'ok unknown_sale already_void sale_cancelled ticket_refunded',
   confirm: 'ok unknown_sale not_claimed',
   admit: `ok unknown_sale not_of_sale already_void ticket_refunded event_cancelled wrong_event used_before no_reentry not_inside undo_late
-    undo_other ticket_replaced`,
+    undo_other ticket_replaced event_postponed`,
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
   shift: 'ok shift_open_already shift_closed drawer_short float_spent',
@@ -85,7 +85,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { reentry: random.chance(0.5) },
   );
   const eventAction = pick(
-    { kind: pick('open', 'open', 'open', 'close', 'cancel'), event: pickEvent() },
+    { kind: pick('open', 'open', 'open', 'close', 'cancel', 'postpone', 'revalidate'), event: pickEvent() },
     { kind: 'change', event: pickEvent(), ...eventChange },
     { kind: 'change', event: pick('match', 'gala'), ...eventChange },
     random.chance(0.3) ? { kind: 'create', event: event('opera', 5) } : { kind: 'open', event: 'match' },

@@ -42,8 +42,9 @@ export function refuseUnknownCategory(op: Command['op'], pool: Pool, category: s
 }
 
 /** Returns a refusal if an event is not on sale, and null otherwise. */
-export function checkOnSale(op: Command['op'], { spec, isOnSale, haveSalesEnded, isCancelled }: Pool): Refused | null {
+export function checkOnSale(op: Command['op'], { spec, isOnSale, haveSalesEnded, isCancelled, isPostponed }: Pool): Refused | null {
   if (isCancelled) return refuse(op, 'closed', 'event_cancelled', spec.name);
+  if (isPostponed) return refuse(op, 'closed', 'event_postponed', spec.name);
   return isOnSale ? null : refuse(op, 'closed', haveSalesEnded ? 'sales_ended' : 'closed', spec.name);
 }
 

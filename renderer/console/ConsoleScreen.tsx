@@ -119,7 +119,7 @@ function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
       show: eventIds,
       change: ['add', 'remove', 'readmit', 'leader', 'address', ...kioskIds],
       add_kiosk: kioskIds,
-      event: ['create', 'open', 'close', 'cancel', 'change', ...eventIds],
+      event: ['create', 'open', 'close', 'postpone', 'revalidate', 'cancel', 'change', ...eventIds],
       clerk: ['add', 'change', 'disable', 'enable', ...session.clerks.map(({ id }) => id)],
       shift: ['open', 'close', 'in', 'out'],
     },

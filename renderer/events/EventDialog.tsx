@@ -1,8 +1,8 @@
-import { CalendarX } from 'lucide-react';
+import { CalendarClock, CalendarX, Play, TicketCheck } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import { describeFormError, type EventForm, type TIME_FIELDS, toEventAction, toEventForm } from '../features/eventForm';
+import { describeFormError, type EventForm, moveFormTimes, type TIME_FIELDS, toEventAction, toEventForm } from '../features/eventForm';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
@@ -17,22 +17,25 @@ import { createNewEventForm, TicketFields } from './TicketFields';
 /** The default start time when "Time to be announced" is turned off. */
 const DEFAULT_START_TIME = '19:00';
 
+/** The actions that a manager has to confirm. */
+export type ConfirmedAction = 'close' | 'postpone' | 'open' | 'revalidate' | 'cancel';
+
 interface EventDialogProps {
   /** The latest state of the event being edited, or null when creating a new event. */
   readonly event: EventState | null;
   readonly view: KioskView;
-  /** Called when the manager asks to cancel the event. */
-  readonly onCancelEvent: (event: EventState) => void;
+  /** Closes this dialog, and asks the manager to confirm an action. */
+  readonly onAsk: (kind: ConfirmedAction, event: EventState) => void;
   readonly onClose: () => void;
 }
 
 /** Edits an event. All changes are saved as one log entry. */
-export function EventDialog({ event, view, onCancelEvent, onClose }: EventDialogProps) {
+export function EventDialog({ event, view, onAsk, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() => (event === null ? createNewEventForm(view.events, view.site) : {}));
   const savedForm = toEventForm(event, view.site);
-  const form = { ...savedForm, ...edits };
+  const form = { ...savedForm, ...moveFormTimes(savedForm, { ...savedForm, ...edits }), ...edits };
   const savedPrices = JSON.stringify(savedForm.categories);
   /** The saved prices at the moment the manager began editing them. They are used to detect a concurrent change by another manager. */
   const [basePrices, setBasePrices] = useState(savedPrices);
@@ -71,7 +74,9 @@ export function EventDialog({ event, view, onCancelEvent, onClose }: EventDialog
       return setError(inputError(() => messages.events.pricesChanged));
     }
     if (!(await run({ op: 'event', action: result.action }))?.ok) return;
-    onClose();
+    const isNewDate = form.starts !== savedForm.starts && (event?.postponed || day !== savedForm.starts.slice(0, 10));
+    if (isNewDate && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
+    else onClose();
     toast(messages.common.saved(form.name.trim()));
   };
 
@@ -115,9 +120,19 @@ export function EventDialog({ event, view, onCancelEvent, onClose }: EventDialog
           </div>
           <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
           {event !== null && event.cancelled !== true && (
-            <Button icon={CalendarX} className="event-cancel self-start" onClick={() => onCancelEvent(event)}>
-              {texts.cancelEvent}
-            </Button>
+            <div className="cluster">
+              <Button icon={event.postponed ? Play : CalendarClock} onClick={() => onAsk(event.postponed ? 'open' : 'postpone', event)}>
+                {event.postponed ? texts.resume : texts.postpone}
+              </Button>
+              <Button icon={CalendarX} className="event-cancel" onClick={() => onAsk('cancel', event)}>
+                {texts.cancelEvent}
+              </Button>
+              {event.inside !== undefined && (
+                <Button icon={TicketCheck} onClick={() => onAsk('revalidate', event)}>
+                  {texts.revalidate}
+                </Button>
+              )}
+            </div>
           )}
         </div>
       </DialogForm>

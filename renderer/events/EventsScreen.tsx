@@ -1,4 +1,4 @@
-import { CalendarArrowDown, CalendarDays, CalendarPlus, CircleSlash, Pencil, Play } from 'lucide-react';
+import { CalendarArrowDown, CalendarClock, CalendarDays, CalendarPlus, CircleSlash, Pencil, Play } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { matchesWords } from '../../shared/calendar/games';
@@ -19,7 +19,7 @@ import { refusalError } from '../ui/errors';
 import { SearchBox } from '../ui/fields';
 import { formatEventDate, formatEventStart, formatMoney, formatMonth, formatNumber } from '../ui/format';
 import { EmptyState, PageHeader } from '../ui/layout';
-import { EventDialog } from './EventDialog';
+import { type ConfirmedAction, EventDialog } from './EventDialog';
 import { ImportDialog } from './ImportDialog';
 
 /** The search field is shown only if there are more events than this. */
@@ -41,8 +41,10 @@ export function EventsScreen({ view }: { view: KioskView }) {
   const latestVersion = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
   const foundEvents = events.filter(({ name }) => matchesWords(name, query));
   const upcomingEvents = foundEvents.filter((event) => !isOver(event, now));
-  const months = upcomingEvents.map(({ starts }) =>
-    starts === undefined ? messages.sell.noDate : formatMonth(starts, view.site.timeZone),
+  // Postponed events come first, because they wait for the manager.
+  upcomingEvents.sort((a, b) => Number(b.postponed ?? false) - Number(a.postponed ?? false));
+  const months = upcomingEvents.map(({ starts, postponed }) =>
+    postponed ? texts.phases.postponed : starts === undefined ? messages.sell.noDate : formatMonth(starts, view.site.timeZone),
   );
   const pastEvents = foundEvents.filter((event) => isOver(event, now));
   const renderCards = (list: readonly EventState[]) =>
@@ -96,22 +98,25 @@ export function EventsScreen({ view }: { view: KioskView }) {
         <EventDialog
           event={editedEvent === 'new' ? null : latestVersion(editedEvent)}
           view={view}
-          onCancelEvent={(event) => {
+          onAsk={(kind, event) => {
             setEditedEvent(null);
-            setPrompt({ kind: 'cancel', event });
+            setPrompt({ kind, event });
           }}
           onClose={() => setEditedEvent(null)}
         />
       )}
       {prompt !== null && (
         <ConfirmDialog
+          key={prompt.kind}
           prompt={{ ...prompt, event: latestVersion(prompt.event) }}
           onClose={() => setPrompt(null)}
+          onPostpone={() => setPrompt({ ...prompt, kind: 'postpone' })}
           onConfirm={() => {
             const { kind, event } = prompt;
             setPrompt(null);
-            const successText = kind === 'close' ? texts.closed(event.name) : texts.cancelled(event.name);
-            void run({ kind, event: event.id }, successText);
+            const { closed, postponed, opened, revalidated, cancelled } = texts;
+            const describeSuccess = { close: closed, postpone: postponed, open: opened, revalidate: revalidated, cancel: cancelled }[kind];
+            void run({ kind, event: event.id }, describeSuccess(event.name));
           }}
         />
       )}
@@ -121,30 +126,38 @@ export function EventsScreen({ view }: { view: KioskView }) {
 }
 
 interface ConfirmPrompt {
-  readonly kind: 'close' | 'cancel';
+  readonly kind: ConfirmedAction;
   readonly event: EventState;
 }
 
 function ConfirmDialog({
   prompt: { kind, event },
   onConfirm,
+  onPostpone,
   onClose,
 }: {
   prompt: ConfirmPrompt;
   onConfirm: () => void;
+  onPostpone: () => void;
   onClose: () => void;
 }) {
   const texts = messages.events;
-  const isClose = kind === 'close';
+  const { name, sold, inside = 0 } = event;
+  const { cancel } = messages.common;
+  const { title, text, close, confirm } = {
+    close: { title: texts.closeTitle(name), text: texts.closeText, close: cancel, confirm: texts.close },
+    postpone: { title: texts.postponeTitle(name), text: texts.postponeText, close: cancel, confirm: texts.postpone },
+    open: { title: texts.resumeTitle(name), text: texts.resumeText, close: cancel, confirm: texts.resume },
+    revalidate: { title: texts.revalidateTitle, text: texts.revalidateText(name, inside), close: texts.keepUsed, confirm: texts.makeValid },
+    cancel: { title: texts.cancelTitle(name), text: texts.cancelText(sold), close: texts.keep, confirm: texts.cancelEvent },
+  }[kind];
+  const isStop = kind === 'close' || kind === 'cancel';
   return (
-    <Dialog title={isClose ? texts.closeTitle(event.name) : texts.cancelTitle(event.name)} onClose={onClose}>
-      <p>{isClose ? texts.closeText : texts.cancelText(event.sold)}</p>
-      <DialogActions
-        close={isClose ? messages.common.cancel : texts.keep}
-        confirm={isClose ? texts.close : texts.cancelEvent}
-        danger
-        onConfirm={onConfirm}
-      />
+    <Dialog title={title} onClose={onClose}>
+      <p>{text}</p>
+      <DialogActions close={close} confirm={confirm} danger={isStop} onConfirm={onConfirm}>
+        {isStop && !event.postponed && <Button onClick={onPostpone}>{texts.postponeInstead}</Button>}
+      </DialogActions>
     </Dialog>
   );
 }
@@ -162,7 +175,10 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
   const { site } = view;
   const texts = messages.events;
   const stock = getStockLevel(event);
-  const date = event.starts === undefined ? null : formatEventDate(event.starts, site.timeZone, new Date(getSiteTime()), event.allDay);
+  const date =
+    event.starts === undefined || event.postponed
+      ? null
+      : formatEventDate(event.starts, site.timeZone, new Date(getSiteTime()), event.allDay);
   const prices = event.categories.map(
     ({ name, price }) => `${name}\u00a0${price === 0 ? messages.sell.free : formatMoney(price, site.currency, true)}`,
   );
@@ -173,6 +189,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
   ].filter((count) => count !== false);
   const remaining = formatNumber(event.remaining);
   const status = describeStatus(stock, phase);
+  const start = formatEventStart(event, site.timeZone);
   return (
     <li className={`event-card event-${stock}`} data-testid={`event-${event.id}`} data-open={event.open} data-phase={phase}>
       <div className="event-card-date flex-column">
@@ -191,7 +208,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
           <span className={`chip ${status.className}`}>{status.text}</span>
         </p>
         <p className="hint">
-          {[formatEventStart(event, site.timeZone), ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
+          {[event.postponed ? texts.oldDate(start) : start, ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
         </p>
         <p className="hint">{prices.join(' · ')}</p>
       </div>
@@ -208,7 +225,11 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
         <Button icon={Pencil} aria-label={messages.common.editLabel(event.name)} onClick={onEdit}>
           {messages.common.edit}
         </Button>
-        {event.cancelled ? null : event.open ? (
+        {event.cancelled ? null : event.postponed ? (
+          <Button kind="primary" icon={CalendarClock} aria-label={texts.newDateLabel(event.name)} onClick={onEdit}>
+            {texts.newDate}
+          </Button>
+        ) : event.open ? (
           <Button kind="quiet" icon={CircleSlash} aria-label={texts.closeLabel(event.name)} onClick={onClose}>
             {texts.close}
           </Button>
@@ -225,6 +246,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
 /** Returns the text and class of an event's status badge: a stock warning if few or no tickets are left, and otherwise its phase. */
 function describeStatus(stock: StockLevel, phase: EventPhase): { text: string; className: string } {
   const { phases, stocks } = messages.events;
+  if (phase === 'postponed') return { text: phases.postponed, className: 'chip-low' };
   if (stock === 'plenty') return { text: phases[phase], className: 'chip-member' };
   if (stock !== 'closed') return { text: stocks[stock], className: 'chip-low' };
   return { text: phases[phase === 'doors_open' || phase === 'started' ? 'upcoming' : phase], className: 'chip-closed' };

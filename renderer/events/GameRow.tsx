@@ -1,4 +1,4 @@
-import { canImport, type Game, isListedElsewhere } from '../../shared/calendar/plan';
+import { canImport, type Game, isLaterHere, isListedElsewhere } from '../../shared/calendar/plan';
 import { messages } from '../messages';
 import { formatEventStart } from '../ui/format';
 
@@ -16,6 +16,7 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
   const isElsewhere = isListedElsewhere(game);
   const isNotHome = venue !== 'home' && (status === 'new' || (status === 'unchanged' && isElsewhere));
   const tone = isElsewhere ? 'low' : isNotHome ? 'closed' : CHIP_TONES[status];
+  const venueText = venue === 'away' ? texts.venues.away : entry.place === '' ? texts.venues.unknown : texts.venues.elsewhere;
   const warning = describeWarning(game, timeZone);
   const existingName = status === 'new' ? undefined : game.event?.name;
   return (
@@ -27,19 +28,36 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
           <span>{[formatEventStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
           {existingName !== undefined && existingName !== entry.name && <span>{texts.listedAs(existingName)}</span>}
           {warning !== null && <em className="game-warning">{warning}</em>}
+          {status === 'moved' && game.event.inside !== undefined && <em className="game-warning">{texts.usedTickets}</em>}
           {isElsewhere && <em className="game-warning">{texts.notHomeGame}</em>}
         </span>
-        <span className={`chip chip-${tone}`}>{isNotHome ? texts.venues[venue] : texts.statuses[status]}</span>
+        <span className={`chip chip-${tone}`}>{isNotHome ? venueText : texts.statuses[status]}</span>
       </label>
     </li>
   );
 }
 
-const CHIP_TONES = { new: 'member', typed: 'member', moved: 'low', cancelled: 'removed', unchanged: 'closed', past: 'closed' } as const;
+const CHIP_TONES = {
+  new: 'member',
+  typed: 'member',
+  moved: 'low',
+  postponed: 'low',
+  postponed_here: 'low',
+  cancelled: 'removed',
+  cancelled_here: 'removed',
+  unchanged: 'closed',
+  past: 'closed',
+} as const;
 
 function describeWarning(game: Game, timeZone: string): string | null {
   const texts = messages.calendar;
   if (game.status === 'new') return game.similar ? texts.similar(game.similar.name, formatEventStart(game.similar, timeZone)) : null;
   if (game.status === 'moved') return texts.movedFrom(formatEventStart(game.event, timeZone), game.event.sold);
+  if (game.status === 'postponed_here') return texts.postponedHere;
+  if (game.status === 'cancelled_here') return texts.cancelledHere;
+  if (game.status === 'postponed' && game.event !== undefined) {
+    if (game.event.postponed) return texts.awaitsDate;
+    return isLaterHere(game.entry, game.event) ? texts.laterHere(formatEventStart(game.event, timeZone)) : texts.willPause(game.event.sold);
+  }
   return game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled ? texts.notCancelled(game.event.sold) : null;
 }

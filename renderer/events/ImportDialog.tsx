@@ -91,7 +91,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
     let imported: readonly Game[] = [];
     for (const [position, game] of chosen.entries()) {
       setProgress({ games: chosen, position, imported });
-      const response = await run({ op: 'event', action: toImportAction(game, template, site.timeZone) });
+      const response = await run({ op: 'event', action: toImportAction(game, template) });
       if (response === null || !(response.ok || isAlreadyImported(response))) return;
       setError(null);
       if (response.ok) imported = [...imported, game];
@@ -199,13 +199,14 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
 
 /** Returns a game's sort key in the checklist: changes to existing events first, then new games, then entries that need no action. */
 function getSortRank(game: Game): number {
+  if (game.status === 'postponed' ? canImport(game) : game.status === 'postponed_here' || game.status === 'cancelled_here') return 0;
   if (game.status === 'moved' || (game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled)) return 0;
   if (isListedElsewhere(game)) return game.venue === 'away' ? 0 : 1;
   return game.status === 'unchanged' ? 2 : 1;
 }
 
 function summarize(games: readonly Game[]): string {
-  const parts = (['new', 'moved', 'typed'] as const).flatMap((status) => {
+  const parts = (['new', 'moved', 'postponed', 'typed'] as const).flatMap((status) => {
     const count = games.filter((game) => game.status === status).length;
     return count === 0 ? [] : messages.calendar.counts[status](count);
   });

@@ -102,6 +102,8 @@ function describeRequest(request: PageRequest, { site, session, events }: KioskV
       return [texts.replace(request.sale)];
     case 'admit':
       return request.action === 'undo' ? [texts.undoScan] : [];
+    case 'event':
+      return request.action.kind === 'revalidate' ? [messages.events.revalidate, findName(events, request.action.event)] : [];
     case 'clerk':
       return [texts.clerk(request.action.name ?? findName(session.clerks, request.action.target))];
     default:

@@ -204,6 +204,10 @@ function describeEventAction(action: EventAction, site: SiteContext): string {
       return texts.eventOpened(event);
     case 'close':
       return texts.eventClosed(event);
+    case 'postpone':
+      return texts.eventPostponed(event);
+    case 'revalidate':
+      return texts.eventRevalidated(event);
     case 'cancel':
       return texts.eventCancelled(event);
     case 'create': {

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventActionSchema } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
 import { setLanguage } from '../messages';
-import { type EventForm, toEventAction, toEventForm } from './eventForm';
+import { type EventForm, moveFormTimes, toEventAction, toEventForm } from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };
 const event: EventState = {
@@ -75,6 +75,16 @@ describe('the form of an event', () => {
     expect(submitChange({ starts: '2026-11-29T14:00', name: 'Cup ' })).toEqual({
       ok: true,
       action: { kind: 'change', event: 'match', name: 'Cup', starts: '2026-11-29T14:00:00-08:00' },
+    });
+  });
+
+  it('moves the other times with the start, and sends one that the manager has put back', () => {
+    const timed = { ...event, starts: '2026-10-31T19:00:00-07:00', salesEnd: '2026-10-31T19:45:00-07:00' };
+    const saved = toEventForm(timed, SITE);
+    expect(moveFormTimes(saved, { starts: '2026-11-07T19:00' })).toEqual({ ends: '', salesEnd: '2026-11-07T19:45' });
+    expect(moveFormTimes(saved, { starts: '' })).toEqual({ ends: '', salesEnd: saved.salesEnd });
+    expect(toEventAction({ ...saved, starts: '2026-10-31T19:30' }, timed, [], SITE)).toMatchObject({
+      action: { salesEnd: timed.salesEnd },
     });
   });
 

@@ -2,7 +2,7 @@ import type { EventAction } from '../../shared/commands/event';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
-import type { EventTimes } from '../../shared/domain/eventTimes';
+import { type EventTimes, moveTimes } from '../../shared/domain/eventTimes';
 import { parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
@@ -91,6 +91,19 @@ export function createFormFromTemplate(template: EventForm): EventForm {
   return { ...template, name: '', ...EMPTY_TIME_FIELDS, allDay: false, categories };
 }
 
+/** Returns the end and the end of sales that follow from a new start, as local times. They keep their distance from the start. */
+export function moveFormTimes(
+  saved: EventForm,
+  { starts, allDay }: Pick<EventForm, 'starts' | 'allDay'>,
+): Pick<EventForm, 'ends' | 'salesEnd'> {
+  if (starts === '' || Number.isNaN(Date.parse(`${starts}:00Z`))) return { ends: saved.ends, salesEnd: saved.salesEnd };
+  // Local times are treated as UTC, so that they keep their time of day when the clocks change.
+  const toIso = (time: string) => (time === '' ? undefined : `${time}:00Z`);
+  const old = { starts: toIso(saved.starts), ends: toIso(saved.ends), salesEnd: toIso(saved.salesEnd), allDay: saved.allDay || undefined };
+  const { ends, salesEnd } = moveTimes(old, `${starts}:00Z`, allDay || undefined);
+  return { ends: ends?.slice(0, 16) ?? '', salesEnd: salesEnd?.slice(0, 16) ?? '' };
+}
+
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly error: FormError };
 
 /** Validates the form and converts it to an action. The action is null if nothing was changed. */
@@ -130,11 +143,11 @@ export function toEventAction(
     });
   }
   const allDay = form.allDay === true && form.starts !== '';
-  const changedTimes = TIME_FIELDS.filter(
-    (time) =>
-      form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone)) ||
-      (time === 'starts' && allDay !== (event?.allDay === true)),
-  );
+  const isChanged = (time: (typeof TIME_FIELDS)[number]) =>
+    form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone));
+  const isMoved = isChanged('starts') || allDay !== (event?.allDay === true);
+  // A new start would move the times that are not sent with it.
+  const changedTimes = TIME_FIELDS.filter((time) => isChanged(time) || (isMoved && form[time] !== ''));
   const times = {
     ...Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : fromDateTimeInput(form[time], timeZone)])),
     ...(allDay && changedTimes.includes('starts') ? { allDay } : {}),

@@ -21,7 +21,7 @@ export function useGateEvents({ events, site }: KioskView, gateEventId: string |
   const now = useNow(CLOCK_INTERVAL_MS);
   if (gateEventId !== null) return { events: events.filter(({ id }) => id === gateEventId), waiting: [] };
   const today = getDayRange(now, site.timeZone, 0);
-  const schedule = events.filter((event) => !event.cancelled && isOnDay(event, today, now));
+  const schedule = events.filter((event) => !event.cancelled && !event.postponed && isOnDay(event, today, now));
   const accepted = schedule.filter((event) => gateAcceptsEvent(today, event, schedule, now));
   return { events: sortByDate(accepted, now), waiting: schedule.filter((event) => !accepted.includes(event)) };
 }
@@ -52,7 +52,11 @@ export function EventLine({ event, timeZone }: { readonly event: EventState; rea
   return (
     <span className="event-line">
       <strong>{event.name}</strong>
-      {event.starts !== undefined && <span>{formatEventStart(event, timeZone)}</span>}
+      {event.postponed ? (
+        <span>{messages.events.phases.postponed}</span>
+      ) : (
+        event.starts !== undefined && <span>{formatEventStart(event, timeZone)}</span>
+      )}
     </span>
   );
 }

@@ -18,8 +18,10 @@ export interface CalendarEntry {
   readonly ends?: string;
   /** Set if the entry has a date but no start time yet. */
   readonly allDay?: true;
-  /** Set if the calendar says that the game is cancelled or postponed. */
+  /** Set if the calendar says that the game is cancelled. */
   readonly cancelled?: true;
+  /** Set if the calendar says that the game is postponed. The times are usually the old ones. */
+  readonly postponed?: true;
 }
 
 export interface Calendar {

@@ -21,6 +21,12 @@ it('takes "vs" for home only at the site’s place, or else in the usual town', 
   expect(listVenues('', 'Soccer vs A|Reno', 'Soccer vs B|Tahoe', 'Soccer at C', 'Tennis at C')).toBe('elsewhere elsewhere away away');
 });
 
+it('takes no game for a home game without evidence', () => {
+  expect(listVenues('Field', 'Us vs A', 'B vs Us', 'Us vs C')).toBe('elsewhere elsewhere elsewhere');
+  expect(listVenues('Field', 'Us / A', 'B / Us')).toBe('elsewhere elsewhere');
+  expect(listVenues('Field', 'Us vs A', 'Us at B')).toBe('home away');
+});
+
 it('understands feeds that name the visitor first', () => {
   expect(listVenues('', '(Soccer) A at Us', '(Tennis) B at Us', '(Soccer) Us at C', '(Soccer) Us vs. D|Boston')).toBe(
     'home home away elsewhere',

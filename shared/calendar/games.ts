@@ -1,6 +1,6 @@
 import type { CalendarEntry } from './entry';
 
-/** Where a game is played. `elsewhere` is neutral ground, or any other location that is not the usual home ground. */
+/** Where a game is played. `elsewhere` is any location that is not the usual home ground, or not known to be. */
 export type Venue = 'home' | 'away' | 'elsewhere';
 
 /** Where and against whom a game is played. */
@@ -55,6 +55,7 @@ function rewriteDashes(names: readonly string[]): readonly string[] {
  * - "A at B" is an away game, unless B is the site's own team or `sitePlace`.
  * - "A vs B" is also used for games on neutral ground, so it counts as a home game only if its location matches `sitePlace`. If no entry's
  *   location matches, the town that occurs most often is assumed to be home.
+ * - A game without a location counts as a home game only if the calendar marks other games as away.
  *
  * The site's own team may be named first or second, because some feeds, such as PrestoSports, list the visitor first even in "A vs B".
  */
@@ -72,7 +73,8 @@ export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: stri
   });
   const isAtSite = entries.map(({ place }, index) => !isAway[index] && mentionsSite(place));
   const towns = entries.map(({ place }) => toWords(place.split(/[,/]/)[0]!).join(' '));
-  const homeTown = findMostFrequent(towns.filter((_, index) => !isAway[index]));
+  const usualTown = findMostFrequent(towns.filter((_, index) => !isAway[index]));
+  const homeTown = usualTown === '' && !isAway.includes(true) ? null : usualTown;
   const isHome = [isAtSite, isHost].find((flags) => flags.includes(true)) ?? towns.map((town) => town === homeTown);
   return entries.map(({ name }, index) => {
     const pair = teams[index];

@@ -1,6 +1,6 @@
 import type { EventAction } from '../commands/event';
-import { MAX_EVENTS } from '../constants';
-import { toDateInput, toLocalIso } from '../domain/day';
+import { DAY_MS, MAX_EVENTS } from '../constants';
+import { toDateInput } from '../domain/day';
 import type { EventState } from '../domain/events';
 import { isOver } from '../domain/eventTimes';
 import type { EventSpec, VenueSettings } from '../domain/site';
@@ -18,7 +18,7 @@ export type Game = Matchup & { readonly entry: CalendarEntry } & (
         readonly status: 'new';
         /** The id that the event will get. */
         readonly id: string;
-        /** A manually entered event that might be this game, although its name or its day differs. */
+        /** A manually entered or postponed event that might be this game, although its name or its day differs. */
         readonly similar?: EventState;
       }
     /**
@@ -26,8 +26,11 @@ export type Game = Matchup & { readonly entry: CalendarEntry } & (
      * - `typed`: the times match, but the event is not linked to the entry yet, usually because it was entered by hand.
      * - `moved`: the calendar gives a different start time.
      * - `unchanged`: there is nothing to import.
+     * - `postponed_here`, `cancelled_here`: the calendar does not say what a manager has decided. An import does not undo that.
      */
-    | { readonly status: 'typed' | 'moved' | 'unchanged'; readonly event: EventState }
+    | { readonly status: 'typed' | 'moved' | 'unchanged' | 'postponed_here' | 'cancelled_here'; readonly event: EventState }
+    /** The calendar says that the game is postponed. An import postpones its event, if there is one. */
+    | { readonly status: 'postponed'; readonly event?: EventState | undefined }
     /** Cancelled and past entries are not imported. In particular, an import never cancels an event. */
     | { readonly status: 'cancelled' | 'past'; readonly event?: EventState | undefined }
   );
@@ -56,28 +59,42 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
   const matches = matchEvents(entries, matchups, events, site.timeZone, now);
   const matched = new Set(matches.values());
   const unmatched = events.filter((event) => !matched.has(event) && !event.cancelled && !isOver(event, now));
-  const manualEvents = unmatched.filter(({ uid }) => uid === undefined);
+  // Some feeds keep the entry of a postponed game, and add another for its new date.
+  const postponedEvents = [...matches].flatMap(([entry, event]) =>
+    entry.postponed && !event.cancelled && !isOver(event, now) ? event : [],
+  );
+  const lookalikes = [...unmatched.filter(({ uid, postponed }) => uid === undefined || postponed), ...postponedEvents];
   const ids = events.map(({ id }) => id);
   const games = entries.map((entry, index): Game => {
     const event = matches.get(entry);
     const game = { entry, ...matchups[index]! };
-    if (isOver(entry, now) && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
+    // A postponed entry matters even after its old date, unless the site has no such game or has moved on from that date.
+    const awaitsDate = entry.postponed && event !== undefined && !event.cancelled && isSameDay(entry, event, site.timeZone);
+    if (isPast(entry, now) && !awaitsDate && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
     if (entry.cancelled) return { ...game, status: 'cancelled', event };
+    if (event?.cancelled) return { ...game, status: 'cancelled_here', event };
+    if (entry.postponed && event?.postponed && event.uid !== entry.uid) return { ...game, status: 'typed', event };
+    if (entry.postponed) return { ...game, status: 'postponed', event };
     if (event === undefined) {
       // Assign ids in calendar order, regardless of the selection, so that two kiosks give the same id to the same game.
       const name = makeSlug(game.opponent, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
       const id = makeSlug(`${name} ${entry.starts.slice(5, 10)}`, ids, 'event');
       ids.push(id);
-      const similar = manualEvents.find((other) => getStartDifferenceMs(entry, other) === 0 || mentionsOpponent(other, game));
+      const similar = lookalikes.find((other) => getStartDifferenceMs(entry, other) === 0 || mentionsOpponent(other, game));
       return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
     }
-    if (event.cancelled) return { ...game, status: 'unchanged', event };
     // If the entry has only a date, compare only the day, so that a start time entered by a manager is not overwritten.
     const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && getStartDifferenceMs(entry, event) === 0;
-    return { ...game, status: !isSameTime ? 'moved' : event.uid === entry.uid ? 'unchanged' : 'typed', event };
+    if (!isSameTime) return { ...game, status: 'moved', event };
+    return { ...game, status: event.uid !== entry.uid ? 'typed' : event.postponed ? 'postponed_here' : 'unchanged', event };
   });
   const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === event.uid);
   return { games, missing: isKnownCalendar ? unmatched.filter(({ uid }) => uid !== undefined) : [] };
+}
+
+/** Reports whether the times of an entry have passed, even if it is postponed. */
+function isPast(entry: CalendarEntry, now: number): boolean {
+  return isOver({ ...entry, postponed: undefined }, now);
 }
 
 /** Matches calendar entries to existing events, first by UID and then by name and day. No event is matched to more than one entry. */
@@ -136,8 +153,14 @@ export function matchesFilter({ entry }: Game, { text, place }: GameFilter): boo
 }
 
 /** Reports whether importing a game would change anything. */
-export function canImport({ status }: Game): boolean {
-  return status === 'new' || status === 'typed' || status === 'moved';
+export function canImport(game: Game): boolean {
+  if (game.status === 'postponed') return game.event !== undefined && !game.event.postponed;
+  return game.status === 'new' || game.status === 'typed' || game.status === 'moved';
+}
+
+/** Reports whether the site has a later date for a game than the calendar. A manager has then probably entered the new date already. */
+export function isLaterHere(entry: CalendarEntry, { starts }: EventState): boolean {
+  return starts !== undefined && Date.parse(starts) - Date.parse(entry.starts) >= (entry.allDay ? DAY_MS : 1);
 }
 
 /**
@@ -146,12 +169,14 @@ export function canImport({ status }: Game): boolean {
  */
 export function isListedElsewhere(game: Game): boolean {
   if (game.status !== 'unchanged' && game.status !== 'moved' && game.status !== 'typed') return false;
-  return !game.event.cancelled && (game.venue === 'away' || (game.venue === 'elsewhere' && game.entry.place !== ''));
+  return game.venue === 'away' || (game.venue === 'elsewhere' && game.entry.place !== '');
 }
 
 /** Reports whether a game is selected for import by default. Games on neutral ground are selected only if the user filters by place. */
 export function isSelectedByDefault(game: Game, { place }: GameFilter): boolean {
   if (game.status === 'typed') return true;
+  if (game.status === 'postponed') return canImport(game) && !isLaterHere(game.entry, game.event!);
+  if (game.status === 'moved') return game.event.postponed === true && !isLaterHere(game.entry, game.event) && !isListedElsewhere(game);
   return game.status === 'new' && game.similar === undefined && (game.venue === 'home' || (game.venue === 'elsewhere' && place !== ''));
 }
 
@@ -162,22 +187,20 @@ export function checkEventLimit(games: readonly Game[], events: readonly EventSt
 }
 
 /**
- * Returns the action that imports a game. If the event already exists, only its times and its calendar UID are updated.
+ * Returns the action that imports a game. If the event already exists, it is only moved, postponed or linked to the calendar.
  * @throws Error if `canImport` is false for the game, or if the game is new and `template` is null
  */
-export function toImportAction(game: Game, template: EventTemplate | null, timeZone: string): EventAction {
-  const { place: _, cancelled: __, ...entry } = game.entry;
+export function toImportAction(game: Game, template: EventTemplate | null): EventAction {
+  const { place: _, cancelled: __, postponed: ___, ...entry } = game.entry;
   const { uid, starts, ends, allDay } = entry;
   if (game.status === 'new' && template !== null) return { kind: 'create', event: { ...template, ...entry, id: game.id } };
   if (game.status === 'typed') return { kind: 'change', event: game.event.id, uid };
+  if (game.status === 'postponed' && game.event !== undefined) return { kind: 'postpone', event: game.event.id, uid };
   if (game.status !== 'moved') throw new Error(`${entry.name} can't be imported`);
   const { event } = game;
-  // Shift `ends` and `salesEnd` by the same amount as `starts`. If the event changes to or from all-day, clear them instead.
-  const shift = (time: string | undefined) =>
-    time === undefined || event.starts === undefined || event.allDay !== allDay
-      ? null
-      : toLocalIso(Date.parse(time) + Date.parse(starts) - Date.parse(event.starts), timeZone);
-  const times = { starts, ...(allDay ? { allDay } : {}), ends: ends ?? shift(event.ends), salesEnd: shift(event.salesEnd) };
+  // The event's other times move with its start. An event that had no start has nothing to move them by, so they are cleared.
+  const cleared = event.starts === undefined ? { ends: null, salesEnd: null } : {};
+  const times = { ...cleared, starts, ...(allDay ? { allDay } : {}), ...(ends === undefined ? {} : { ends }) };
   return { kind: 'change', event: event.id, ...(event.uid === uid ? {} : { uid }), ...times };
 }
 

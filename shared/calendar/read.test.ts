@@ -93,7 +93,6 @@ describe('texts', () => {
   it.each([
     ['A vs B', 'STATUS:CANCELLED', true],
     ['CANCELLED: A vs B', '', true],
-    ['A vs B (Postponed)', '', true],
     ['A vs B', 'DESCRIPTION:A vs B\\, Canceled', true],
     ['A vs B', 'DESCRIPTION:Cancelled if it rains', undefined],
   ])('tells whether %j with %j is called off', (name, line, cancelled) => {
@@ -101,11 +100,22 @@ describe('texts', () => {
   });
 
   it.each([
+    ['A vs B (Postponed)', ''],
+    ['A vs B - verschoben', ''],
+    ['POSTPONED: A vs B', 'STATUS:CANCELLED'],
+    ['A vs B', 'STATUS:POSTPONED'],
+    ['A vs B', 'DESCRIPTION:A vs B\\, Postponed'],
+  ])('tells that %j with %j is postponed, and not cancelled', (summary, line) => {
+    const entries = read(buildGame('a', summary, START, line));
+    expect(entries.map(({ name, postponed, cancelled }) => [name, postponed, cancelled])).toEqual([['A vs B', true, undefined]]);
+  });
+
+  it.each([
     ['Cancelled Culture', 'Cancelled Culture', undefined],
     ['CANCELLED CULTURE', 'CANCELLED CULTURE', undefined],
     ['Christmas Is Cancelled', 'Christmas Is Cancelled', undefined],
     ['CANCELLED Spring Gala', 'Spring Gala', true],
-    ['Spring Gala - postponed', 'Spring Gala', true],
+    ['Spring Gala - cancelled', 'Spring Gala', true],
     ['Canceled A vs B', 'A vs B', true],
   ])('tells a remark from a title in %j', (summary, name, cancelled) => {
     expect(read(buildGame('a', summary, START)).map((entry) => [entry.name, entry.cancelled])).toEqual([[name, cancelled]]);

@@ -13,7 +13,8 @@ const RECURRENCE_HORIZON_MS = 366 * DAY_MS;
 const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
 /** Matches a trailing "Presented by" with no sponsor after it. Feeds from Sidearm Sports append it even to games without a sponsor. */
 const EMPTY_SPONSOR_SUFFIX = / - Presented by:?$/i;
-const CANCELLED_WORDS = '(?:cancell?ed|postponed|abgesagt)';
+const POSTPONED_WORDS = /postponed|verschoben/;
+const CANCELLED_WORDS = `(?:cancell?ed|abgesagt|${POSTPONED_WORDS.source})`;
 const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED_WORDS}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED_WORDS}[\\])*]*$`, 'i');
 /** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
 const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED_WORDS} *$`, 'im');
@@ -158,11 +159,7 @@ class EntryReader {
     if (/\b(vs\.?|at) bye( week)?$/i.test(name)) return;
     const uid = readText(event, 'uid');
     const description = readRawValue(event, 'description');
-    const isCancelled =
-      /^cancell?ed$/i.test(readText(event, 'status')) ||
-      removeCancelledRemark(readSummary(event)) !== readSummary(event) ||
-      CANCELLED_IN_DESCRIPTION.test(description);
-    const details = { name, place: truncate(readText(event, 'location')), ...(isCancelled ? { cancelled: true as const } : {}) };
+    const details = { name, place: truncate(readText(event, 'location')), ...readCancellation(event, description) };
     const durationMs = this.readDurationMs(event, start);
     const isTimeTba = /\bTB[AD]\b/.test(`${name} ${description}`);
     const [replaced] = this.readTimes(event, 'recurrence-id');
@@ -290,6 +287,20 @@ function removeCancelledRemark(summary: string): string {
   const name = summary.replace(CANCELLED_IN_NAME, '');
   const isSetApart = /[^\p{L}\s]/u.test(remark) || (remark === remark.toUpperCase() && name !== name.toUpperCase());
   return isSetApart || /^$|\s(vs?\.?|gegen)\s/i.test(name) ? name : summary;
+}
+
+/**
+ * Finds out whether a game is cancelled or postponed. The standard has no status for a postponed game, so feeds may give it the status
+ * CANCELLED. A remark in the name therefore counts first, then one in the description, and then the status.
+ */
+function readCancellation(event: ICAL.Component, description: string): Pick<CalendarEntry, 'cancelled' | 'postponed'> {
+  const summary = readSummary(event);
+  const remark =
+    (removeCancelledRemark(summary) === summary ? null : CANCELLED_IN_NAME.exec(summary)) ??
+    CANCELLED_IN_DESCRIPTION.exec(description) ??
+    /^(cancell?ed|postponed)$/i.exec(readText(event, 'status'));
+  if (remark === null) return {};
+  return POSTPONED_WORDS.test(remark[0].toLowerCase()) ? { postponed: true } : { cancelled: true };
 }
 
 function readName(event: ICAL.Component): string {

@@ -31,13 +31,17 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('open'), event: nameIdSchema }),
   /** Stops selling. Sold tickets stay valid. */
   z.strictObject({ kind: z.literal('close'), event: nameIdSchema }),
+  /** Pauses sales and entry until the event gets a start, or is opened. Sold tickets stay valid. `uid` links it to a calendar's entry. */
+  z.strictObject({ kind: z.literal('postpone'), event: nameIdSchema, uid: eventSchema.shape.uid }),
+  /** Makes the event's used tickets valid again, for example after a game was abandoned. */
+  z.strictObject({ kind: z.literal('revalidate'), event: nameIdSchema }),
   /** Cancels the event permanently. Sold tickets become invalid, and `refunds` lists them. */
   z.strictObject({ kind: z.literal('cancel'), event: nameIdSchema }),
   z.strictObject({
     kind: z.literal('change'),
     event: nameIdSchema,
     name: eventSchema.shape.name.optional(),
-    /** Set `starts`, `ends` or `salesEnd` to null to clear its current value. */
+    /** Set `starts`, `ends` or `salesEnd` to null to clear its current value. A new `starts` moves the other two, unless they are given. */
     starts: timeChangeSchema,
     ends: timeChangeSchema,
     salesEnd: timeChangeSchema,
@@ -81,7 +85,8 @@ export interface EventResult extends AppliedResult<'event'> {
 
 export const event = {
   op: 'event',
-  permission: 'events',
+  // Making tickets valid again undoes scans, so it needs the same permission as undoing another clerk's scan.
+  permission: ({ action }: EventRequest) => (action.kind === 'revalidate' ? 'clerks' : 'events'),
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
@@ -92,6 +97,8 @@ export const event = {
       description: 'a new event; TEXT takes the rest of the line',
     },
     { usage: 'event open|close <id>', description: 'sell it, or stop selling it' },
+    { usage: 'event postpone <id>', description: 'no sales and no entry until it gets a new start, or is opened' },
+    { usage: 'event revalidate <id>', description: 'make its used tickets valid again' },
     { usage: 'event cancel <id>', description: 'it does not take place: its tickets let nobody in; see refunds' },
     {
       usage:
@@ -108,8 +115,10 @@ export const event = {
     // The command-line client handles `import` before calling this parser, because the client reads the file itself.
     if (kind === 'import') throw new ParseError('in the window, import a calendar under Events');
     const hasDetails = kind === 'create' || kind === 'change';
-    if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
-      throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${formatUnexpectedWord(kind)}`);
+    if (!hasDetails && kind !== 'open' && kind !== 'close' && kind !== 'postpone' && kind !== 'revalidate' && kind !== 'cancel')
+      throw new ParseError(
+        `say what to do with which event: event create|open|close|postpone|revalidate|cancel|change <id>${formatUnexpectedWord(kind)}`,
+      );
     const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
     const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...(hasDetails ? DETAIL_OPTIONS : [])]);
     const id = parseEventId(requireOneArgument(positional, `say which event: event ${kind} <id>`));

@@ -31,10 +31,15 @@ export type AppliedRefusalReason =
   | 'already_used'
   /** The ticket's holder is not currently checked in. */
   | 'not_inside'
-  /** An undo came too late or from a different clerk, or a hold's deadline is in the past or after the end of sales. */
+  /**
+   * An undo came too late or from a different clerk, a scan was reported after its ticket was made valid again, or a hold's deadline is in
+   * the past or after the end of sales.
+   */
   | 'too_late'
   /** This gate is not currently accepting tickets for the ticket's event. The ticket stays valid. */
   | 'wrong_event'
+  /** The ticket's event waits for a new date. The ticket stays valid. */
+  | 'postponed'
   | 'bad_code'
   /** The scanned code is no longer valid, because the ticket has been replaced. */
   | 'replaced'

@@ -65,7 +65,7 @@ export const show = {
     const eventsText = events
       .map(
         (event) =>
-          `${event.id}: ${event.remaining} of ${event.capacity} left${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}${event.inside === undefined ? '' : `, ${event.inside} inside`}`,
+          `${event.id}: ${event.remaining} of ${event.capacity} left${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}${event.inside === undefined ? '' : `, ${event.inside} inside`}${event.postponed ? ', postponed' : ''}`,
       )
       .join('; ');
     const freshness = confirmed ? 'confirmed' : `last known, not confirmed, ${ageSeconds} seconds old`;

@@ -21,10 +21,12 @@ export interface EventTimes {
   readonly ends?: string | undefined;
   /** When ticket sales end. The default is the end of the event. */
   readonly salesEnd?: string | undefined;
+  /** Set while the event waits for a new date. Its times are then the old ones. */
+  readonly postponed?: true | undefined;
 }
 
 /** The phase of an event. `upcoming` means that tickets are not on sale and the doors have not opened yet. */
-export type EventPhase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
+export type EventPhase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'postponed' | 'cancelled';
 
 /** Converts an ISO 8601 time to ms since 1970. This alias exists for modules in which the linter forbids the `Date` global. */
 export const parseTime = Date.parse;
@@ -45,25 +47,45 @@ function getDoorsOpenTime({ starts, allDay }: EventTimes): number | null {
   return starts === undefined ? null : Date.parse(starts) - (allDay ? 0 : DOORS_OPEN_BEFORE_MS);
 }
 
-/** Reports whether an event is over at `now`, which is in ms since 1970. */
+/** Reports whether an event is over at `now`, which is in ms since 1970. A postponed event is still to come. */
 export function isOver(event: EventTimes, now: number): boolean {
   const end = getEndTime(event);
-  return end !== null && now >= end;
+  return !event.postponed && end !== null && now >= end;
+}
+
+/**
+ * Returns the end and the end of sales of an event that gets a new start. They keep their distance from the start, and take its UTC offset.
+ * If the event gains or loses its time of day, that distance means nothing, so they are null, which stands for their defaults.
+ */
+export function moveTimes(event: EventTimes, starts: string, allDay: true | undefined): Record<'ends' | 'salesEnd', string | null> {
+  const offset = starts.endsWith('Z') ? 'Z' : starts.slice(-6);
+  const offsetMs = -Date.parse(`1970-01-01T00:00:00${offset}`);
+  const move = (time: string | undefined) => {
+    if (time === undefined || event.starts === undefined) return time ?? null;
+    const local = new Date(Date.parse(time) + Date.parse(starts) - Date.parse(event.starts) + offsetMs).toISOString();
+    // No schema accepts a year that has more than four digits or a sign.
+    return event.allDay === allDay && /^\d/.test(local) ? local.replace(/(\.000)?Z$/, offset) : null;
+  };
+  return { ends: move(event.ends), salesEnd: move(event.salesEnd) };
 }
 
 /** Returns the phase of an event at `now`, which is in ms since 1970. */
 export function getEventPhase(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): EventPhase {
   const doorsOpenAt = (event.allDay ? null : getDoorsOpenTime(event)) ?? Number.POSITIVE_INFINITY;
   if (event.cancelled) return 'cancelled';
+  if (event.postponed) return 'postponed';
   if (isOver(event, now)) return 'over';
   if (now >= doorsOpenAt + DOORS_OPEN_BEFORE_MS) return 'started';
   if (now >= doorsOpenAt) return 'doors_open';
   return event.open ? 'on_sale' : 'upcoming';
 }
 
-/** Sorts events for display: upcoming events by date, then undated events, then past events, latest first. `now` is in ms since 1970. */
+/**
+ * Sorts events for display: upcoming events by date, then undated and postponed events, then past events, latest first. `now` is in ms
+ * since 1970.
+ */
 export function sortByDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
-  const rank = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
+  const rank = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined || event.postponed ? 1 : 0);
   const parseStart = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
   return [...events].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? parseStart(b) - parseStart(a) : parseStart(a) - parseStart(b)));
 }
@@ -74,7 +96,7 @@ export type GateScope = string | DayRange;
 /**
  * Reports whether a gate accepts tickets for an event. A gate that was not set to one event accepts those of the day, except while it is
  * another event's turn. `now` is in ms since 1970.
- * @param schedule all events that are not cancelled
+ * @param schedule all events that are neither cancelled nor postponed
  */
 export function gateAcceptsEvent(
   gate: GateScope,

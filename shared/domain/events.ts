@@ -34,6 +34,8 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   /** Set if sales have ended automatically. */
   readonly ended?: true;
   readonly cancelled?: true;
+  /** Set while the event waits for a new date. Nothing is sold and nobody is admitted, but its tickets stay valid. */
+  readonly postponed?: true;
   /** The event's holds, oldest first. Omitted if there are none. Held tickets do not count toward `remaining`. */
   readonly holds?: readonly Hold[];
   /** The holds that lapsed while a clock was wrong, and whose tickets were taken before it was corrected. Omitted if there are none. */

@@ -8,6 +8,7 @@ import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
+import { SaleMatcher } from '../saleRow';
 import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
 import { checkSigner, findSignerStanding } from '../signers';
 import type { CommandHandler, State } from './handler';
@@ -57,7 +58,9 @@ export const admit: CommandHandler<AdmitCommand> = {
       if (wasRefused || (admission !== undefined && admission.slot > command.issued))
         return refuse('admit', 'not_inside', 'not_inside', number, event);
     }
-    const ticket = checkScan(state, isReport && action === 'in' ? rewindToScan(lookup, command) : lookup, command);
+    if (isReport && lookup.ok && precedesRevalidation(lookup.pool, command))
+      return refuse('admit', 'too_late', 'revalidated', number, event);
+    const ticket = checkScan(state, isReport && action === 'in' ? rewindToScan(lookup, command) : lookup, command, isReport);
     if (!ticket.ok) {
       if (isReport && action === 'in') raiseAlarm(state, command, ticket);
       return ticket;
@@ -70,6 +73,35 @@ export const admit: CommandHandler<AdmitCommand> = {
     return toAdmitResult(ticket, command, slot);
   },
 };
+
+/**
+ * Makes an event's used tickets valid again. Afterwards nobody counts as inside. A ticket that was refunded after it was used keeps its
+ * admission, which is the reason why its number is not on sale.
+ */
+export function revalidateTickets(state: State, pool: Pool, slot: Slot): void {
+  const { sales, admissions, inventory, now } = state;
+  const { id } = pool.spec;
+  const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool) });
+  for (const sale of sales.search(matcher, sales.count, sales.count, sales.count).sales)
+    for (const [ticketIndex, owner] of sale.items.flatMap((item) => item.tickets.map(() => item.pool)).entries()) {
+      const key = { sale: sale.row, ticketIndex };
+      const last = owner === pool ? admissions.find(key) : null;
+      if (last !== null && !sale.returned[ticketIndex]) admissions.clear(key);
+      else if (last?.presence === 'in') admissions.leave(key, last, now);
+    }
+  const unreportedKeys = admissions.listKeys(deriveUnreportedKey(state, id, 1).sale, deriveUnreportedKey(state, id, MAX_CAPACITY).sale);
+  for (const key of unreportedKeys.filter(({ ticketIndex }) => ticketIndex === 0)) {
+    if (admissions.find(toProofKey(key)) === null) admissions.move(key, toProofKey(key));
+    else admissions.clear(key);
+  }
+  pool.insideCount = 0;
+  pool.revalidation = { slot, at: now };
+}
+
+/** Reports whether an offline gate made a scan before the event's tickets were made valid again. Such a scan must not use a ticket up. */
+function precedesRevalidation({ revalidation }: Pool, { issued, at }: AdmitCommand): boolean {
+  return revalidation !== undefined && issued < revalidation.slot && at < revalidation.at;
+}
 
 /**
  * Decides whether an offline gate accepts a scan, without changing the state. The caller must have verified the code's signature.
@@ -146,12 +178,20 @@ function manualField({ manual }: Scan): { manual?: true } {
   return manual ? { manual } : {};
 }
 
-/** Returns the ticket if the scan is allowed, and otherwise the refusal. */
-function checkScan<L extends AdmissionState>(state: State, ticket: FoundTicket<L> | Refused, scan: Scan): FoundTicket<L> | Refused {
+/**
+ * Returns the ticket if the scan is allowed, and otherwise the refusal.
+ * @param isReport true if an offline gate has already decided the scan
+ */
+function checkScan<L extends AdmissionState>(
+  state: State,
+  ticket: FoundTicket<L> | Refused,
+  scan: Scan,
+  isReport = false,
+): FoundTicket<L> | Refused {
   if (!ticket.ok) return ticket;
   const { action, event, number, clerk, at, manager } = scan;
   const { pool, reversalRefusal, lastAdmission } = ticket;
-  if (action === 'in') return checkMayEnter(state, ticket, scan) ?? ticket;
+  if (action === 'in') return checkMayEnter(state, ticket, scan, isReport) ?? ticket;
   if (action === 'out' && pool.spec.reentry !== true) return refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
   // Refuse to undo the admission of a refunded ticket. The refund kept the number off sale because the ticket had been used, and an undo
   // would contradict that. The holder can still be checked out.
@@ -238,18 +278,35 @@ export function deriveUnreportedKey({ inventory }: State, event: string, number:
   return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
+/**
+ * Returns the key to which the admission of an unreported ticket moves when the ticket is made valid again. There it bars nobody, but still
+ * proves that the number was sold.
+ */
+export function toProofKey(unreportedKey: TicketKey): TicketKey {
+  return { ...unreportedKey, ticketIndex: 1 };
+}
+
 /** Reports whether a gate has admitted this ticket number while the ticket's offline sale is still unreported. */
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
-  return state.admissions.find(deriveUnreportedKey(state, event, number)) !== null;
+  const key = deriveUnreportedKey(state, event, number);
+  return (state.admissions.find(key) ?? state.admissions.find(toProofKey(key))) !== null;
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
-function checkMayEnter(state: State, ticket: FoundTicket<AdmissionState>, { event, number, gate, at }: Scan): Refused | null {
+function checkMayEnter(
+  state: State,
+  ticket: FoundTicket<AdmissionState>,
+  { event, number, gate, at }: Scan,
+  isReport: boolean,
+): Refused | null {
   const { pool, reversalRefusal, lastAdmission } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
-  const { spec, isCancelled } = pool;
+  const { spec, isCancelled, isPostponed } = pool;
   if (isCancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
-  if (!gateAcceptsEvent(gate, spec, state.inventory.schedule, at))
+  // An offline gate went by the schedule that it knew. If that has changed since, the guest is inside all the same, with a valid ticket.
+  const isTimeSettled = isReport && typeof gate !== 'string';
+  if (isPostponed && !isReport) return refuse('admit', 'postponed', 'event_postponed', spec.name);
+  if (!isTimeSettled && !gateAcceptsEvent(gate, spec, state.inventory.schedule, at))
     return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
   if (lastAdmission?.presence === 'out' && spec.reentry === true) return null;
   const firstAdmission = (lastAdmission ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;

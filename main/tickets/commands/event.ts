@@ -1,17 +1,18 @@
 import type { EventCommand } from '../../../shared/commands/event';
 import type { CommandResult } from '../../../shared/commands/results';
 import { MAX_EVENTS } from '../../../shared/constants';
-import { parseTime } from '../../../shared/domain/eventTimes';
+import { moveTimes, parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
 import { Pool } from '../pool';
 import { refuse, refuseUnknownCategory, refuseUnknownEvent } from '../refusals';
+import { revalidateTickets } from './admit';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
 
 /** The maximum number of categories of an event, including retired ones. */
 const MAX_CATEGORIES = 200;
 
-/** Creates, changes, opens, closes or cancels an event. */
+/** Creates, changes, opens, closes, postpones or cancels an event, or makes its used tickets valid again. */
 export const event: CommandHandler<EventCommand> = {
   fingerprint: ({ action }) => [action],
 
@@ -39,6 +40,15 @@ export const event: CommandHandler<EventCommand> = {
       case 'open':
         if (pool.isCancelled) return refuse('event', 'not_allowed', 'event_cancelled', pool.spec.name);
         pool.reopen();
+        break;
+      case 'postpone':
+        if (pool.isCancelled) return refuse('event', 'not_allowed', 'event_cancelled', pool.spec.name);
+        if (action.uid !== undefined) pool.configure({ uid: action.uid });
+        pool.isPostponed = true;
+        break;
+      case 'revalidate':
+        if (pool.isCancelled) return refuse('event', 'not_allowed', 'event_cancelled', pool.spec.name);
+        revalidateTickets(state, pool, slot);
         break;
       case 'close':
         pool.close();
@@ -73,7 +83,8 @@ function applyChange(pool: Pool, action: EventChange): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices = [], quotas = [], idChecks } = action;
   const duplicate = findDuplicateId(categories ?? []);
   if (duplicate !== null) return refuse('event', 'not_allowed', 'category_twice', duplicate);
-  const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
+  const movedTimes = typeof starts === 'string' ? Object.entries(moveTimes(pool.spec, starts, action.allDay)) : [];
+  const times = [...movedTimes, ...Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined)];
   if (times.length > 0 && endsBeforeStart({ ...pool.spec, ...Object.fromEntries(times) }))
     return refuse('event', 'not_allowed', 'ends_first');
   const categoryIds = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
@@ -103,7 +114,7 @@ function applyChange(pool: Pool, action: EventChange): CommandResult | null {
 
 /** Finds another event with the same calendar UID. This prevents a game from being added twice if two kiosks import it at once. */
 function findEventWithSameUid(pools: readonly Pool[], action: EventCommand['action']): Pool | undefined {
-  const uid = action.kind === 'create' ? action.event.uid : action.kind === 'change' ? action.uid : undefined;
+  const uid = action.kind === 'create' ? action.event.uid : 'uid' in action ? action.uid : undefined;
   return uid === undefined ? undefined : pools.find(({ spec }) => spec.uid === uid && spec.id !== action.event);
 }
 

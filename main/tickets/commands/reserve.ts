@@ -12,7 +12,7 @@ import { deriveReserveId, listReserveNumbers } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { computeTotal, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
 import { toTransaction } from '../shifts';
-import { deriveUnreportedKey, wasAdmittedUnreported } from './admit';
+import { deriveUnreportedKey, toProofKey, wasAdmittedUnreported } from './admit';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
 
@@ -141,7 +141,11 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean,
   );
   const total = computeTotal(sale);
 
-  for (const [ticketIndex, key] of admissionKeys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
+  for (const [ticketIndex, key] of admissionKeys.entries()) {
+    if (key === null) continue;
+    state.admissions.move(key, { sale: sale.row, ticketIndex });
+    state.admissions.clear(toProofKey(key));
+  }
   shifts.addSale(shift, toTransaction(sale, state.venueSettings!.currency));
   notes.push(...describeChanges(state, sale));
   for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.alarms.push({ note, at: state.now });

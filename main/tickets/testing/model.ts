@@ -464,13 +464,18 @@ export class Model {
     // A gate may undo an admission or check the visitor out only if it made that admission itself, or knew of it before going offline.
     const isUnknown = last !== undefined && last.kiosk !== kiosk && last.slot > command.issued;
     if (action !== 'in' && isUnknown) return refuse('not_inside');
-    const result = this.admit(command, at, isUnknown && at < (last.leftAt ?? 0));
-    if (action === 'in' && !result.ok) this.conflicts.push(`${kiosk} ${ticket}`);
+    const revalidated = this.events.get(event)?.revalidated;
+    const isOutdated = revalidated !== undefined && command.issued < revalidated.slot && at < revalidated.at;
+    const result = this.admit(command, at, isUnknown && at < (last.leftAt ?? 0), isOutdated);
+    if (action === 'in' && !result.ok && result.reason !== 'too_late') this.conflicts.push(`${kiosk} ${ticket}`);
     return result;
   }
 
-  /** @param wasInside true if the ticket's holder was inside at the time of this scan, although they have left since */
-  private admit(command: CommandOf<'admit'>, at: number, wasInside = false): ExpectedResult {
+  /**
+   * @param wasInside true if the ticket's holder was inside at the time of this scan, although they have left since
+   * @param isOutdated true if the event's used tickets were made valid again after this scan
+   */
+  private admit(command: CommandOf<'admit'>, at: number, wasInside = false, isOutdated = false): ExpectedResult {
     const { action, sale: id, event, number, gate, kiosk, clerk, manager, manual } = command;
     const sale = this.sales.get(id);
     const ticket = sale && findTicket(sale, command);
@@ -478,12 +483,14 @@ export class Model {
     const isUnreported = sale === undefined && this.events.get(event)?.lent.has(number) === true;
     if (ticket === undefined && !isUnreported) return refuse('unknown_sale');
     if (ticket?.replaced !== undefined && ticket.replaced.secret !== command.secret) return refuse('replaced');
-    const { status, reentry } = this.event(command);
+    if (isOutdated) return refuse('too_late');
+    const { status, reentry, isPostponed } = this.event(command);
     const key = `${id} ${event} ${number}`;
     const last = this.admissions.get(key);
     if (action !== 'out' && ticket?.returned) return refuseReversedSale(sale);
     if (action === 'in') {
       if (status === 'cancelled') return refuse('cancelled');
+      if (isPostponed && command.offline === undefined) return refuse('postponed');
       if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
       if (last !== undefined && (last.inside || wasInside || !reentry)) {
         const first = { slot: last.slot, at: last.at, kiosk: last.kiosk, clerk: last.clerk, manual: true };
@@ -515,7 +522,20 @@ export class Model {
     const shortfall = event.capacity - capacity - event.available();
     if (shortfall > 0) return refuse(shortfall > this.countLent(event, without) ? 'not_allowed' : 'lent');
     const reason = event.manage(action, this.now);
+    if (reason === null && action.kind === 'revalidate') this.revalidate(action.event);
     return reason === null ? this.succeed({ event: action.event }) : refuse(reason);
+  }
+
+  /** Forgets an event's admissions, except that a refunded ticket stays used. */
+  private revalidate(event: string): void {
+    this.event({ event }).revalidated = { slot: this.position.slot, at: this.now };
+    for (const [key, admission] of this.admissions) {
+      if (admission.event !== event) continue;
+      const [id = '', , number] = key.split(' ');
+      const sale = this.sales.get(id);
+      if (sale === undefined || !findTicket(sale, { event, number: Number(number) })?.returned) this.admissions.delete(key);
+      else if (admission.inside) Object.assign(admission, { inside: false, leftAt: this.now });
+    }
   }
 
   /** Adds or changes a clerk. At least one active manager must remain. */

@@ -16,6 +16,10 @@ export class ModelEvent {
   capacity: number;
   /** What managers have decided. An open event is on sale until `salesEnd`. */
   status: 'open' | 'closed' | 'cancelled' = 'open';
+  /** A postponed event is not on sale, whatever its status. */
+  isPostponed = false;
+  /** The slot and the time at which its used tickets were last made valid again. */
+  revalidated = { slot: 0, at: 0 };
   /** When sales end, in ms since 1970. */
   salesEnd: number;
   reentry: boolean;
@@ -102,7 +106,7 @@ export class ModelEvent {
   }
 
   isOnSale(now: number): boolean {
-    return this.status === 'open' && now < this.salesEnd;
+    return this.status === 'open' && !this.isPostponed && now < this.salesEnd;
   }
 
   /** Moves from the time `before` to `now`, which may be earlier. Both are in ms since 1970. */
@@ -120,7 +124,10 @@ export class ModelEvent {
   /** Applies a manager's action. Returns the reason if it is refused, and otherwise null. */
   manage(action: Exclude<EventAction, { kind: 'create' }>, now: number): AppliedRefusalReason | null {
     if (action.kind === 'change') return this.change(action);
-    if (this.status === 'cancelled') return action.kind === 'open' ? 'not_allowed' : null;
+    if (this.status === 'cancelled') return action.kind === 'close' || action.kind === 'cancel' ? null : 'not_allowed';
+    if (action.kind === 'revalidate') return null;
+    if (action.kind !== 'close') this.isPostponed = action.kind === 'postpone';
+    if (action.kind === 'postpone') return null;
     this.status = ({ open: 'open', close: 'closed', cancel: 'cancelled' } as const)[action.kind];
     if (action.kind === 'cancel') for (const holds of [this.holds, this.lapsed]) holds.clear();
     if (action.kind === 'open' && now >= this.salesEnd) {

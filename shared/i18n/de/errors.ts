@@ -211,6 +211,9 @@ export const errors: Catalogue['errors'] = {
     `nur noch ${remaining} Tickets „${category}“ für ${name}, angefragt waren ${requested}; die Anzahl verringern`,
   closed: (name) => `${name} ist geschlossen; eine andere Veranstaltung wählen oder sie von der Leitung öffnen lassen`,
   sales_ended: (name) => `der Verkauf für ${name} ist beendet; eine andere Veranstaltung wählen oder die Leitung bitten, sie zu öffnen`,
+  event_postponed: (name) => `${name} ist verschoben; verkaufte Tickets gelten für den neuen Termin`,
+  revalidated: (number, event) =>
+    `Ticket ${number} für ${event} wurde nach diesem Scan wieder gültig gemacht; beim nächsten Einlass erneut scannen`,
   event_cancelled: (name) => `${name} ist abgesagt: kein Verkauf und kein Einlass; nachsehen, was noch zu erstatten ist`,
   not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren',
   expired: (refusalPhrase) => `die Anfrage ist abgelaufen; ${REFUSAL_PHRASES[refusalPhrase]}, bitte neu beginnen`,

@@ -145,6 +145,7 @@ export const gate: Catalogue['gate'] = {
   refusals: {
     already_used: 'Bereits entwertet',
     not_inside: 'Nicht eingelassen',
+    postponed: 'Verschoben',
     wrong_event: 'Falsche Veranstaltung',
     already_void: 'Ticket erstattet',
     replaced: 'Ticket ersetzt',

@@ -233,6 +233,9 @@ export const errors = {
     `only ${remaining} ${category} tickets left for ${name}, but ${requested} requested; choose fewer`,
   closed: (name: string) => `${name} is closed; choose another event, or ask a manager to open it`,
   sales_ended: (name: string) => `sales for ${name} have ended; choose another event, or ask a manager to open it`,
+  event_postponed: (name: string) => `${name} is postponed; sold tickets stay valid for the new date`,
+  revalidated: (number: number, event: string) =>
+    `ticket ${number} of ${event} was made valid again after this scan; scan it again when the guest returns`,
   event_cancelled: (name: string) => `${name} is cancelled: no tickets are sold, and nobody is admitted; see what is left to refund`,
   not_yet: () => 'this needs the newest program at every kiosk: update the others first',
   expired: (refusalPhrase: RefusalPhrase) => `this request is too old; ${REFUSAL_PHRASES[refusalPhrase]}, please start again`,

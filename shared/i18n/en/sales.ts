@@ -145,6 +145,7 @@ export const gate = {
   refusals: {
     already_used: 'Already used',
     not_inside: 'Not checked in',
+    postponed: 'Postponed',
     wrong_event: 'Wrong event',
     already_void: 'Refunded ticket',
     replaced: 'Replaced ticket',
