@@ -5,6 +5,7 @@ import type { PageRequest } from '../shared/api/requests';
 import { type Cluster, expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, sell } from './helpers/clerk';
+import { auditScreen } from './helpers/looks';
 import { readPrintedTickets } from './helpers/paper';
 
 /** Tests printing on an unreliable printer: the clerk's answers to failed jobs, the order of the listed jobs, and double taps. */
@@ -123,6 +124,30 @@ test('the Printing screen lists questions first, then printers, jobs in progress
   // Only the three pages with an unknown outcome remain.
   await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(3);
   expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
+});
+
+test('the print dialog asks for nothing, and remembers another printer and paper', async ({ soloSite, cups }) => {
+  const page = await openWithPrinter(soloSite);
+  const dialog = printDialog(page);
+  const printAndClose = async () => {
+    await printButton(page).click();
+    await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
+    await press(page, 'Done');
+  };
+  await sell(page, 1);
+  await expect(dialog).toContainText('The front printer · 80 mm roll');
+  await expect(dialog.getByRole('combobox')).toHaveCount(0);
+  await press(page, 'Choose another');
+  await dialog.getByLabel('Printer').selectOption('PDF to a folder');
+  await dialog.getByLabel('Paper').selectOption('roll58');
+  await auditScreen(page, 'choosing');
+  await printAndClose();
+  await sell(page, 2);
+  await expect(dialog).toContainText('PDF to a folder · 58 mm roll');
+  await expect(printButton(page)).toBeFocused();
+  await auditScreen(page, 'remembered');
+  await printAndClose();
+  expect(await readPrinted(cups)).toEqual([]);
 });
 
 test('a double tap sells once, prints once, and makes one copy', async ({ soloSite, cups }) => {

@@ -268,6 +268,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   const codes = await scanCodes(path.join(folder, ticketFile));
   expect(await Promise.all([...codes].map((code) => verifyCode(code, soloSite.siteFile)))).toEqual(expect.arrayContaining(expected));
   // A sheet has the same codes, and says that these are copies.
+  await dialog.getByRole('button', { name: 'Choose another' }).click();
   await dialog.getByLabel('Paper').selectOption('sheet');
   await dialog.getByRole('button', { name: 'Print copies' }).click();
   await expect.poll(async () => (await readdir(folder)).filter((name) => name.endsWith('.pdf')).length).toBe(2);

@@ -16,6 +16,7 @@ import type { SaleView } from '../../shared/api/service';
 import { isReplacementPrint } from '../../shared/domain/sales';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
+import { currentSettings } from '../api/useSettings';
 import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
 import { usePaperOptions } from '../features/paperOptions';
 import {
@@ -47,7 +48,7 @@ interface PrintDialogProps {
   readonly onClose: () => void;
 }
 
-/** Previews a sale's tickets, lets the clerk choose tickets and a printer, and shows the progress. */
+/** Previews a sale's tickets, lets the clerk choose tickets and change the printer, and shows the progress. */
 export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   /** The clerk's changes to the default selection, by ticket key. True selects a ticket, and false deselects it. */
   const [overrides, setOverrides] = useState<ReadonlyMap<string, boolean>>(new Map());
@@ -56,6 +57,9 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const { printer, paper } = choice !== null && queue.printers.some(({ name }) => name === choice.printer) ? choice : queue.choice;
   const paperOptions = usePaperOptions();
   const printerView = queue.printers.find(({ name }) => name === printer);
+  /** Whether the clerk has asked to change the printer or the paper. */
+  const [isChoosing, setChoosing] = useState(false);
+  const hasUsablePrinter = printerView !== undefined && isPrinterUsable(printerView.state);
   const [jobIds, setJobIds] = useState<readonly string[]>([]);
   /** The preview images as they were when Print was tapped. Refetched previews would already show the next copy number. */
   const [frozenSvgs, setFrozenSvgs] = useState<ReadonlyMap<string, string>>(new Map());
@@ -79,10 +83,10 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const tickets = previews.data ?? null;
   const error = printError ?? (previews.error && toDisplayError(previews.error));
   // Keep the focus on the main button, so that Enter first prints and then closes the dialog.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: move the focus whenever the main button changes
+  // biome-ignore lint/correctness/useExhaustiveDependencies: move the focus whenever the main button changes, or the focused one goes
   useLayoutEffect(() => {
     mainButton.current?.focus();
-  }, [tickets === null, stage]);
+  }, [tickets === null, stage, isChoosing]);
 
   const saleJobs = queue.jobs.filter((job) => job.sale === sale);
   // Ignore finished jobs that this dialog did not start, because their tickets may have been replaced since they were printed.
@@ -97,6 +101,8 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       // Keep tracking the earlier jobs that have not finished.
       setJobIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...newJobIds]);
       setOverrides(new Map());
+      // A kiosk that prints at once keeps its printer. Otherwise one copy as a PDF would divert all later sales, and nobody would see it.
+      if (choice !== null && !currentSettings().printsAtOnce) await call('printChoice', { printer, paper });
     } catch (failure) {
       showError(failure);
     } finally {
@@ -151,19 +157,28 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         </p>
       </JobStatusLine>
       <div className="print-actions">
-        <SelectField
-          label={messages.print.printer}
-          value={printer ?? PDF_FOLDER_OPTION}
-          options={queue.printers.map(toPrinterOption)}
-          onChange={(name) => setChoice({ printer: name === PDF_FOLDER_OPTION ? null : name, paper })}
-        />
-        {printerView?.receipt === undefined && (
-          <SelectField
-            label={messages.print.paper}
-            value={paper}
-            options={paperOptions}
-            onChange={(next) => setChoice({ printer, paper: next })}
-          />
+        {hasUsablePrinter && !isChoosing && choice === null ? (
+          <div className="field print-target">
+            <span>{`${formatPrinterName(printerView)} · ${paperOptions.find(({ value }) => value === paper)?.label ?? ''}`}</span>
+            <Button onClick={() => setChoosing(true)}>{messages.print.change}</Button>
+          </div>
+        ) : (
+          <>
+            <SelectField
+              label={messages.print.printer}
+              value={printer ?? PDF_FOLDER_OPTION}
+              options={queue.printers.map(toPrinterOption)}
+              onChange={(name) => setChoice({ printer: name === PDF_FOLDER_OPTION ? null : name, paper })}
+            />
+            {printerView?.receipt === undefined && (
+              <SelectField
+                label={messages.print.paper}
+                value={paper}
+                options={paperOptions}
+                onChange={(next) => setChoice({ printer, paper: next })}
+              />
+            )}
+          </>
         )}
         {!needsConfirmation && (
           <Button icon={Receipt} disabled={tickets === null || isPrintingReceipt} onClick={() => void submitJobs({ receipt: true })}>

@@ -10,6 +10,7 @@ vi.mock('../features/PrintJobRow', () => ({
   PrintJobRow: () => <li data-job="" />,
   groupJobs: (jobs: unknown[]) => jobs.map((job) => [job]),
 }));
+vi.mock('../features/UnprintedRow', () => ({ UnprintedRow: () => <li data-sale="" /> }));
 vi.mock('./Printers', () => ({ Printers: () => null }));
 
 it('draws 50 rows of each list, and counts the other jobs of the whole queue', () => {
@@ -22,4 +23,13 @@ it('draws 50 rows of each list, and counts the other jobs of the whole queue', (
   );
   expect(html.match(/data-job/g)).toHaveLength(100);
   for (const hiddenCount of [650, 10]) expect(html).toContain(`>${messages.log.more(hiddenCount)}<`);
+});
+
+it('lists all jobs of this kiosk before the sales of other kiosks', () => {
+  const jobs = ['done', 'queued', 'failed'].map((state, id) => ({ id, state }));
+  const queue = { jobs, printers: [], choice: {} } as unknown as PrintQueueView;
+  const html = renderToStaticMarkup(
+    <PrintingScreen view={{} as never} queue={queue} unprinted={[]} remoteSales={[{ sale: '2.1' } as never]} onPrint={() => {}} />,
+  );
+  expect(html.match(/data-(job|sale)/g)).toEqual(['data-job', 'data-job', 'data-job', 'data-sale']);
 });

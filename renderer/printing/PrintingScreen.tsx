@@ -16,7 +16,7 @@ interface PrintingScreenProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** Shows this kiosk's printers and print jobs, and lists the sales with unprinted tickets, including sales from other kiosks. */
+/** Shows this kiosk's printers, print jobs and unprinted sales, and after them the unprinted sales of other kiosks. */
 export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(isAwaitingDecision);
   /** The unprinted sales, except those already listed in `blockedJobs`. */
@@ -55,22 +55,22 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
             ))}
           </Section>
         )}
+        {finishedJobs.length > 0 && <Section title={messages.print.finished}>{renderRows(finishedJobs, finishedJobs.length)}</Section>}
         {remoteSales.length > 0 && (
-          <Section title={messages.print.elsewhere}>
+          <Section title={messages.print.elsewhere} className="print-elsewhere">
             {remoteSales.map(({ sale, isKioskUnreachable }) => (
               <UnprintedRow key={sale} id={sale} view={view} isKioskUnreachable={isKioskUnreachable} onPrint={onPrint} />
             ))}
           </Section>
         )}
-        {finishedJobs.length > 0 && <Section title={messages.print.finished}>{renderRows(finishedJobs, finishedJobs.length)}</Section>}
       </div>
     </div>
   );
 }
 
-function Section({ title, children }: { title: string; children: ReactNode }) {
+function Section({ title, className = '', children }: { title: string; className?: string; children: ReactNode }) {
   return (
-    <section className="stack">
+    <section className={`stack ${className}`}>
       <h3>{title}</h3>
       <ul className="print-list card">{children}</ul>
     </section>

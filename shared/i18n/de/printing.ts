@@ -12,6 +12,7 @@ export const print: Catalogue['print'] = {
   previews: 'Ticketvorschau',
   printer: 'Drucker',
   paper: 'Papier',
+  change: 'Ändern',
   papers: { roll80: '80-mm-Rolle', roll58: '58-mm-Rolle', a4: 'A4', letter: 'US-Letter' },
   folder: 'Als PDF speichern',
   printNumber: (n) => `${n} drucken`,

@@ -10,6 +10,7 @@ export const print = {
   previews: 'Ticket preview',
   printer: 'Printer',
   paper: 'Paper',
+  change: 'Choose another',
   papers: { roll80: '80 mm roll', roll58: '58 mm roll', a4: 'A4', letter: 'US Letter' },
   folder: 'PDF to a folder',
   printNumber: (n: number) => `Print ${n}`,
