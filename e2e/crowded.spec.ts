@@ -74,7 +74,8 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await checkLayout('last event');
   await page.locator('.event').first().click();
   for (const [index] of CATEGORIES.entries()) {
-    if (index > 0) await page.keyboard.press('ArrowRight');
+    if (index === 0) await page.locator('.categories .choice').first().click();
+    else await page.keyboard.press('ArrowRight');
     await page.keyboard.press('3');
     await expect(page.locator('.categories [aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
     await expect(page.locator('.cart-line[data-chosen="true"]')).toBeInViewport({ ratio: 0.9 });

@@ -312,7 +312,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     const others = KIOSKS.filter((kiosk) => kiosk !== leader);
     cluster.signal(leader, 'SIGSTOP');
     for (const kiosk of others) {
-      await expect(page(kiosk).getByTestId('majority-bar')).not.toContainText(`kiosk ${leader} leads`);
+      await expect(page(kiosk).getByTestId('majority-bar')).not.toHaveAttribute('data-leader', String(leader));
       await cluster.waitUntilSelling(kiosk);
       const order = { lines: [line(MATCH, 'Adult', 1), line(CUP, 'Child', 1)], pay: 'cash', given: 2_500 } as const;
       day.recordSale(kiosk, order, await sellAndPrint(page(kiosk), order));

@@ -123,7 +123,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await finishFlow(page, 'Kiosk 2 (North) is a member');
       await expect(page.getByText('With two kiosks, both are needed')).toBeVisible();
       await site.kill(2);
-      await expect(page.getByTestId('why')).toContainText('needs a majority');
+      await expect(page.getByTestId('why')).toContainText('switch the other kiosks on');
       await openFlowFromNotice(page, /Recover$/, PIN);
       await expect(button(dialog, 'Continue')).toBeDisabled();
       await confirmRecovery(page, [2], { Match: 7 });

@@ -212,7 +212,7 @@ test('a kiosk that lost its data says so, does not vote, and is readmitted from 
   await cluster.close(3);
   await cluster.deleteData(3);
   const { page } = await cluster.open(3);
-  await expect(page.getByTestId('lost-3')).toContainText('it has no vote');
+  await expect(page.getByTestId('lost-3')).toContainText('A manager has to readmit it');
   await expect(cluster.page(1).getByText('Kiosk 3 lost its data')).toBeVisible();
   await goToScreen(cluster.page(1), 'Kiosks');
   await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-membership', 'lost');
@@ -361,7 +361,7 @@ test('a sale is cancelled in the list after a restart; at each step nothing is h
   resume(cluster);
   await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'refused');
   await page.keyboard.press('Escape');
-  await expect(statusStrip(page)).toContainText('1 delayed action has finished');
+  await expect(statusStrip(page)).toContainText('1 late result');
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
   await cluster.waitUntilSelling(1);
   await sellAndDismiss(page, 2);

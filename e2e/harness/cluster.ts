@@ -145,8 +145,8 @@ export class Cluster extends Site {
 
   async readLeader(observer: number): Promise<number> {
     const bar = this.page(observer).getByTestId('majority-bar');
-    await expect(bar).toContainText(/kiosk \d+ leads/);
-    return Number(/kiosk (\d+) leads/.exec((await bar.textContent()) ?? '')![1]);
+    await expect(bar).toHaveAttribute('data-leader');
+    return Number(await bar.getAttribute('data-leader'));
   }
 
   /** Hands the leadership to a kiosk, and waits until the window of kiosk 1 shows that. */

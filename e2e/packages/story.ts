@@ -35,8 +35,8 @@ async function openCounter(page: Page): Promise<void> {
 
 /** Returns the leader that a kiosk shows, or null if it shows none. */
 async function readLeader(page: Page): Promise<number | null> {
-  const match = /kiosk (\d+) leads/.exec((await page.getByTestId('majority-bar').textContent())!);
-  return match === null ? null : Number(match[1]);
+  const leader = await page.getByTestId('majority-bar').getAttribute('data-leader');
+  return leader === null ? null : Number(leader);
 }
 
 async function expectAdmitted(page: Page, code: string): Promise<void> {

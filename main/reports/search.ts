@@ -3,6 +3,7 @@ import type { ScannedTicket, SearchPage, SearchQuery } from '../../shared/api/re
 import type { SaleView } from '../../shared/api/service';
 import type { CodeCheckResult } from '../../shared/domain/codes';
 import { saleIdSchema } from '../../shared/domain/ids';
+import { hasName } from '../../shared/domain/sales';
 import { SaleMatcher, type Tickets } from '../tickets';
 import { LastResultCache } from './lastResult';
 
@@ -22,7 +23,7 @@ export interface SearchDeps {
   readonly readCode: (text: string) => CodeCheckResult;
 }
 
-/** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
+/** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code, a request id, or the name on a hold or on comps. */
 export async function searchSales(
   query: SearchQuery,
   { tickets: currentTickets, readCode, listUnreportedSales }: SearchDeps,
@@ -38,15 +39,19 @@ export async function searchSales(
   const { text = '', event, before, until = 0, limit, ...filters } = query;
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
   if (event !== undefined && eventIndex === undefined) return toPage([], null);
-  if (text !== '' && !TICKET_NUMBER_PATTERN.test(text)) {
+  const isNumber = TICKET_NUMBER_PATTERN.test(text);
+  if (text !== '' && !isNumber) {
     const scanned = findScannedTicket(readCode(text), tickets);
-    const sale = saleIdSchema.safeParse(text).success
-      ? tickets.sale(text)
-      : (tickets.findSaleByRequest(text) ?? (scanned && tickets.sale(scanned.sale)));
+    const isSaleId = saleIdSchema.safeParse(text).success;
+    const sale = isSaleId ? tickets.sale(text) : (tickets.findSaleByRequest(text) ?? (scanned && tickets.sale(scanned.sale)));
     const page = toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
-    return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
+    if (sale !== null || !/\p{L}/u.test(text)) return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
   }
-  const matcher = new SaleMatcher({ ...filters, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
+  const matcher = new SaleMatcher({
+    ...filters,
+    event: eventIndex,
+    ...(text !== '' && (isNumber ? { ticket: Number(text) } : { name: text })),
+  });
   // An old row can only become a match through a refund or a payment correction. Their counters are part of the cache key, so either one
   // invalidates the cached gaps (ranges of rows without a match).
   const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
@@ -79,9 +84,10 @@ function findScannedTicket(code: CodeCheckResult, tickets: Tickets): ScannedTick
 }
 
 /** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so it can't be looked up in `Tickets`. */
-function matchesText({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
+function matchesText(view: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
+  const { sale, requestId, items } = view;
   if (TICKET_NUMBER_PATTERN.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
-  if (['', sale, requestId].includes(text)) return true;
+  if (['', sale, requestId].includes(text) || hasName(view, text)) return true;
   const code = readCode(text);
   return code.ok && code.sale === sale;
 }

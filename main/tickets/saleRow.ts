@@ -2,6 +2,7 @@ import type { SaleStatus } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
+import { hasName, type NamedSale } from '../../shared/domain/sales';
 import { invariant } from '../../shared/invariant';
 import type { Row } from './rows';
 
@@ -28,12 +29,14 @@ export function unpackReceiptClaims(byte: number): number {
  * Byte offsets of the fields in a sale's row. These fields come first, with their sizes in bytes: slot (8), index (2), kiosk (1), status
  * and receipt claims (1), time (8), remaining (4), kind of payment (1), cash given (4), shift (4) and secret (4). They are followed by the
  * request id, the clerk, one byte of print claims per ticket, and the line items. The row of an offline sale continues with its sale id,
- * and that of a sale with comps ends with their guest and approver.
+ * that of a sale with comps with their guest and approver, and that of a collected hold with the customer's name.
  */
 export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
 
 /** A flag in a row's index field. It marks a sale with complimentary tickets. */
 export const COMP_FLAG = 0x2000;
+/** A flag in a row's index field. It marks a sale that collected a hold. */
+export const HOLD_FLAG = 0x1000;
 
 /** Search criteria for sales. A sale matches if it meets all criteria that are given. */
 export interface SaleCriteria {
@@ -49,6 +52,8 @@ export interface SaleCriteria {
   readonly event?: number | undefined;
   /** A ticket number that the sale must include. If `event` is given, the ticket must be for that event. */
   readonly ticket?: number | undefined;
+  /** Words of the name on the sale's hold or comps. */
+  readonly name?: string | undefined;
 }
 
 const encoder = new TextEncoder();
@@ -69,9 +74,10 @@ export class SaleMatcher {
   }
 
   matches({ view, start }: Row): boolean {
-    const { status: wantedStatus, kiosk, shift, from, to, event, ticket } = this.criteria;
+    const { status: wantedStatus, kiosk, shift, from, to, event, ticket, name } = this.criteria;
     const status = unpackStatus(view.getUint8(start + ROW_OFFSETS.status));
     if (status === 'never' || (wantedStatus !== undefined && status !== wantedStatus)) return false;
+    if (name !== undefined && (view.getUint16(start + ROW_OFFSETS.index) & (COMP_FLAG | HOLD_FLAG)) === 0) return false;
     if (kiosk !== undefined && view.getUint8(start + ROW_OFFSETS.kiosk) !== kiosk) return false;
     if (this.payment !== -1 && view.getUint8(start + ROW_OFFSETS.payment) !== this.payment) return false;
     if (shift !== undefined && view.getUint32(start + ROW_OFFSETS.shift) !== shift) return false;
@@ -83,6 +89,11 @@ export class SaleMatcher {
     const clerkOffset = start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id);
     if (this.clerk !== null && !equalsText(view, clerkOffset, this.clerk)) return false;
     return (event === undefined && ticket === undefined) || hasTicket(view, findLineItemsOffset(view, clerkOffset), event, ticket);
+  }
+
+  /** Checks the name of a sale whose row `matches`. Few sales have a name, so these can be decoded first. */
+  matchesName(sale: NamedSale): boolean {
+    return this.criteria.name === undefined || hasName(sale, this.criteria.name);
   }
 }
 

@@ -6,7 +6,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
 import type { ReserveSale } from '../../shared/domain/reserves';
-import type { Admission, Comp, SoldItem } from '../../shared/domain/sales';
+import type { Admission, NamedSale, SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
@@ -17,6 +17,7 @@ import type { Reversal } from './reversals';
 import { RowReader, type Rows, RowWriter } from './rows';
 import {
   COMP_FLAG,
+  HOLD_FLAG,
   packStatus,
   RECEIPT_CLAIMS_MAX,
   ROW_OFFSETS,
@@ -38,7 +39,7 @@ const CONFIRMED = 128;
 const OFFLINE_FLAG = 0x8000;
 /** A flag in a row's index field. It marks a sale that is owned by the kiosk that made it; see `NewSale.own`. */
 const OWNED_FLAG = 0x4000;
-const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG;
+const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG | HOLD_FLAG;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
@@ -55,7 +56,7 @@ export interface SaleItem {
 }
 
 /** The fields of a sale that are fixed when it is made. */
-export interface NewSale {
+export interface NewSale extends NamedSale {
   readonly requestId: RequestId;
   readonly slot: Slot;
   /** The position of the sale's command in its batch, starting at 1. */
@@ -79,8 +80,6 @@ export interface NewSale {
   /** The number of tickets left after this sale. If the sale covers several events, this refers to the first item's event. */
   readonly remaining: number;
   readonly items: readonly SaleItem[];
-  /** Set if the sale has complimentary tickets. */
-  readonly comp?: Comp | undefined;
 }
 
 export interface Sale extends NewSale {
@@ -276,7 +275,9 @@ export class Sales {
     const end = Math.max(this.rows.first, row - rowsMax);
     while (row > end && sales.length < limit) {
       row -= 1;
-      if (matcher.matches(this.rows.read(row))) sales.push(this.read(row));
+      if (!matcher.matches(this.rows.read(row))) continue;
+      const sale = this.read(row);
+      if (matcher.matchesName(sale)) sales.push(sale);
     }
     return { sales, next: row > this.rows.first ? row : null };
   }
@@ -314,7 +315,11 @@ export class Sales {
     const ticketCount = countTickets(sale);
     const writer = new RowWriter();
     const index =
-      sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0) | (sale.comp ? COMP_FLAG : 0);
+      sale.index |
+      (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) |
+      (sale.own ? OWNED_FLAG : 0) |
+      (sale.comp ? COMP_FLAG : 0) |
+      (sale.heldFor ? HOLD_FLAG : 0);
     writer.u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
@@ -329,6 +334,7 @@ export class Sales {
     }
     if (sale.offlineId !== undefined) writer.ascii(sale.offlineId);
     if (sale.comp !== undefined) writer.text(sale.comp.guest).text(sale.comp.approver ?? '');
+    if (sale.heldFor) writer.text(sale.heldFor);
     this.index.add(sale.requestId, writer.addTo(this.rows));
   }
 
@@ -373,6 +379,7 @@ export class Sales {
       index,
       offlineId: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
       comp: indexWithFlags & COMP_FLAG ? { guest: reader.text(), approver: reader.text() || null } : undefined,
+      heldFor: indexWithFlags & HOLD_FLAG ? reader.text() : undefined,
       own: (indexWithFlags & OWNED_FLAG) !== 0,
       kiosk,
       clerk,
@@ -525,6 +532,7 @@ export function toSaleView(
     payment,
     shift,
     ...(sale.comp && { comp: sale.comp }),
+    ...(sale.heldFor && { heldFor: sale.heldFor }),
     receipts,
     reversals: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
       const part = selectTickets(sale, ticketIndexes);

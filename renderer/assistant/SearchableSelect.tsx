@@ -1,10 +1,10 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
+import { matchesSearch } from '../../shared/search';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { type ChoiceProps, TextField } from '../ui/fields';
-import { matchesSearch } from '../ui/search';
 
 /** A searchable picker for a long list. The native drop-down list is too small for a finger, and can't be searched. */
 export function SearchableSelect({ label, value, options, onChange }: ChoiceProps<string>) {

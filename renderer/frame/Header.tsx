@@ -16,7 +16,7 @@ import { SegmentedControl, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
 import { Initials } from '../ui/Initials';
 import { ClerkMenu, describeShift } from './ClerkMenu';
-import { describeConnection, nameConnection } from './connectionText';
+import { describeConnection, findLeader, nameConnection } from './connectionText';
 import { HeaderNotices } from './NoticeRows';
 import { hasNoClerks, type Notice } from './notices';
 import type { Page } from './screens';
@@ -122,7 +122,13 @@ function ConnectionStatus({ view, offlineText }: Pick<HeaderProps, 'view' | 'off
   const status = sellingStatus(view);
   const Icon = ICONS[status];
   return (
-    <div className={`majority flex-row majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
+    <div
+      className={`majority flex-row majority-${status}`}
+      role="status"
+      data-testid="majority-bar"
+      data-connection={view.connection}
+      data-leader={findLeader(view)}
+    >
       <Icon className="majority-icon" />
       <div>
         <strong className="flex-row strip">

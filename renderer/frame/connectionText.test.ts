@@ -3,6 +3,7 @@ import type { KioskView } from '../../shared/api/service';
 import { describeConnection, nameConnection } from './connectionText';
 
 const waiting = (kind: string) => ({ connection: 'waiting', notSellingCause: { kind } });
+const signIn = (permission: string) => ({ session: { state: 'signed_in', clerk: { permissions: [permission] } } });
 const OFFLINE = { reserve: { alone: true, unreported: [] } };
 
 it.each([
@@ -11,11 +12,21 @@ it.each([
   ['Electing a leader: 2 of 3 kiosks', { ...waiting('electing'), reachableMemberCount: 2 }],
   ['Waiting for answers: 3 of 3 kiosks · kiosk 2 leads', waiting('stalled')],
   ['Catching up: 3 of 3 kiosks · kiosk 2 leads', waiting('fetching')],
-  ['Waiting for majority: 2 of 4 kiosks · no leader', { ...waiting('no_majority'), reachableMemberCount: 2, memberCount: 4 }],
+  ['Waiting for others: 2 of 4 kiosks · no leader', { ...waiting('no_majority'), reachableMemberCount: 2, memberCount: 4 }],
   ['Cut off: 1 of 3 kiosks · no leader', { ...waiting('no_majority'), ...OFFLINE, reachableMemberCount: 1, leader: null }],
   ['Cut off: reconnecting', { ...waiting('electing'), ...OFFLINE }],
   ['Cut off: answers come too late', { ...waiting('stalled'), ...OFFLINE }],
+  ['Selling: 3 of 3 kiosks', signIn('sell')],
+  ['Waiting for others: 3 of 3 kiosks', { ...waiting('electing'), ...signIn('sell') }],
+  ['Cut off: 1 of 3 kiosks', { ...waiting('no_majority'), ...OFFLINE, reachableMemberCount: 1, ...signIn('sell') }],
 ])('the header says "%s"', (text, fields) => {
-  const view = { connection: 'selling', reachableMemberCount: 3, memberCount: 3, leader: 2, ...fields } as KioskView;
+  const view = {
+    connection: 'selling',
+    reachableMemberCount: 3,
+    memberCount: 3,
+    leader: 2,
+    ...signIn('kiosks'),
+    ...fields,
+  } as unknown as KioskView;
   expect(`${nameConnection(view)}: ${describeConnection(view)}`).toBe(text);
 });

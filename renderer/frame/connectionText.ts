@@ -1,3 +1,4 @@
+import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import { isOffline } from '../features/offline';
 import { messages } from '../messages';
@@ -7,11 +8,21 @@ function reachesMajority({ reachableMemberCount, memberCount }: KioskView): bool
   return 2 * reachableMemberCount > memberCount;
 }
 
+/** Whether to show leaders and votes. They matter to those who look after the kiosks, and mean nothing to other clerks. */
+export function showsProtocol({ session }: KioskView): boolean {
+  return hasAccess(session, ['kiosks']);
+}
+
 /** Names the kiosk's state, unless it sells offline. A kiosk that has its majority says what else it waits for. */
 export function nameConnection(view: KioskView): string {
   const status = sellingStatus(view);
   const cause = view.notSellingCause?.kind;
-  if (status === 'waiting' && reachesMajority(view) && (cause === 'electing' || cause === 'stalled' || cause === 'fetching'))
+  if (
+    status === 'waiting' &&
+    showsProtocol(view) &&
+    reachesMajority(view) &&
+    (cause === 'electing' || cause === 'stalled' || cause === 'fetching')
+  )
     return messages.majority.waitingFor[cause];
   return messages.majority[status === 'offline' ? 'cut_off' : status];
 }
@@ -28,7 +39,13 @@ export function describeConnection(view: KioskView): string {
   if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);
   if (isOffline(view) && reachesMajority(view)) return cause === 'stalled' ? texts.stalled : texts.reconnecting;
   const reached = texts.reached(view.reachableMemberCount, view.memberCount);
+  if (!showsProtocol(view)) return reached;
   if (!reachesMajority(view)) return `${reached} · ${texts.noLeader}`;
-  // In an election, the view's leader is only a candidate. A kiosk that sells through another one does not know who leads.
-  return cause === 'electing' || view.leader === null ? reached : `${reached} · ${texts.leader(view.leader)}`;
+  const leader = findLeader(view);
+  return leader === null ? reached : `${reached} · ${texts.leader(leader)}`;
+}
+
+/** Returns the leader, or null. In an election, the view names only a candidate. A kiosk that sells through another one knows none. */
+export function findLeader(view: KioskView): number | null {
+  return reachesMajority(view) && view.notSellingCause?.kind !== 'electing' ? view.leader : null;
 }

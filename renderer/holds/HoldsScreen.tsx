@@ -6,6 +6,7 @@ import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
+import { matchesSearch } from '../../shared/search';
 import { getSiteTime, useNow } from '../api/clock';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
@@ -18,7 +19,6 @@ import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
 import { NameField, SearchBox, SelectField, TextField } from '../ui/fields';
 import { formatEventStart, formatShortDateTime } from '../ui/format';
 import { EmptyState } from '../ui/layout';
-import { matchesSearch } from '../ui/search';
 
 interface HoldsScreenProps {
   readonly view: KioskView;

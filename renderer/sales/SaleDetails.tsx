@@ -45,6 +45,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         <div>
           <h3>{messages.result.sale(sale.sale)}</h3>
           <p className="note">{formatStamp(sale)}</p>
+          {sale.heldFor && <p>{messages.holds.for(sale.heldFor)}</p>}
         </div>
         {sale.status === 'live' && reversals.length > 0 ? (
           <span className="chip chip-low">{messages.sales.partlyRefunded}</span>

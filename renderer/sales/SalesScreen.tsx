@@ -59,7 +59,7 @@ const NO_FILTERS: Filters = {
   status: ALL,
 };
 
-/** Finds sales by number, event, time, clerk or a scanned ticket. */
+/** Finds sales by number, name, event, time, clerk or a scanned ticket. */
 export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const [filters, setFilters] = useState(NO_FILTERS);
   const [isExpanded, setExpanded] = useState(false);
@@ -124,7 +124,6 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             ref={field}
             aria-label={messages.sales.searchLabel}
             placeholder={messages.sales.searchHint}
-            inputMode="decimal"
             value={filters.text}
             onFocus={({ target }) => target.select()}
             onValue={(text) => update({ text })}
@@ -234,7 +233,9 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
       <button type="button" className={`row-button sale-row row-${status}`} aria-pressed={selected} onClick={onChoose}>
         <span className="sale-line strip semibold">
           <span className="sale-key">{formatShortDateTime(sale.at, view.site.timeZone, getSiteTime())}</span>
-          <span className="sale-what fill clamp">{formatSoldCategories(items)}</span>
+          <span className="sale-what fill clamp">
+            {[sale.heldFor ?? sale.comp?.guest, formatSoldCategories(items)].filter(Boolean).join(': ')}
+          </span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
         <span className="sale-line strip note">

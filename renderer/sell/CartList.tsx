@@ -8,7 +8,7 @@ import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
-import { type Cart, findCategory, withLine } from './cart';
+import { type Cart, findCategory } from './cart';
 import { EventName } from './EventName';
 import type { OrderEditor } from './useOrder';
 
@@ -17,10 +17,11 @@ interface CartListProps {
   readonly events: readonly EventState[];
   readonly school: string;
   readonly currency: string;
-  readonly onCartChange: (cart: Cart) => void;
+  readonly onRemove: (line: Cart[number]) => void;
+  readonly onClear: () => void;
 }
 
-export function CartList({ order, events, school, currency, onCartChange }: CartListProps) {
+export function CartList({ order, events, school, currency, onRemove, onClear }: CartListProps) {
   const { cart, hold } = order;
   const list = useRef<HTMLUListElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
@@ -29,7 +30,7 @@ export function CartList({ order, events, school, currency, onCartChange }: Cart
   }, [cart, order.event?.id, order.category?.id]);
   return (
     <section className="cart flex-column scroll" aria-label={messages.cart.title} data-testid="cart">
-      {hold !== null && <h2 className="label">{messages.holds.cart(hold.for)}</h2>}
+      {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
       <ul className="cart-lines stack" ref={list}>
         {cart.map((line) => {
           const { event, category, n, price: quotedPrice } = line;
@@ -38,9 +39,9 @@ export function CartList({ order, events, school, currency, onCartChange }: Cart
           const isSelected = order.event?.id === event && order.category?.id === category;
           return (
             <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
-              <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.select(event, category)}>
+              <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
                 <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
-                <span className="cart-event clamp note">
+                <span className="cart-event note">
                   <EventName name={eventName} school={school} />
                 </span>
                 <span className="cart-price bold numeric">
@@ -52,13 +53,13 @@ export function CartList({ order, events, school, currency, onCartChange }: Cart
                 icon={X}
                 kind="quiet"
                 label={messages.cart.remove(formatOrderLine(n, eventName, categoryName))}
-                onClick={ignoreDoubleTap(() => onCartChange(withLine(cart, line, 0)))}
+                onClick={ignoreDoubleTap(() => onRemove(line))}
               />
             </li>
           );
         })}
       </ul>
-      <Button className="cart-clear" onClick={ignoreDoubleTap(() => onCartChange([]))}>
+      <Button className="cart-clear" onClick={ignoreDoubleTap(onClear)}>
         {messages.cart.clear}
       </Button>
     </section>

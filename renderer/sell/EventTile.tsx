@@ -28,7 +28,7 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <DateBadge event={event} timeZone={view.site.timeZone} />
       <span className="event-body flex-column">
-        <span className="event-name clamp">
+        <span className="event-name">
           <EventName name={event.name} school={school} />
         </span>
         {(phase === 'doors_open' || phase === 'started') && <span className="event-phase note">{messages.events.phases[phase]}</span>}

@@ -30,7 +30,7 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
             <button
               key={n}
               type="button"
-              className="key"
+              className={`key key-${n}`}
               aria-pressed={n === quantity.value}
               onClick={() => setQuantity(() => createQuickQuantity(n))}
             >

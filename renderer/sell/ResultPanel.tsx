@@ -12,11 +12,12 @@ import { findLineNames, findName, formatCount, formatOrder, groupByEvent } from 
 import type { PrintProgress } from '../features/printStage';
 import { addHoldToStock } from '../features/stock';
 import { toast } from '../features/Toast';
+import { showsProtocol } from '../frame/connectionText';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, inputError, refusalError } from '../ui/errors';
-import { formatMoney } from '../ui/format';
+import { capitalize, formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
 import { EventName } from './EventName';
@@ -69,7 +70,7 @@ function ResultContent(props: ResultPanelProps) {
         return (
           <>
             <h2>{messages.result.notNow}</h2>
-            <p>{messages.result.notNowHint}</p>
+            <p>{describeRemedy(view)}</p>
           </>
         );
       return (
@@ -145,6 +146,12 @@ function ResultContent(props: ResultPanelProps) {
   }
 }
 
+/** Tells the clerk what to do while the kiosk can't sell. */
+function describeRemedy(view: KioskView): string {
+  if (isOffline(view)) return messages.reserve.usedUpText;
+  return view.notSellingCause === null ? messages.common.wait : `${capitalize(messages.notSelling(view.notSellingCause, view.kiosk.id))}.`;
+}
+
 function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSale }) {
   const { sale, view, school, printing: progress, queuedCount, onPrint, onUndo } = props;
   const { currency } = view.site;
@@ -180,8 +187,10 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
       </ScrollRegion>
       <p className="result-agreed flex-row" data-unreported={sold.unreported}>
         <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
-        {sold.unreported ? messages.reserve.savedHere : messages.result.savedOn}
-        {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} kiosksWithSlot={sale.kiosksWithSlot} />}
+        {sold.unreported ? messages.reserve.savedHere : messages.result.saved}
+        {!sold.unreported && showsProtocol(view) && (
+          <AgreementDots kiosks={view.kiosks} slot={sold.slot} kiosksWithSlot={sale.kiosksWithSlot} />
+        )}
       </p>
       <div className="result-actions">
         <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>

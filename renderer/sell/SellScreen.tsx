@@ -1,6 +1,5 @@
-import { useMemo, useRef, useState } from 'react';
+import { type CSSProperties, useMemo, useRef, useState } from 'react';
 import { findSchoolPrefix } from '../../shared/calendar/games';
-import type { EventState } from '../../shared/domain/events';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { getEventsWithLocalStock } from '../features/offline';
@@ -11,7 +10,7 @@ import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { formatMoney, formatNumber, formatWrappableMoney } from '../ui/format';
+import { formatNumber, formatWrappableMoney } from '../ui/format';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
 import { CheckoutPanel } from './CheckoutPanel';
@@ -26,9 +25,8 @@ import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender
 import type { OrderEditor } from './useOrder';
 import { canBeginSale } from './useSale';
 
-/** The longest word and the longest price, in characters, that fit on a narrow category button. */
-const WORD_LENGTH_MAX = 8;
-const PRICE_LENGTH_MAX = 7;
+/** The most prices that the screen keeps room for. Further ones are reached by scrolling. */
+const PRICES_IN_SIGHT = 8;
 
 interface SellScreenProps extends Pick<ResultPanelProps, 'view' | 'sale' | 'printing' | 'queuedCount' | 'onPrint'> {
   readonly order: OrderEditor;
@@ -95,12 +93,18 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
     order.setCart(refusedCart, refusedOrder?.hold);
     order.setTender(retryTender);
   };
-  const editCart = (next: Cart) => {
-    // When the cart is emptied, dismiss the previous sale's result. Otherwise that result would reappear, as if this cart had been sold.
-    if (next.length === 0) sale.dismiss();
-    order.setCart(next);
+  // When the cart is emptied, dismiss the previous sale's result. Otherwise that result would reappear, as if this cart had been sold.
+  const clearCart = () => {
+    sale.dismiss();
+    order.setCart([]);
   };
-  const showsCart = cart.length > 0 && canBeginSale(sale.state) && !sale.hasUnseenRefusal;
+  const removeLine = (line: Cart[number]) => {
+    if (cart.length === 1 && hold === null) clearCart();
+    else order.removeLine(line);
+  };
+  const showsCart = (cart.length > 0 || hold !== null || order.hasHoldEnded) && canBeginSale(sale.state) && !sale.hasUnseenRefusal;
+  // All events get the same room for their prices, so that the number keys stay in place.
+  const priceCount = Math.min(PRICES_IN_SIGHT, Math.max(1, ...order.events.map(({ categories }) => categories.length)));
 
   const screen = useRef<HTMLDivElement>(null);
   // Scroll the selection into view, because the arrow keys or a change of the window's size can leave it off screen.
@@ -132,21 +136,21 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
             view={view}
             school={school}
             selected={other.id === event?.id}
-            onSelect={() => order.select(other.id)}
+            onSelect={() => order.selectEvent(other.id)}
           />
         ))}
       </section>
-      <div className="choose">
-        <fieldset className="categories" data-long={event !== null && needsWideButtons(event, currency)}>
+      <div className="choose flex-column" data-many={priceCount > 3} style={{ '--prices': priceCount } as CSSProperties}>
+        <fieldset className="categories">
           <legend className="label">{messages.sell.price}</legend>
           {event?.categories.map((other) => (
             <ToggleButton
               key={other.id}
               pressed={other.id === category?.id}
               disabled={other.left === 0}
-              onClick={() => order.select(event.id, other.id)}
+              onClick={() => order.enterPrice(other)}
             >
-              <span className="choice-name clamp">{other.name}</span>
+              <span className="choice-name">{other.name}</span>
               <span className="choice-price bold numeric">
                 {other.price === 0 ? messages.sell.free : formatWrappableMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
@@ -158,7 +162,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
       </div>
       <div className="counter flex-column">
         {showsCart ? (
-          <CartList order={order} events={events} school={school} currency={currency} onCartChange={editCart} />
+          <CartList order={order} events={events} school={school} currency={currency} onRemove={removeLine} onClear={clearCart} />
         ) : (
           <ResultPanel sale={sale} view={view} school={school} onUndo={undo} onRetry={retry} onChange={restoreCart} {...printProps} />
         )}
@@ -202,13 +206,6 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   );
 }
 
-function needsWideButtons({ categories }: EventState, currency: string): boolean {
-  return categories.some(
-    ({ name, price }) =>
-      formatMoney(price, currency).length > PRICE_LENGTH_MAX || name.split(' ').some((word) => word.length > WORD_LENGTH_MAX),
-  );
-}
-
 /** Installs the keyboard shortcuts: digits set the quantity, the arrow keys select, Escape empties the cart and Enter sells. */
 function useShortcuts(order: OrderEditor, onSell: () => void): void {
   const { event, category, quantity } = order;
@@ -236,11 +233,11 @@ function useShortcuts(order: OrderEditor, onSell: () => void): void {
       else if (keyEvent.key === 'Escape') order.setCart([]);
       else if (keyEvent.key === 'ArrowDown' || keyEvent.key === 'ArrowUp') {
         const next = findAdjacent(order.events, event, keyEvent.key === 'ArrowDown' ? 1 : -1);
-        if (next !== undefined) order.select(next.id);
+        if (next !== undefined) order.selectEvent(next.id);
         keyEvent.preventDefault();
       } else if (keyEvent.key === 'ArrowRight' || keyEvent.key === 'ArrowLeft') {
         const next = findAdjacent(event?.categories ?? [], category, keyEvent.key === 'ArrowRight' ? 1 : -1);
-        if (event !== null && next !== undefined) order.select(event.id, next.id);
+        if (next !== undefined) order.enterPrice(next);
         keyEvent.preventDefault();
       } else if (keyEvent.key === 'Enter' && !(keyEvent.target instanceof HTMLButtonElement)) onSell();
     };

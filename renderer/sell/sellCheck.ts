@@ -34,6 +34,8 @@ export type DisabledReason =
   | 'hold_offline'
   | 'quota_offline'
   | 'hold_ended'
+  /** The cart has no tickets for the event of its hold. */
+  | 'hold_unused'
   | 'sold_out'
   | 'closed'
   | 'not_for_sale'
@@ -41,6 +43,8 @@ export type DisabledReason =
   /** A price has changed, and the clerk has to confirm the new total. */
   | 'new_price'
   | 'no_quantity'
+  /** The cart has only tickets for other events than the selected one, which the clerk may have meant to switch to. */
+  | 'not_in_cart'
   | 'too_many'
   | 'too_many_lines'
   | 'not_permitted'
@@ -97,6 +101,8 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
+  if (hold !== null && !cartEvents.some(({ holds }) => holds?.some(({ id }) => id === hold.id))) return 'hold_unused';
+  if (event !== null && !cart.some((line) => line.event === event.id)) return 'not_in_cart';
   return isUnderpaid(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
 }
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { CheckoutState } from '../../shared/api/checkout';
+import type { CartLine, CheckoutState } from '../../shared/api/checkout';
 import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import { MINUTE_MS } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
@@ -9,6 +9,7 @@ import { getCached, queryClient } from '../api/queries';
 import { canBeSold, listEventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
 import { type Cart, getLineQuantity, withLine } from './cart';
+import { beginLine, enterNumber, enterPrice } from './entry';
 import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
@@ -21,7 +22,8 @@ export type OrderEditor = ReturnType<typeof useOrder>;
 export function useOrder(allEvents: readonly EventState[]) {
   const now = useNow(MINUTE_MS);
   const events = listEventsOnSale(allEvents, now);
-  const [cart, setCart] = useState<Cart>(() => getSavedCheckout().cart);
+  const [entry, setEntry] = useState(() => beginLine(getSavedCheckout().cart));
+  const { cart } = entry;
   const [holdId, setHoldId] = useState(() => getSavedCheckout().hold);
   const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);
   const [isTyping, setIsTyping] = useState(false);
@@ -35,23 +37,20 @@ export function useOrder(allEvents: readonly EventState[]) {
   if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id });
   const event = events.find(({ id }) => id === selection?.event) ?? defaultEvent ?? null;
   const category = event?.categories.find(({ id }) => id === selection?.category) ?? event?.categories[0] ?? null;
+  const selected = event && category && { event: event.id, category: category.id, price: category.price };
 
-  const holds = allEvents.flatMap((owner) => (owner.holds ?? []).map((hold) => ({ event: owner.id, hold })));
-  const activeHold = holds.find(({ hold }) => hold.id === holdId) ?? null;
-  /**
-   * Sets the cart and its hold. Clears the hold if the cart has no tickets for the held event, so that the next customer does not get the
-   * held tickets.
-   */
-  const updateCart = (next: Cart, hold: string | undefined) => {
-    const holdEvent = holds.find((entry) => entry.hold.id === hold)?.event;
-    setCart(next);
-    setHoldId(next.some((line) => line.event === holdEvent) ? (hold ?? null) : null);
-  };
+  const heldEvent = allEvents.find(({ holds }) => holds?.some(({ id }) => id === holdId));
   const select = (eventId: string, categoryId?: string) => {
     setSelection({ event: eventId, category: categoryId });
     setIsTyping(false);
   };
-  const quantity: Quantity = { value: event === null || category === null ? 0 : getLineQuantity(cart, event.id, category.id), isTyping };
+  /** Replaces the cart. If that removes the selected line, the last line is selected. */
+  const setLines = (next: Cart) => {
+    setEntry(beginLine(next, next.length === 0 ? 'nothing' : 'both'));
+    const line = next.find((other) => other.event === event?.id && other.category === category?.id) ?? next.at(-1);
+    if (line !== undefined) select(line.event, line.category);
+  };
+  const quantity: Quantity = { value: selected === null ? 0 : getLineQuantity(cart, selected.event, selected.category), isTyping };
   return {
     events,
     event,
@@ -60,33 +59,54 @@ export function useOrder(allEvents: readonly EventState[]) {
     cart,
     tender,
     setTender,
-    /** Selects the event and category that the quantity keys apply to. The category defaults to the event's first one. */
-    select,
+    /** Selects an event, with the price of its last line in the cart, or else with its first price. */
+    selectEvent: (id: string) => {
+      const line = cart.findLast((other) => other.event === id);
+      select(id, line?.category);
+      setEntry(beginLine(cart, line === undefined ? 'nothing' : 'both'));
+    },
+    /** Selects a line of the cart, so that the next number corrects it. */
+    selectLine: (line: CartLine) => {
+      select(line.event, line.category);
+      setEntry(beginLine(cart, 'both'));
+    },
+    /** Selects a price of the selected event, and puts it into the cart. */
+    enterPrice: ({ id, price }: EventState['categories'][number]) => {
+      if (selected === null) return;
+      select(selected.event, id);
+      if (canBeSold(event!) || heldEvent?.id === selected.event)
+        setEntry(enterPrice(entry, selected, { event: selected.event, category: id, price }));
+    },
     setQuantity: (change: (old: Quantity) => Quantity) => {
-      if (event === null || category === null) return;
+      if (selected === null) return;
       const next = change(quantity);
       setIsTyping(next.isTyping);
-      updateCart(withLine(cart, { event: event.id, category: category.id, price: category.price }, next.value), activeHold?.hold.id);
+      setEntry(enterNumber(entry, selected, next.value));
     },
-    /** The hold that the tickets in the cart come from, or null. */
-    hold: activeHold?.hold ?? null,
+    /** The hold that the customer collects, or null. It stays with the cart until that is sold or cleared. */
+    hold: heldEvent?.holds?.find(({ id }) => id === holdId) ?? null,
     /** True if the cart was filled from a hold that has since expired or been sold or released. */
-    hasHoldEnded: holdId !== null && activeHold === null,
-    /** Adds all tickets of a hold to the cart. If the cart was filled from another hold, it is emptied first. */
+    hasHoldEnded: holdId !== null && heldEvent === undefined,
+    /** Enters the number of a hold's tickets, for which the clerk can then tap any price. A cart from another hold is emptied first. */
     takeHold: ({ id, categories }: EventState, hold: Hold) => {
       const { id: category, price } = categories[0]!;
+      if (holdId === hold.id && cart.length > 0) return;
       select(id);
-      if (activeHold?.hold.id === hold.id) return;
       // A sale can draw on only one hold.
-      const baseCart = holdId === null ? cart : [];
-      setCart(withLine(baseCart, { event: id, category, price }, getLineQuantity(baseCart, id, category) + hold.n));
+      const rest = holdId === null ? cart : [];
+      const earlierCount = getLineQuantity(rest, id, category);
+      setEntry(
+        enterNumber(beginLine(rest, earlierCount === 0 ? 'nothing' : 'both'), { event: id, category, price }, earlierCount + hold.n),
+      );
       setHoldId(hold.id);
       setTender(EXACT_CASH);
     },
+    /** Removes a line. The hold stays, because the clerk may be about to enter its tickets at another price. */
+    removeLine: (line: CartLine) => setLines(withLine(cart, line, 0)),
     /** Replaces the cart, for example with the items of a refused order. An empty cart also resets the order for the next sale. */
     setCart: (next: Cart, hold?: string) => {
-      setIsTyping(false);
-      updateCart(next, hold ?? activeHold?.hold.id);
+      setLines(next);
+      setHoldId(next.length === 0 ? null : (hold ?? holdId));
       if (next.length > 0) return;
       // Reset the payment, the category and the event, so that they do not carry over to the next customer.
       setTender(EXACT_CASH);

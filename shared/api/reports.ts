@@ -7,7 +7,7 @@ import type { SaleView } from './service';
 
 const SEARCH_SALES_MAX = 200;
 export const searchQuerySchema = z.strictObject({
-  /** A sale id (12.1), a request id, a ticket number or a ticket code. */
+  /** A sale id (12.1), a request id, a ticket number, a ticket code, or words of the name on a hold or on comps. */
   text: z.string().trim().max(512).optional(),
   event: nameIdSchema.optional(),
   /** Selects sales whose log time is in [from, to), in ms since 1970. */

@@ -8,7 +8,7 @@ import type { FaultKind } from '../domain/faults';
 import type { IncidentView } from '../domain/incidents';
 import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
-import type { Comp, ReplacementView, SoldItem } from '../domain/sales';
+import type { NamedSale, ReplacementView, SoldItem } from '../domain/sales';
 import type { PaymentCorrection } from '../domain/shifts';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
@@ -143,7 +143,7 @@ export type SaleStatus = 'live' | 'cancelled' | 'void';
 export type TicketState = 'good' | 'used' | 'void';
 
 /** A sale that is recorded in the replicated log, or in this kiosk's local ledger of offline sales. */
-export interface SaleView {
+export interface SaleView extends NamedSale {
   readonly sale: string;
   readonly requestId: string;
   readonly slot: Slot;
@@ -158,8 +158,6 @@ export interface SaleView {
   readonly payment: PaymentDetails;
   /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
-  /** Set if the sale has complimentary tickets. */
-  readonly comp?: Comp;
   /** How many times the receipt has been claimed for printing. */
   readonly receipts: number;
   /** The refunds and cancellations of the sale's tickets, oldest first. */

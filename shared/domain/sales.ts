@@ -1,4 +1,5 @@
 import type { KioskId, Slot } from '../ballot';
+import { matchesSearch } from '../search';
 
 export interface SoldItem {
   readonly event: string;
@@ -13,6 +14,18 @@ export interface Comp {
   readonly guest: string;
   /** The manager who approved them with a PIN, or null if the seller needed no approval. */
   readonly approver: string | null;
+}
+
+export interface NamedSale {
+  /** Set if the sale has complimentary tickets. */
+  readonly comp?: Comp | undefined;
+  /** The customer's name, if the sale collected a hold. */
+  readonly heldFor?: string | undefined;
+}
+
+/** Whether the name on a sale's hold or comps has the words of `search`. */
+export function hasName({ comp, heldFor }: NamedSale, search: string): boolean {
+  return [comp?.guest, heldFor].some((name) => name !== undefined && matchesSearch(name, search));
 }
 
 /** When and where somebody was admitted with a ticket. */

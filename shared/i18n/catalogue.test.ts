@@ -308,3 +308,19 @@ describe('main', () => {
     expect(matches).toEqual([]);
   });
 });
+
+describe.each(LANGUAGES)('the texts for a clerk in %s', (language) => {
+  const SECTIONS =
+    /^(sell|cart|comps|payment|result|holds|reserve|sales|refunds|voiding|replacing|gate|print|shift|signIn|clerkMenu|approval|actions|openSales|state)\./;
+  const PROTOCOL_WORDS =
+    /\b(majority|quorum(?! kiosk)|leader|leads|members?|ballot|slot|votes?|commit\w*|log)\b|mehrheit|hauptkiosk|mitglied|stimmberechtigt/i;
+
+  it('use no word of the protocol', () => {
+    const catalogue = CATALOGUES[language];
+    const texts = [...flattenTexts(catalogue)]
+      .filter(([key]) => SECTIONS.test(key) && !STRUCTURED_KEYS.has(key))
+      .map(([, text]) => render(text));
+    const causes = (['no_majority', 'electing'] as const).map((kind) => catalogue.notSelling({ kind, reached: 1, members: 3 }, 1));
+    expect([...texts, ...causes].filter((text) => PROTOCOL_WORDS.test(text))).toEqual([]);
+  });
+});

@@ -104,9 +104,9 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'fetching':
       return `dieser Kiosk liegt weit zurück und lädt die Verkäufe (${cause.have} von ${cause.of})`;
     case 'no_majority':
-      return `dieser Kiosk erreicht ${cause.reached} von ${cause.members} Mitgliedern, zum Verkaufen ist eine Mehrheit nötig; die anderen starten oder das Netzwerk prüfen`;
+      return `das Netzwerkkabel prüfen und die anderen Kioske einschalten (${cause.reached} von ${cause.members} verbunden)`;
     case 'electing':
-      return `dieser Kiosk erreicht ${cause.reached} von ${cause.members} Mitgliedern; sie wählen gerade einen Hauptkiosk`;
+      return 'die Kioske verbinden sich neu; gleich noch einmal versuchen';
     case 'stalled': {
       const causes = cause.faults.map(({ kiosk, kind }) => `Kiosk ${kiosk} ${FAULTS[kind].what}`).join(', und ');
       return causes === ''

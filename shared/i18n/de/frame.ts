@@ -57,10 +57,10 @@ export const nav: Catalogue['nav'] = {
 };
 
 export const majority: Catalogue['majority'] = {
-  starting: 'Wartet auf Mehrheit',
+  starting: 'Wartet auf andere',
   connecting: 'verbindet sich mit den anderen Kiosken',
   selling: 'Verkauf läuft',
-  waiting: 'Wartet auf Mehrheit',
+  waiting: 'Wartet auf andere',
   waitingFor: { electing: 'Wählt Hauptkiosk', stalled: 'Wartet auf Antwort', fetching: 'Holt auf' },
   cut_off: 'Getrennt',
   reconnecting: 'verbindet sich wieder',
@@ -80,14 +80,14 @@ export const state: Catalogue['state'] = {
   cantStart: 'Dieser Kiosk kann nicht starten und versucht es weiter',
   problem: 'Dieser Kiosk wurde gestoppt',
   bootstrapping: 'Der Standort ist noch nicht eröffnet',
-  learner: 'Dieser Kiosk ist noch kein Mitglied',
+  learner: 'Dieser Kiosk gehört noch nicht zum Standort',
   removed: 'Dieser Kiosk wurde vom Standort entfernt',
   stolen: 'Dieser Kiosk ist als gestohlen gesperrt',
   dataLost: 'Dieser Kiosk hat seine Daten verloren',
-  dataLostText: 'Er kann verkaufen, ist aber erst nach erneuter Zulassung stimmberechtigt.',
+  dataLostText: 'Er kann verkaufen. Die Leitung muss ihn erneut zulassen.',
   lost: (id) => `Kiosk ${id} hat seine Daten verloren`,
   warning: 'Bitte den Betreiber informieren',
-  lostText: 'Er läuft wieder, aber ohne seine Daten, und ist erst nach erneuter Zulassung stimmberechtigt.',
+  lostText: 'Er läuft wieder, aber ohne seine Daten. Die Leitung muss ihn erneut zulassen.',
   lastKnown: (seconds) => `Die angezeigten Daten sind ${formatAge(seconds)} alt und nicht bestätigt.`,
   noScreens: 'Sie haben noch keine Berechtigungen. Bitte die Leitung fragen.',
   noBridge: 'Diese Seite funktioniert nur im Kioskfenster. Bitte Quorum Kiosk starten.',
@@ -115,7 +115,7 @@ export const actions: Catalogue['actions'] = {
 export const openSales: Catalogue['openSales'] = {
   title: 'Meldungen',
   checking: (n) => (n === 1 ? '1 Vorgang wird geprüft' : `${n} Vorgänge werden geprüft`),
-  finished: (n) => (n === 1 ? '1 Vorgang ist geklärt' : `${n} Vorgänge sind geklärt`),
+  finished: (n) => (n === 1 ? '1 Ergebnis ist da: bitte ansehen' : `${n} Ergebnisse sind da: bitte ansehen`),
   unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${formatUnprintedCount(n)} Verkäufe sind nicht gedruckt`),
   elsewhere: (n) =>
     n === 1

@@ -110,7 +110,7 @@ export const backups: Catalogue['backups'] = {
     'Dieser Ordner liegt auf der Festplatte dieses Kiosks, die Sicherungen gingen also mit dem Gerät verloren. Wählen Sie einen USB-Stick oder einen Ordner im Netz.',
   folderHint:
     'Zum Beispiel /mnt/buero/sicherungen oder unter Windows Z:\\Sicherungen. Nehmen Sie einen Ordner im Netz oder einen, der woandershin kopiert wird. Eine Sicherung auf diesem Gerät geht mit ihm verloren.',
-  none: 'Kein laufender Kiosk hat gesichert',
+  none: 'Die Verkäufe sind nicht gesichert',
   noneText: 'Siehe Kioske, Sicherungen.',
   singleKiosk: 'Keine Sicherung',
   singleKioskText: 'Mehr Geräte und Sicherungen: siehe Kioske.',

@@ -64,7 +64,7 @@ export const print: Catalogue['print'] = {
   move: 'Zum gewählten Drucker',
   systemMessage,
   reasons: {
-    refused: (detail) => `Das Protokoll lässt es nicht zu: ${detail}.`,
+    refused: (detail) => `Das ist nicht erlaubt: ${detail}.`,
     no_majority: () => 'Dieser Kiosk erreicht zu wenige andere. Er druckt diesen Auftrag automatisch, sobald es möglich ist.',
     not_rendered: (detail) => `Die Seite konnte nicht erstellt werden (${detail}).`,
     not_written: (detail) =>

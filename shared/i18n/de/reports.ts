@@ -37,7 +37,7 @@ export const shift: Catalogue['shift'] = {
   aboveLastCount: (amount, last) => `Der Anfangsbestand liegt ${amount} über der letzten Zählung (${last}).`,
   freeTickets: 'Davon gratis',
   approvedBy: (name) => `genehmigt von ${name}`,
-  movementsMissing: 'Einige fehlen noch, weil dieser Kiosk den Teil des Protokolls noch lädt. Die Summen enthalten sie.',
+  movementsMissing: 'Einige fehlen noch, weil dieser Kiosk sie noch lädt. In den Summen sind sie enthalten.',
   blindCountHint: 'Verkäufe und Sollbestand erscheinen nach dem Kassenabschluss.',
   shifts: 'Schichten',
   expected: 'Sollbestand',

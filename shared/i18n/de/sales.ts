@@ -6,8 +6,8 @@ import { formatTicketCount } from './plurals';
 export const sales: Catalogue['sales'] = {
   editPayment: 'Zahlung korrigieren',
   editPaymentText: 'Wie wurde bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
-  searchLabel: 'Ticket- oder Verkaufsnummer',
-  searchHint: 'Nummer oder Scan',
+  searchLabel: 'Ticketnummer, Verkaufsnummer oder Name',
+  searchHint: 'Nummer oder Name',
   period: 'Zeitraum',
   periods: { today: 'Heute', yesterday: 'Gestern', dates: 'Von–bis', all: 'Alle' },
   dates: { first: 'Von', last: 'Bis' },

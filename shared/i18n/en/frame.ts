@@ -56,10 +56,10 @@ export const nav = {
 };
 
 export const majority = {
-  starting: 'Waiting for majority',
+  starting: 'Waiting for others',
   connecting: 'connecting to the other kiosks',
   selling: 'Selling',
-  waiting: 'Waiting for majority',
+  waiting: 'Waiting for others',
   waitingFor: { electing: 'Electing a leader', stalled: 'Waiting for answers', fetching: 'Catching up' },
   cut_off: 'Cut off',
   reconnecting: 'reconnecting',
@@ -79,14 +79,14 @@ export const state = {
   cantStart: "This kiosk can't start; it keeps trying",
   problem: 'This kiosk has stopped',
   bootstrapping: 'The site is not open yet',
-  learner: 'This kiosk is not a member yet',
+  learner: 'This kiosk is not part of the site yet',
   removed: 'This kiosk was removed from the site',
   stolen: 'This kiosk is locked out as stolen',
   dataLost: 'This kiosk lost its data',
-  dataLostText: 'It can sell, but it has no vote until it is readmitted.',
+  dataLostText: 'It can sell. A manager has to readmit it.',
   lost: (id: number) => `Kiosk ${id} lost its data`,
   warning: 'Tell the operator',
-  lostText: 'It is back without its data, and has no vote until it is readmitted.',
+  lostText: 'It is back without its data. A manager has to readmit it.',
   lastKnown: (seconds: number) => `The data on this screen is ${formatAge(seconds)} old and not confirmed.`,
   noScreens: 'You have no permissions yet. Ask a manager.',
   noBridge: 'This page only works in a kiosk window. Start Quorum Kiosk.',
@@ -108,7 +108,7 @@ export const actions = {
 export const openSales = {
   title: 'Messages',
   checking: (n: number) => (n === 1 ? '1 action is being checked' : `${n} actions are being checked`),
-  finished: (n: number) => (n === 1 ? '1 delayed action has finished' : `${n} delayed actions have finished`),
+  finished: (n: number) => (n === 1 ? '1 late result: tap to see it' : `${n} late results: tap to see them`),
   unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${formatUnprintedCount(n)} sales are not printed`),
   elsewhere: (n: number) =>
     n === 1

@@ -101,7 +101,7 @@ export const backups = {
     'This folder is on this kiosk’s own disk, so the backups would be lost with the machine. Choose a USB stick or a network folder.',
   folderHint:
     "For example /mnt/office/backups, or Z:\\Backups on Windows. Use a folder on the network, or one that is copied elsewhere. A backup on this machine's disk is lost with the machine.",
-  none: 'No backup at the running kiosks',
+  none: 'The sales have no backup',
   noneText: 'Set it up under Kiosks, Backups.',
   singleKiosk: 'No backup yet',
   singleKioskText: 'Add your other machines and backups under Kiosks.',

@@ -63,7 +63,7 @@ export const print = {
   move: 'Move to the selected printer',
   systemMessage: (text: string) => text,
   reasons: {
-    refused: (detail: string) => `The log does not allow it: ${detail}.`,
+    refused: (detail: string) => `This is not allowed: ${detail}.`,
     no_majority: () => 'This kiosk can’t reach enough other kiosks. It will print this automatically as soon as it can.',
     not_rendered: (detail: string) => `The page could not be created: ${detail}.`,
     not_written: (detail: string) =>

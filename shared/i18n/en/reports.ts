@@ -36,7 +36,7 @@ export const shift = {
   aboveLastCount: (amount: string, last: string) => `The starting cash is ${amount} more than the last count, ${last}.`,
   freeTickets: 'Of which free',
   approvedBy: (name: string) => `approved by ${name}`,
-  movementsMissing: 'Some are not listed yet, because this kiosk is still fetching that part of the log. The totals include them.',
+  movementsMissing: 'Some are not listed yet, because this kiosk is still loading them. The totals include them.',
   blindCountHint: 'The sales and the expected amount are shown once you have counted and closed the shift.',
   shifts: 'Shifts',
   expected: 'Expected in the drawer',

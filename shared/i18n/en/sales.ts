@@ -5,8 +5,8 @@ import { formatTicketCount } from './plurals';
 export const sales = {
   editPayment: 'Edit payment',
   editPaymentText: 'How was it paid? This can be corrected until the shift is closed.',
-  searchLabel: 'Ticket or sale number',
-  searchHint: 'Type or scan a number',
+  searchLabel: 'Ticket or sale number, or name',
+  searchHint: 'Number or name',
   period: 'Period',
   periods: { today: 'Today', yesterday: 'Yesterday', dates: 'Dates', all: 'All' },
   dates: { first: 'From', last: 'To' },

@@ -45,7 +45,7 @@ export const errors: MessageFormatters = {
   },
   unknown_clerk: (clerk) => `there is no clerk ${clerk}; add that clerk under Clerks`,
   unable: (refusalPhrase, why, kiosk) =>
-    `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
+    `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'the kiosks are reconnecting' : notSelling(why, kiosk)}`,
   majority_away: (kiosks) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, recover the site under Kiosks`,
   no_open_shift: () => 'no shift is open at this kiosk; open one under Shift',
@@ -77,5 +77,8 @@ export function formatMessage({ code, values }: LocalizedMessage): string {
 export function notSelling(why: NotSelling, kiosk: number): string {
   if (why.kind === 'no_sales')
     return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, leave the site under Kiosks, and restore a backup';
+  if (why.kind === 'no_majority')
+    return `check the network cable, and switch the other kiosks on (${why.reached} of ${why.members} connected)`;
+  if (why.kind === 'electing') return 'the kiosks are reconnecting; try again in a moment';
   return 'said' in why ? formatMessage(why.said) : clientNotSelling(why, kiosk);
 }

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { getLineQuantity } from './cart';
+import { beginLine, enterNumber, enterPrice } from './entry';
+
+const toPrice = (category: string) => ({ event: 'game', category, price: 100 });
+
+/** Taps numbers and prices, with `adult` selected at first. */
+function tap(taps: readonly string[]) {
+  let [entry, selected] = [beginLine([]), toPrice('adult')];
+  for (const label of taps)
+    if (/\d/.test(label)) entry = enterNumber(entry, selected, Number(label));
+    else [entry, selected] = [enterPrice(entry, selected, toPrice(label)), toPrice(label)];
+  return { cart: entry.cart, selected };
+}
+
+it.each([
+  ['2', '2 adult'],
+  ['youth', '1 youth'],
+  ['2 youth', '2 youth'],
+  ['youth 2', '2 youth'],
+  ['adult 2 youth', '2 adult, 1 youth'],
+  ['adult 2 youth 3', '2 adult, 3 youth'],
+  ['2 adult 3 youth', '2 adult, 3 youth'],
+  ['2 adult youth 3', '2 adult, 3 youth'],
+  ['2 3 youth', '3 youth'],
+  ['youth senior 2', '2 senior'],
+  ['youth 2 3 adult', '3 youth, 1 adult'],
+  ['youth 2 adult 3 youth 4', '4 youth, 3 adult'],
+  ['youth 2 adult 3 youth senior', '2 youth, 3 adult, 1 senior'],
+  ['0 youth', '1 youth'],
+])('the taps "%s" make %s', (taps, lines) => {
+  const { cart } = tap(taps.split(' '));
+  expect(cart.map(({ n, category }) => `${n} ${category}`).join(', ')).toBe(lines);
+});
+
+it('sells what is selected, after any six taps', () => {
+  const LABELS = ['2', '3', 'adult', 'youth', 'senior'];
+  const extend = (taps: readonly string[]) => {
+    for (const label of LABELS) {
+      const next = [...taps, label];
+      const { cart, selected } = tap(next);
+      const n = getLineQuantity(cart, selected.event, selected.category);
+      if (/\d/.test(label)) expect(n, next.join(' ')).toBe(Number(label));
+      else expect(n, next.join(' ')).toBeGreaterThan(0);
+      if (next.length < 6) extend(next);
+    }
+  };
+  extend([]);
+});
