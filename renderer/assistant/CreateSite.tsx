@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { toDateInput } from '../../shared/domain/day';
 import type { EventSpec } from '../../shared/domain/site';
@@ -29,6 +30,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
     const place = template === null ? '' : template.place || template.site;
     return { place, timeZone, currency: template?.currency ?? guessCurrency(timeZone, navigator.language) };
   });
+  const [kioskName, setKioskName] = useState('');
   const [manager, setManager] = useState(EMPTY_MANAGER_FORM);
   const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
   const [eventError, setEventError] = useState<FormError | null>(null);
@@ -60,6 +62,7 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
       site: template?.site ?? makeSiteId(place),
       ...venueSettings,
       place: place.trim(),
+      kioskName,
       manager: { id: makeSlug(manager.name, [OPERATOR], 'manager'), name: manager.name.trim(), pin: manager.pin },
       events,
     };
@@ -92,6 +95,13 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
             />
           </div>
           <p className="hint">{texts.siteHint}</p>
+          <TextField
+            label={texts.kioskName}
+            autoCapitalize="words"
+            maxLength={KIOSK_NAME_LENGTH_MAX}
+            value={kioskName}
+            onValue={setKioskName}
+          />
         </Step>
       );
     case 'manager':

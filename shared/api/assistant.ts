@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { KIOSK_NAME_LENGTH_MAX } from '../constants';
 import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
 import { PAPER_TYPES } from '../domain/paper';
 import { eventSchema, siteIdSchema, venueSettingsSchema } from '../domain/site';
@@ -26,6 +27,8 @@ export type MachineChoices = z.infer<typeof machineChoicesSchema>;
 export const newSiteSchema = z.strictObject({
   site: siteIdSchema,
   ...venueSettingsSchema.shape,
+  /** The name of the first kiosk. If it is empty, the kiosk is called by its number. */
+  kioskName: z.string().trim().max(KIOSK_NAME_LENGTH_MAX),
   manager: z.strictObject({
     id: clerkIdSchema,
     name: clerkNameSchema,

@@ -21,12 +21,12 @@ export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>
 }
 
 /** Generates the keys and the site file for a new site with one kiosk and one manager. It writes nothing to disk. */
-export async function generateSiteFiles({ manager, ...fields }: NewSite): Promise<KioskFiles> {
+export async function generateSiteFiles({ manager, kioskName, ...fields }: NewSite): Promise<KioskFiles> {
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const site = siteSchema.parse({
     ...fields,
     uid: generateUid(),
-    kiosks: [{ id: FIRST_KIOSK, name: `Kiosk ${FIRST_KIOSK}`, ...(await findOwnAddress()) }],
+    kiosks: [{ id: FIRST_KIOSK, name: kioskName || `Kiosk ${FIRST_KIOSK}`, ...(await findOwnAddress()) }],
     members: [FIRST_KIOSK],
     manager: { ...manager, pin: await hashPin(manager.pin) },
   });
