@@ -1,11 +1,41 @@
 import path from 'node:path';
+import { MINUTE_MS } from '../shared/constants';
 import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
-import { execute } from './helpers/api';
+import { execute, executeOk } from './helpers/api';
 import { createManager, eventTile, goToScreen, openKioskWithShift, press } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
+import { createCampus } from './helpers/venues';
 
 test.use({ site: ['--event', 'match=5:1200'] });
+
+test('a hold is sold at any price, stays with the cart, and is found by name', async ({ soloSite }) => {
+  await soloSite.editSite((file) => ({ ...file, events: createCampus().events.slice(0, 2) }));
+  const { page } = await openKioskWithShift(soloSite);
+  const until = new Date(Date.now() + 20 * MINUTE_MS).toISOString();
+  await executeOk(page, { op: 'hold', action: { kind: 'make', event: 'e0-1', n: 4, for: 'Zoë Müller', until } });
+  await executeOk(page, { op: 'buy', items: [{ event: 'e0-1', n: 1 }] });
+  const [lines, sellButton] = [page.locator('.cart-what'), page.locator('.sell-button')];
+  await goToScreen(page, 'Holds');
+  await press(page, 'Sell to Zoë Müller', /^Player guest/);
+  await expect(lines).toHaveText(['4 × Player guest']);
+  await press(page, /^Remove 4/);
+  await expect(page.getByTestId('cart')).toContainText('Held for Zoë Müller: 4');
+  await press(page, '2', /^Youth/, /^Adult/, '2');
+  await expect(lines).toHaveText(['2 × Youth (12 and under)', '2 × Adult']);
+  await eventTile(page, "Women's").click();
+  await expect(sellButton).toBeDisabled();
+  await lines.first().click();
+  await sellButton.click();
+  await press(page, 'Later');
+
+  await goToScreen(page, 'Holds');
+  await expect(page.getByText('No tickets on hold')).toBeVisible();
+  await goToScreen(page, 'Sales');
+  await expect(page.locator('.sale-row')).toHaveCount(2);
+  await page.getByRole('textbox', { name: 'Ticket or sale number' }).fill('mueller');
+  await expect(page.locator('.sale-row')).toHaveText([/Zoë Müller.*\$46\.00/]);
+});
 
 test('held tickets are sold to whoever they are held for', async ({ soloSite }) => {
   const { page } = await openKioskWithShift(soloSite);

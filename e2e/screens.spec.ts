@@ -4,32 +4,16 @@ import type { Request } from '../shared/api/requests';
 import type { BuyResponse } from '../shared/commands/buy';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
-import { call, execute, saveSettings } from './helpers/api';
-import { createManager, goToScreen, openShift, openSoloKiosk, press, print, resize, type ScreenName, sell } from './helpers/clerk';
-import { auditScreen, expectCleanLayout, TARGET_GAP_PX, TARGET_SIZE_PX, VIEWPORT_SIZES } from './helpers/looks';
+import { call, execute } from './helpers/api';
+import { createManager, goToScreen, openShift, openSoloKiosk, print, SCREEN_NAMES, sell } from './helpers/clerk';
+import { auditScreen } from './helpers/looks';
 
-const SCREENS: readonly ScreenName[] = [
-  'Sell',
-  'Holds',
-  'Sales',
-  'Printing',
-  'Gate',
-  'Shift',
-  'Reports',
-  'Events',
-  'Clerks',
-  'Kiosks',
-  'Log',
-  'Protocol',
-  'Console',
-];
-
-// Checks every screen in all themes, languages and sizes: axe's rules, touch targets, and cut-off text.
+// Checks every screen in all themes with axe's rules. layout.spec.ts has the sizes and languages.
 
 test.use({ site: SEASON_ARGS });
 
 /** Creates the data of a busy evening: large amounts, a hold, a check-in, a partial refund and a pay-out. */
-async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
+async function fillWithSales(page: Page): Promise<void> {
   await createManager(page, 'Maria Lopez', '4711');
   await openShift(page, 10_000);
   await goToScreen(page, 'Sell');
@@ -40,7 +24,7 @@ async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
     ['Long Beach', 10],
   ] as const) {
     await sell(page, n, event);
-    await (shouldPrint ? print(page) : press(page, 'Later'));
+    await print(page);
   }
   for (let sale = 0; sale < 10; sale += 1) await execute(page, { op: 'buy', items: [{ n: 100 }], payment: { kind: 'card' } });
   const { sale, event, tickets } = (await execute(page, { op: 'buy', items: [{ n: 3 }] })) as BuyResponse;
@@ -55,7 +39,7 @@ async function fillWithSales(page: Page, shouldPrint: boolean): Promise<void> {
 }
 
 async function* visitScreens(page: Page): AsyncGenerator<string> {
-  for (const screen of SCREENS) {
+  for (const screen of SCREEN_NAMES) {
     await goToScreen(page, screen);
     if (screen === 'Sell') {
       await page.locator('.key').first().click();
@@ -74,24 +58,8 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
 test('axe finds nothing on any screen of an office, in three themes', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await fillWithSales(page, true);
+  await fillWithSales(page);
   for await (const name of visitScreens(page)) await auditScreen(page, name);
-});
-
-test(`targets are ${TARGET_SIZE_PX} px and ${TARGET_GAP_PX} px apart, and nothing is cut off, at all sizes, in German`, async ({
-  soloSite,
-}) => {
-  const { app, page } = await openSoloKiosk(soloSite);
-  await fillWithSales(page, false);
-  await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 5, printsAtOnce: false });
-  await page.reload();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
-  for await (const name of visitScreens(page)) {
-    for (const [width, height] of VIEWPORT_SIZES) {
-      await resize(app, page, width, height);
-      await expectCleanLayout(page, `${name}, ${width}x${height}`);
-    }
-  }
 });
 
 test.describe(() => {

@@ -1,8 +1,22 @@
 import type { ElectronApplication, Locator, Page } from '@playwright/test';
 import { type Cluster, expect } from '../harness/cluster';
 
-export type ScreenName =
-  'Sell' | 'Holds' | 'Sales' | 'Printing' | 'Gate' | 'Shift' | 'Reports' | 'Events' | 'Clerks' | 'Kiosks' | 'Log' | 'Protocol' | 'Console';
+export const SCREEN_NAMES = [
+  'Sell',
+  'Holds',
+  'Sales',
+  'Printing',
+  'Gate',
+  'Shift',
+  'Reports',
+  'Events',
+  'Clerks',
+  'Kiosks',
+  'Log',
+  'Protocol',
+  'Console',
+] as const;
+export type ScreenName = (typeof SCREEN_NAMES)[number];
 
 /**
  * Opens a screen in any language, by its tab or through the Manage menu.

@@ -32,6 +32,8 @@ export const categorySchema = z.strictObject({
 });
 export type CategorySpec = z.infer<typeof categorySchema>;
 
+export const MAX_CATEGORIES = 20;
+
 export const eventSchema = z.strictObject({
   id: nameIdSchema,
   name: z.string().min(1).max(EVENT_NAME_LENGTH_MAX),
@@ -51,7 +53,7 @@ export const eventSchema = z.strictObject({
   keep: z.int().min(0).max(MAX_RESERVE_PER_EVENT).optional(),
   /** The total number of tickets, shared by all categories. */
   capacity: z.int().min(1).max(MAX_CAPACITY),
-  categories: z.array(categorySchema).min(1).max(20),
+  categories: z.array(categorySchema).min(1).max(MAX_CATEGORIES),
 });
 export type EventSpec = z.infer<typeof eventSchema>;
 

@@ -1,0 +1,124 @@
+import type { Page } from '@playwright/test';
+import type { BuyResponse } from '../shared/commands/buy';
+import { MINUTE_MS } from '../shared/constants';
+import { LANGUAGES } from '../shared/i18n/languages';
+import { type Cluster, expect, test } from './harness/cluster';
+import { call, execute, executeOk, saveSettings } from './helpers/api';
+import { createManager, goToScreen, openShift, openSoloKiosk, resize, SCREEN_NAMES } from './helpers/clerk';
+import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
+import { expectReadable, findReadingProblems } from './helpers/reading';
+import { createCampus, generateVenue, type Venue } from './helpers/venues';
+
+/** Checks the layout of every screen at every size and in each language, with a real season and with data at the schemas' limits. */
+
+const SEED = Number(process.env.QK_FIRST_SEED ?? 1);
+const VENUES = { 'a real season': createCampus, [`the longest names, seed ${SEED}`]: () => generateVenue(SEED) };
+
+/** Opens a kiosk that has had a busy evening: large sales, holds, a check-in, a partial refund and a pay-out. */
+async function openVenue(site: Cluster, { kiosk: name, events, clerks, customers }: Venue) {
+  await site.editSite((file) => ({ ...file, events: [...events], kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, name })) }));
+  const kiosk = await openSoloKiosk(site);
+  const { page } = kiosk;
+  await createManager(page, clerks[0]!, '4711');
+  await openShift(page, 10_000);
+  const [{ id: event }] = events as [Venue['events'][number]];
+  const until = new Date(Date.now() + 20 * MINUTE_MS).toISOString();
+  for (const customer of customers) await executeOk(page, { op: 'hold', action: { kind: 'make', event, n: 12, for: customer, until } });
+  for (const [index, clerk] of clerks.slice(1).entries())
+    await executeOk(page, {
+      op: 'clerk',
+      action: { kind: 'add', target: `clerk${index}`, name: clerk, permissions: ['sell'], pin: '0815' },
+    });
+  for (const { id, categories } of events.slice(0, 4))
+    for (const { id: category } of categories.slice(0, 2))
+      await executeOk(page, { op: 'buy', items: [{ event: id, category, n: 100 }], payment: { kind: 'card' } });
+  const items = events
+    .slice(0, 2)
+    .flatMap(({ id, categories }) => categories.slice(0, 2).map((category) => ({ event: id, category: category.id, n: 2 })));
+  const { sale, tickets } = (await execute(page, { op: 'buy', items })) as BuyResponse;
+  await executeOk(page, { op: 'admit', code: (await call(page, 'tickets', sale))[0]!.code, gate: event });
+  await executeOk(page, { op: 'void', sale, tickets: [{ event, number: tickets[1]! }], reason: 'One child is ill' });
+  await executeOk(page, { op: 'shift', action: { kind: 'out', cents: 5_000, reason: 'Safe drop' } });
+  return kiosk;
+}
+
+async function* visitScreens(page: Page): AsyncGenerator<string> {
+  for (const screen of SCREEN_NAMES) {
+    await goToScreen(page, screen);
+    if (screen === 'Sell') {
+      for (const line of [0, 1, 2, 3]) {
+        await page
+          .locator('.event')
+          .nth(line >> 1)
+          .click();
+        await page
+          .locator('.categories .choice')
+          .nth(line % 2)
+          .click();
+        await page.locator('.key').nth(1).click();
+      }
+      await page.locator('.key-quiet').click();
+      yield 'keypad';
+      await page.locator('.key-quiet').first().click();
+      yield 'cart';
+      await page.locator('.sell-button').click();
+      await page.getByRole('dialog').getByRole('img').first().waitFor();
+      yield 'print';
+      await page.keyboard.press('Escape');
+    }
+    if (screen === 'Sales') await page.getByTestId('sales').getByRole('button').nth(1).click();
+    if (screen === 'Reports') await expect(page.getByTestId('report')).toBeVisible();
+    yield screen.toLowerCase();
+  }
+  await page.locator('.tab-menu').click();
+  yield 'manage';
+  await page.keyboard.press('Escape');
+  await call(page, 'signOut');
+  await page.locator('.sign-in').waitFor();
+  yield 'sign-in';
+}
+
+for (const [venueName, createVenue] of Object.entries(VENUES))
+  for (const language of LANGUAGES)
+    test(`every screen can be read and used at every size, with ${venueName}, in ${language}`, async ({ soloSite }, info) => {
+      const { app, page } = await openVenue(soloSite, createVenue());
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await saveSettings(page, { language, printsAtOnce: false });
+      await page.reload();
+      await expect(page.locator('html')).toHaveAttribute('lang', language);
+      for await (const screen of visitScreens(page))
+        for (const [width, height] of VIEWPORT_SIZES) {
+          const name = `${screen}, ${width}x${height}`;
+          const errorCount = info.errors.length;
+          await resize(app, page, width, height);
+          await expectCleanLayout(page, name);
+          await expectReadable(page, name);
+          if (createVenue === createCampus && screen === 'cart')
+            for (const price of await page.locator('.categories .choice').all())
+              await expect.soft(price, name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+          if (info.errors.length > errorCount) await page.screenshot({ path: info.outputPath(`${name}.png`) });
+        }
+    });
+
+test('the check finds sliced text, a control that is out of reach, and two choices that read the same', async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
+  await page.evaluate(() => {
+    const add = (parent: Element, tag: string, text: string, style: Partial<CSSStyleDeclaration>) => {
+      const element = Object.assign(parent.appendChild(document.createElement(tag)), { textContent: text, className: tag });
+      Object.assign(element.style, style);
+      return element;
+    };
+    const dialog = add(document.body, 'dialog', '', {}) as HTMLDialogElement;
+    add(dialog, 'p', 'Senior / Military', { width: '70px', height: '32px', overflow: 'hidden' });
+    add(add(dialog, 'div', '', { height: '20px', overflow: 'hidden' }), 'input', '', { marginTop: '200px' }).ariaLabel = 'Name';
+    for (const town of ['Fullerton', 'Northridge'])
+      add(add(dialog, 'button', '', {}), 'span', `State University, ${town}`, { display: 'block', width: '70px' }).className = 'truncate';
+    dialog.showModal();
+    dialog.querySelector('div')!.scrollTop = 0;
+  });
+  expect(await page.evaluate(findReadingProblems)).toEqual([
+    '"Senior / Military" is sliced by .p',
+    'two choices read "State"',
+    '"Name" is out of reach',
+  ]);
+});
