@@ -103,7 +103,7 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   const page = cluster.page(3);
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
   await expect(page.getByTestId('majority-bar')).toContainText('Cut off');
-  await expect(resultPanel(page)).toContainText('Check the network cable, and switch the other kiosks on (1 of 3 connected).');
+  await expect(page.getByTestId('why')).toContainText('Check the network cable, and switch the other kiosks on (1 of 3 connected)');
   await goToScreen(page, 'Kiosks');
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
   await expect(page.getByTestId('kiosk-3')).toContainText('Up to date');

@@ -25,7 +25,7 @@ export const sell: Catalogue['sell'] = {
     unseen: 'Der letzte Verkauf wurde abgelehnt: siehe oben',
     starting: 'Einen Moment: dieser Kiosk startet gerade',
     waiting: 'Verkauf pausiert: wartet auf andere Kioske',
-    cut_off: 'Verkauf pausiert: keine Verbindung',
+    cut_off: 'Getrennt: Netzwerkkabel prüfen',
     removed: 'Kein Verkauf: vom Standort entfernt',
     faulty: 'Kein Verkauf: dieser Kiosk wurde gestoppt',
     sold_out: 'Diese Veranstaltung ist ausverkauft',

@@ -25,7 +25,7 @@ export const sell = {
     unseen: 'The last sale was refused: see above',
     starting: 'One moment: this kiosk is starting',
     waiting: 'Not selling now: waiting for other kiosks',
-    cut_off: 'Not selling now: no connection',
+    cut_off: 'Cut off: check the network cable',
     removed: 'Not selling: removed from the site',
     faulty: 'Not selling: this kiosk has stopped',
     sold_out: 'This event is sold out',
