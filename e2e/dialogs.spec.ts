@@ -15,6 +15,7 @@ import {
   press,
   refund,
   resize,
+  saveExportsHere,
   selectSale,
   sell,
   signIn,
@@ -117,6 +118,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await closeWith('Close');
 
   await goToScreen(page, 'Sales');
+  await saveExportsHere(page);
   await press(page, 'Export list');
   await expect(page.getByTestId('toast')).toContainText('rows saved as');
   await checkLayout('exported');

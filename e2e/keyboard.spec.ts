@@ -1,5 +1,5 @@
 import { expect, test } from './harness/cluster';
-import { clerkChip, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
+import { clerkChip, openSoloKiosk, resize, resultPanel, saveExportsHere } from './helpers/clerk';
 import { KeyboardUser } from './helpers/keys';
 
 /** Tests a whole day with only the keyboard, from creating the first manager to closing the shift. */
@@ -63,6 +63,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.fill('Amount', '20');
   await submit();
   await keys.expectFocus('Pay in');
+  await saveExportsHere(page);
   await keys.activate('PDF');
   await expect(page.getByText('Saved as')).toBeVisible();
 

@@ -24,6 +24,7 @@ import {
   refund,
   resultPanel,
   type ScanEnding,
+  saveExportsHere,
   scanBarcode,
   scanWithGermanLayout,
   selectSale,
@@ -132,6 +133,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
   await goToScreen(page, 'Reports');
   await expect(page.locator('.tile strong')).toHaveText(['$24.00', '2', '1', '$12.00']);
+  await saveExportsHere(page);
   const table = (await readFile(await exportReport(page, 'CSV', /saved as (.+\.csv)$/), 'utf8'))
     .split('\r\n')
     .map((line) => line.split(','));
@@ -157,6 +159,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   await goToScreen(page, 'Reports');
   const chart = page.getByTestId('report').locator('canvas');
   await expect(chart).toBeVisible();
+  await saveExportsHere(page);
   const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
   const text = await readText(pdf);
   for (const part of ['Sales report', 'match', 'Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);

@@ -130,6 +130,8 @@ async function fillRefundDialog(page: Page): Promise<Locator> {
 }
 
 test('the actions of the counter and the gate', async ({ cluster }) => {
+  // Each of the many steps waits for a stall to be noticed, and for an election.
+  test.slow();
   const { page } = await cluster.openSite(1);
   const text = (content: string) => page.getByText(content).first();
   const refundNotice = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back in cash ${amount}` });

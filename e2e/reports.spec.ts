@@ -1,6 +1,17 @@
 import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
-import { eventTile, goToScreen, openKioskWithShift, press, resize, resultPanel, selectSale, signIn, signOut } from './helpers/clerk';
+import {
+  eventTile,
+  goToScreen,
+  openKioskWithShift,
+  press,
+  resize,
+  resultPanel,
+  saveExportsHere,
+  selectSale,
+  signIn,
+  signOut,
+} from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 
 const GAME = "Men's Soccer vs. California State University, Fullerton";
@@ -71,6 +82,7 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await page.getByLabel('From', { exact: true }).fill('2020-12-01');
   await page.getByLabel('To', { exact: true }).fill('2020-12-31');
   await expect(page.getByTestId('report')).toContainText('No sales in this period');
+  await saveExportsHere(page);
   await press(page, 'CSV');
   await expect(page.getByTestId('toast')).toContainText('report-2020-12-01-2020-12-31.csv');
 });

@@ -202,6 +202,11 @@ export async function addClerk(page: Page, name: string, pin: string, permission
   await expect(page.getByTestId('toast')).toContainText(`${name} was saved`);
 }
 
+/** Answers the question where to save an export. It is asked only if the machine that runs the test has a drive mounted. */
+export async function saveExportsHere(page: Page): Promise<void> {
+  await page.addLocatorHandler(button(page, 'This computer'), (choice) => choice.click());
+}
+
 /** Resizes the window, and waits until the page is drawn at that size. */
 export async function resize(app: ElectronApplication, page: Page, width: number, height: number): Promise<void> {
   // In Electron the page has no viewport, so the window itself is resized.
