@@ -48,6 +48,7 @@ async function verify(code: string, options: { readonly site?: string; readonly 
 /** Only the log can tell whether a stolen or retired kiosk has issued a ticket, so its signature alone proves nothing. */
 function findSignerRefusal(signer: KioskId, keyring: Keyring) {
   if (keyring.isInGoodStanding(signer)) return null;
-  const standing = keyring.trustLevel(signer) === 'stolen' ? 'stolen' : 'retired';
-  return { ok: false, reason: `${standing}_signer`, ...messageFields(`signer_${standing}`, signer) } as const;
+  return keyring.trustLevel(signer) === 'stolen'
+    ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', signer) } as const)
+    : ({ ok: false, reason: 'retired_signer', ...messageFields('signer_retired', signer) } as const);
 }
