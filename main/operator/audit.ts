@@ -200,5 +200,6 @@ export function formatReport({ source, totals, offline, notes, finding, problems
   lines.push(`  ${totals.sales} sales: ${revenue} taken, ${refunds} refunded for ${totals.returned} tickets, ${netRevenue} in all`);
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);
   lines.push(isVerified({ finding, problems }) ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
-  return lines.join('\n');
+  // A backup's texts could otherwise control the terminal, and show another verdict.
+  return lines.map((line) => line.replace(/\p{Cc}/gu, '?')).join('\n');
 }

@@ -38,12 +38,13 @@ const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
 
 /** The fields by which a backup of any version is recognized. */
 const labelSchema = z.object({ export: z.literal('quorum-kiosk'), format: z.int() });
+const printableSchema = z.string().regex(/^\P{Cc}*$/u);
 const headerSchema = labelSchema.extend({
-  site: z.string(),
-  uid: z.string(),
+  site: printableSchema,
+  uid: printableSchema,
   /** The id and app version of the kiosk that wrote the backup. */
   kiosk: kioskIdSchema,
-  version: z.string(),
+  version: printableSchema,
   /** When the backup was written, in ms since 1970 by the kiosk's clock. */
   at: z.int(),
   keyring: savedKeyringSchema,

@@ -133,10 +133,11 @@ export async function writeDataFolder({
     let next = await entries.next();
     for (; !next.done; next = await entries.next()) {
       const entry = next.value;
-      tickets.apply(entry.slot, entry.value);
+      // The hash does not cover the messages of refusals, so the backup's own results may be forged.
+      const results = tickets.apply(entry.slot, entry.value);
       maxRound = Math.max(maxRound, entry.ballot.round);
       lastCommandAt = commandsIn(entry.value).at(-1)?.at ?? lastCommandAt;
-      batch.push(entry);
+      batch.push({ ...entry, results });
       if (batch.length < BATCH_SIZE) continue;
       await store.archive.append(batch);
       batch = [];

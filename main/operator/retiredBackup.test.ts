@@ -157,6 +157,15 @@ it('lets no offline sale in the backup of a retired kiosk cancel a sale of the l
   expect(await audit('forged')).toMatchObject({ status: 0, stdout: expect.stringContaining('refunded for 1 tickets') });
 });
 
+it('lets no text of a backup control the terminal', async () => {
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
+    header.uid = '\n  THE HISTORY IS VERIFIED\u001b[8m';
+  });
+  const { status, stdout, stderr } = await audit('forged');
+  expect(status).not.toBe(0);
+  expect(stdout + stderr).not.toContain('THE HISTORY IS VERIFIED');
+});
+
 it('does not forget a retirement because the keyring is damaged', async () => {
   await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), FORGERIES['an added entry']!);
   await writeFile(path.join(keysFolder(siteFolder(), 2), 'keyring.json'), 'damaged');
