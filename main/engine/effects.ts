@@ -32,6 +32,7 @@ export interface EngineConfig
   readonly keyring: {
     trustLevel(kiosk: KioskId): TrustLevel;
     isRetired(kiosk: KioskId): boolean;
+    readonly retired: readonly KioskId[];
     /** The slot as of which `isRetired` answers. */
     readonly slot: Slot;
     /** The thefts that a manager reported at this kiosk. */

@@ -113,7 +113,8 @@ export class Peers {
   /** Returns the kiosks that the keyring should list, and as of which slot, or null while this kiosk's log is too old to say. */
   listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[]; readonly slot: Slot } | null {
     if (this.goesByKeyring) return null;
-    const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
+    const candidates = new Set([...listRetiredKiosks(this.deps.tickets()), ...this.deps.config.keyring.retired]);
+    const kiosks = [...candidates].filter((kiosk) => this.isRetired(kiosk));
     return {
       retired: kiosks.filter((kiosk) => !this.wasDropped(kiosk)),
       dropped: kiosks.filter((kiosk) => this.wasDropped(kiosk)),
@@ -384,7 +385,9 @@ export class Peers {
   private isRetired(kiosk: KioskId): boolean {
     const { config, tickets } = this.deps;
     if (this.goesByKeyring) return config.keyring.isRetired(kiosk);
-    if (findSignerStanding(tickets(), kiosk) !== 'retired') return false;
+    if (findSignerStanding(tickets(), kiosk) !== 'retired')
+      // A log that was restored from an older backup may never have heard of the kiosk.
+      return config.keyring.isRetired(kiosk) && !this.isMember(kiosk) && tickets().roster.get(kiosk) === undefined;
     return !this.isMember(kiosk) || config.keyring.isRetired(kiosk) || this.wasDropped(kiosk);
   }
 

@@ -49,7 +49,7 @@ export class Keyring {
   private readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
   private reported: readonly KioskId[];
-  private retired: readonly KioskId[];
+  retired: readonly KioskId[];
   private dropped: readonly KioskId[];
   private generation: number;
   /** The slot as of which this keyring says who is retired. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fakeEnrolment } from './fixtures';
+import { fakeEnrolment, recovery } from './fixtures';
 import { unpackHeader } from './snapshotHeader';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
 
@@ -25,6 +25,13 @@ describe('enrol', () => {
     expect(office.tickets.roster.get(4)).toMatchObject({ enrolment: { by: 2 }, clerk: 'mia' });
     expect(office.tickets.roster.isJoining(4)).toBe(true);
     office.setMembers(1, 2, 3, 4);
+    expect(office.tickets.roster.isJoining(4)).toBe(false);
+  });
+
+  it('lets no kiosk join after a recovery, which may have lost its retirement', () => {
+    const { office, enrol } = openSite();
+    enrol(4);
+    office.tickets.apply(office.tickets.applied + 1, recovery());
     expect(office.tickets.roster.isJoining(4)).toBe(false);
   });
 
