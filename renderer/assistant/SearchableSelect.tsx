@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { matchesSearch } from '../../shared/search';
+import { matchesSearch } from '../../shared/domain/search';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';

@@ -1,4 +1,5 @@
-import type { KioskSummary } from '../../shared/api/service';
+import { hasAccess } from '../../shared/api/access';
+import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { isMember } from '../../shared/readiness/members';
 import { messages } from '../messages';
@@ -10,6 +11,11 @@ import { messages } from '../messages';
 export function getReplicationState({ commitIndex }: KioskSummary, slot: Slot): 'has' | 'behind' | 'away' {
   if (commitIndex === null) return 'away';
   return commitIndex >= slot ? 'has' : 'behind';
+}
+
+/** Whether to show leaders and votes. They matter to those who look after the kiosks, and mean nothing to other clerks. */
+export function showsProtocol({ session }: KioskView): boolean {
+  return hasAccess(session, ['kiosks']);
 }
 
 interface AgreementDotsProps {

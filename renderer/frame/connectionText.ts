@@ -1,16 +1,11 @@
-import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
+import { showsProtocol } from '../features/AgreementDots';
 import { isOffline } from '../features/offline';
 import { messages } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
 
 function reachesMajority({ reachableMemberCount, memberCount }: KioskView): boolean {
   return 2 * reachableMemberCount > memberCount;
-}
-
-/** Whether to show leaders and votes. They matter to those who look after the kiosks, and mean nothing to other clerks. */
-export function showsProtocol({ session }: KioskView): boolean {
-  return hasAccess(session, ['kiosks']);
 }
 
 /** Names the kiosk's state, unless it sells offline. A kiosk that has its majority says what else it waits for. */

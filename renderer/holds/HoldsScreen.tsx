@@ -6,7 +6,7 @@ import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
-import { matchesSearch } from '../../shared/search';
+import { matchesSearch } from '../../shared/domain/search';
 import { getSiteTime, useNow } from '../api/clock';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';

@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../ballot';
-import { matchesSearch } from '../search';
+import { matchesSearch } from './search';
 
 export interface SoldItem {
   readonly event: string;
