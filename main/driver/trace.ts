@@ -1,16 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { type Ballot, compareBallots, formatBallot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
-import {
-  type ChosenEvent,
-  ELECTION_EVENTS_MAX,
-  type LinkEvent,
-  type MessageType,
-  RECENT_EVENTS_MAX,
-  type RoleEvent,
-  type SlotRange,
-  type TracedSlot,
-  type TraceEvent,
-} from '../../shared/commands/trace';
+import type { ChosenEvent, LinkEvent, MessageType, RoleEvent, SlotRange, TracedSlot, TraceEvent } from '../../shared/commands/trace';
+import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX } from '../../shared/commands/traceEvents';
 import type { Engine } from '../engine';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { siteIdSchema } from '../../shared/domain/site';
 import { matchesSearch } from '../../shared/domain/search';
+import { siteIdSchema } from '../../shared/domain/site';
 import { guessCurrency, listTimeZones, makeSiteId } from './siteDefaults';
 
 it.each([

@@ -1,7 +1,8 @@
 import { Crown } from 'lucide-react';
 import { type CSSProperties, memo, type ReactNode, type Ref } from 'react';
 import type { KioskId } from '../../shared/ballot';
-import { nameTraceEvent, type TraceEventName, type TraceTopic } from '../../shared/commands/trace';
+import type { TraceEventName, TraceTopic } from '../../shared/commands/trace';
+import { nameTraceEvent } from '../../shared/commands/traceEvents';
 import { messages, useLanguage } from '../messages';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';

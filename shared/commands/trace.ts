@@ -3,11 +3,7 @@ import type { KioskId, Slot } from '../ballot';
 import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 import type { Role } from './status';
-
-/** The newest events are kept, whatever they are. */
-export const RECENT_EVENTS_MAX = 400;
-/** Of the older events, those of the newest elections are kept. */
-export const ELECTION_EVENTS_MAX = 200;
+import { nameTraceEvent } from './traceEvents';
 
 const requestSchema = z.strictObject({
   op: z.literal('trace'),
@@ -151,11 +147,6 @@ export const trace = {
 } as const satisfies CommandDefinition;
 
 export type TraceEventName = MessageType | Exclude<TraceEvent['kind'], 'message'>;
-
-/** Returns the word that stands before an event's text, in `trace` and on the screen. */
-export function nameTraceEvent(event: TraceEvent): TraceEventName {
-  return event.kind === 'message' ? event.type : event.kind;
-}
 
 /**
  * Formats a kiosk's events as lines, with the site's time of day. Lines in brackets give the date, and say where events are left out.
