@@ -92,7 +92,10 @@ function scanPage(timeoutMs: number) {
     return [{ name, x, y, answers: element.closest('.keys-pad') === null && name !== 'Delete' }];
   });
   const result = document.querySelector('[data-testid="result"][data-state="sold"]');
-  const sale = result?.querySelector('.result-id')?.textContent?.match(/[\d.]+/)?.[0];
+  const sale = result
+    ?.querySelector('.result-id')
+    ?.textContent?.match(/[\d-]+/)?.[0]
+    .replace('-', '.');
   const tickets = [...(result?.querySelectorAll('.result-tickets, .result-items strong') ?? [])].map(({ textContent }) => textContent);
   return { targets, sold: sale === undefined ? null : { sale, tickets: tickets.join() } };
 }

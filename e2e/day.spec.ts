@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import { suggestCashAmounts } from '../renderer/sell/tender';
+import { parseId } from '../shared/i18n/ticketText';
 import { test as base, type Cluster } from './harness/cluster';
 import { call } from './helpers/api';
 import { auditLog, readWholeLog } from './helpers/books';
@@ -299,7 +300,8 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     for (const other of [1, 2]) cluster.signal(other, 'SIGCONT');
     await cluster.waitUntilSelling(3);
     await expect(row).toHaveAttribute('data-state', 'done');
-    const [, sale = '', tickets = ''] = /Sale ([\d.]+) · tickets? ([\d, –-]+) ·/.exec((await row.textContent()) ?? '') ?? [];
+    const [, id = '', tickets = ''] = /Sale ([\d-]+) · tickets? ([\d, –-]+) ·/.exec((await row.textContent()) ?? '') ?? [];
+    const sale = parseId(id);
     day.recordSale(3, order, { sale, tickets: parseTicketNumbers(tickets), total: orderTotal(order), change: 0 });
     await printUnfinished(page(3), messages, sale);
     await messages.getByRole('button', { name: 'Close' }).click();

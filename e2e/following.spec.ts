@@ -1,4 +1,5 @@
 import type { BuyResponse } from '../shared/commands/buy';
+import { formatId } from '../shared/i18n/ticketText';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute } from './helpers/api';
@@ -18,7 +19,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   const rows = page.getByTestId('sales').getByRole('listitem');
   await page.getByRole('button', { name: 'Show more' }).click();
   await expect(rows).toHaveCount(120);
-  const anchorRow = rows.filter({ hasText: 'Sale 100.1' });
+  const anchorRow = rows.filter({ hasText: 'Sale 100-1' });
   await anchorRow.scrollIntoViewIfNeeded();
   const initialY = (await anchorRow.boundingBox())!.y;
   const { sale, tickets } = await buy(60);
@@ -72,7 +73,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   // A colleague refunds the whole sale first.
   const lastSale = await buy(1);
   await goToScreen(page, 'Sales');
-  await rows.filter({ hasText: `Sale ${lastSale.sale}` }).click();
+  await rows.filter({ hasText: `Sale ${formatId(lastSale.sale)}` }).click();
   await page.getByRole('button', { name: 'Refund', exact: true }).click();
   await soloSite.ask(1, { op: 'void', sale: lastSale.sale });
   await expect(page.getByRole('dialog')).toContainText('already refunded');

@@ -5,6 +5,7 @@ import { encodeTicket } from '../main/kiosk/testing/codes';
 import { Keyring } from '../main/site/keyring';
 import { verifyCode } from '../main/site/ticketCode';
 import { listPinnedEnrolments } from '../shared/domain/site';
+import { parseId } from '../shared/i18n/ticketText';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
@@ -353,7 +354,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   const { page } = await openSoloKiosk(soloSite);
   await sell(page, 1);
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);
-  const sale = /Sale (\d+\.\d+)/.exec((await page.getByRole('dialog').textContent()) ?? '')![1]!;
+  const sale = parseId(/Sale (\d+-\d+)/.exec((await page.getByRole('dialog').textContent()) ?? '')![1]!);
   const documents = await call(page, 'tickets', sale);
   const code = documents[0]!.code;
   // The Print button has the focus, but the scanner's Enter must not press it.

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import type { TestCupsServer } from '../main/printing/testing/cups';
 import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import type { PageRequest } from '../shared/api/requests';
+import { formatId } from '../shared/i18n/ticketText';
 import { type Cluster, expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, sell } from './helpers/clerk';
@@ -73,7 +74,7 @@ test('a page that was printed although the printer reported an error: "Already p
   const secondSale = await sellAndJam(1);
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
   await goToScreen(page, 'Printing');
-  const row = page.getByTestId('print-row').filter({ hasText: `Sale ${secondSale}` });
+  const row = page.getByTestId('print-row').filter({ hasText: `Sale ${formatId(secondSale)}` });
   await expect(row).toHaveAttribute('data-state', 'failed');
   await row.getByRole('button', { name: 'Already printed' }).click();
   await expect(page.getByText('Needs attention')).toBeHidden();

@@ -1,5 +1,6 @@
 import { encodeTicket, readSaleSecret } from '../main/kiosk/testing/codes';
 import type { BuyResponse } from '../shared/commands/buy';
+import { formatId } from '../shared/i18n/ticketText';
 import { Cable } from './harness/cable';
 import { test as base, expect } from './harness/cluster';
 import { readWholeLog, runClientCommand } from './helpers/books';
@@ -209,7 +210,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
 
   await test.step('the gate counts and undoes its own scans', async () => {
     await goToScreen(page, 'Gate');
-    await press(page, 'By number', ...sale);
+    await press(page, 'By number', ...formatId(sale));
     await page.getByTestId('gate-tickets').getByRole('button', { name: 'Check in' }).first().click();
     await expect(page.locator('.gate-row')).toContainText('Checked in (manual)');
     await expect(await scan(page, codes[1]!)).toContainText('Checked in');

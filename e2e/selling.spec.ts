@@ -242,7 +242,7 @@ test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process
   await expect.poll(() => readElement('[data-testid="result"]', 'dataset.state')).toBe('checking');
   await expect.poll(() => readElement('.checkout-amount')).toBe('$36.00');
   for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect.poll(() => readElement('dialog[open]')).toMatch(/Sale \d+\.\d+ · 4 tickets/);
+  await expect.poll(() => readElement('dialog[open]')).toMatch(/Sale \d+-\d+ · 4 tickets/);
   await expect.poll(() => readElement('.event')).toContain('96 of 100 left');
   await expect.poll(() => readElement('[data-testid="cart"]')).toContain('3 × Adult');
 });

@@ -174,7 +174,7 @@ test('unprinted tickets are offered again after a power cut, and the log of anot
   for (const copies of ['originals', 'copies'])
     await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
   // The log confirms the print only once: printing copies adds no second confirmation.
-  await expect(rows.filter({ hasText: /2 tickets of sale \d+\.1 issued|originals issued/ })).toHaveCount(1);
+  await expect(rows.filter({ hasText: /2 tickets of sale \d+-1 issued|originals issued/ })).toHaveCount(1);
 });
 
 test('a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
@@ -296,10 +296,10 @@ test('the log describes every kind of entry, and shows its age without a majorit
   expect(await runInConsole(page, 'buy 2 --id second')).toContain('sold tickets 1-2');
   await goToScreen(page, 'Log');
   const row = (text: string) => page.locator('.log-row', { hasText: text });
-  await expect(row('Cancel first')).toContainText(/sale \d+\.1 undone, tickets 1-3 back in the pool/);
+  await expect(row('Cancel first')).toContainText(/sale \d+-1 undone, tickets 1-3 back in the pool/);
   await expect(row('Cancel first').getByRole('button')).toHaveAccessibleName(/^Show the messages of slot/);
   await expect(row('Cancel never-asked')).toContainText('never sold');
-  const sale = /sale (\d+\.\d+)/.exec((await row('second').textContent()) ?? '')![1]!;
+  const sale = /sale (\d+-\d+)/.exec((await row('second').textContent()) ?? '')![1]!;
   await goToScreen(page, 'Console');
   expect(await runInConsole(page, `void ${sale} --reason wrong day`)).toContain('for tickets 1-2');
   await goToScreen(page, 'Log');

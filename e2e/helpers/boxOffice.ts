@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
 import { suggestCashAmounts } from '../../renderer/sell/tender';
+import { parseId } from '../../shared/i18n/ticketText';
 import { countAndClose, goToScreen, openMessages, press, print, printDialog, runInConsole, typeAmount } from './clerk';
 
 /** The number of suggested cash amounts on the Sell screen. */
@@ -148,7 +149,7 @@ async function readShownSale(page: Page): Promise<ShownSale> {
     };
   });
   return {
-    sale: texts.sale.replace('Sale ', ''),
+    sale: parseId(texts.sale.replace('Sale ', '')),
     total: parseCents(texts.total),
     change: parseCents(texts.change),
     tickets: texts.tickets.flatMap(parseTicketNumbers),

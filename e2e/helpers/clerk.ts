@@ -1,4 +1,5 @@
 import type { ElectronApplication, Locator, Page } from '@playwright/test';
+import { formatId } from '../../shared/i18n/ticketText';
 import { type Cluster, expect } from '../harness/cluster';
 
 export const SCREEN_NAMES = [
@@ -97,7 +98,7 @@ export async function openMessages(page: Page) {
 
 /** Prints a sale from the Messages dialog. If the sale is listed there as a delayed action, its row is dismissed too. */
 export async function printUnfinished(page: Page, messages: Locator, sale: string): Promise<void> {
-  const row = messages.locator('.open-row', { hasText: `Sale ${sale} ·` });
+  const row = messages.locator('.open-row', { hasText: `Sale ${formatId(sale)} ·` });
   const isDelayed = (await row.getAttribute('data-testid')) === 'delayed-action';
   await row.getByRole('button', { name: /^Print/ }).click();
   await print(page);

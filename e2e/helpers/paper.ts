@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { parseId } from '../../shared/i18n/ticketText';
 import { execOutput, runProgram } from '../harness/process';
 
 const TOOLS = ['/usr/bin/pdftoppm', '/usr/bin/pdftotext', '/usr/bin/zbarimg'];
@@ -45,7 +46,7 @@ function readPage(file: string, text: string): PrintedTicket {
     file,
     eventName: eventName.replaceAll('\n', ' '),
     number: Number(number),
-    sale,
+    sale: parseId(sale),
     kiosk: Number(kiosk),
     clerk,
     copy: Number(copy),

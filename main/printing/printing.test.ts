@@ -83,7 +83,7 @@ describe('a ticket', () => {
       'Adult',
       '$12.00',
       'TICKET NO. 4',
-      'SALE 7.1',
+      'SALE 7-1',
       'Kiosk 2 · Ann López',
       'ADMIT ONE',
     ])
@@ -162,7 +162,7 @@ describe('a ticket', () => {
         const ticket = makeTicket({ sale, item, number: 1_000_000, code: CODE.padEnd(235, 'B'), copyNumber: 12 }, deps);
         expect(findFaults(ticket)).toEqual([]);
         // The numbers and the mark must be whole, because the gate relies on them if the QR code is torn.
-        const whole = ['1000000', '1234567.65535', expect.stringMatching(/^(COPY 12|VOID|KOPIE 12|UNGÜLTIG)$/)];
+        const whole = ['1000000', '1234567-65535', expect.stringMatching(/^(COPY 12|VOID|KOPIE 12|UNGÜLTIG)$/)];
         expect(extractText(drawSlip(ticket))).toEqual(expect.arrayContaining(whole));
       }
   });
@@ -232,7 +232,7 @@ describe('a receipt', () => {
     expect(words).not.toMatch(/COPY|VOID|efund/);
     for (const part of [
       'RECEIPT',
-      'Sale 7.1',
+      'Sale 7-1',
       '2 × $12.00 Adult',
       'Ann López',
       '$24.00',

@@ -1,7 +1,7 @@
 import type { SaleView } from '../../shared/api/service';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { CATALOGUES } from '../../shared/i18n';
-import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { formatAmount, formatDate, formatDateAndTime, formatSeller, type PrintContext } from './format';
 import { BOLD, gap, paragraph, row, rule, type Slip, stack, stamp } from './slip';
 
@@ -53,10 +53,10 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
     paragraph(formatSeller(reversal, context)),
   ]);
   return {
-    label: `${title}, ${texts.sale} ${sale.sale}`,
+    label: `${title}, ${texts.sale} ${formatId(sale.sale)}`,
     header: [
       paragraph(site.place || site.id, { ...BOLD, size: 42, maxHeight: 96 }),
-      row(title.toUpperCase(), `${texts.sale} ${sale.sale}`, { ...BOLD, size: 33 }),
+      row(title.toUpperCase(), `${texts.sale} ${formatId(sale.sale)}`, { ...BOLD, size: 33 }),
       rule('thick'),
       ...(sale.status === 'live' ? [] : [stamp(texts.void)]),
       ...(copy === 0 ? [] : [stamp(texts.copy(copy))]),

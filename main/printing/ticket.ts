@@ -1,6 +1,7 @@
 import type { SaleView } from '../../shared/api/service';
 import { findReplacements, isReplacementPrint } from '../../shared/domain/sales';
 import { CATALOGUES } from '../../shared/i18n';
+import { formatId } from '../../shared/i18n/ticketText';
 import { formatDate, formatPrice, formatSeller, formatTime, type PrintContext } from './format';
 import { BOLD, gap, MARGIN, paragraph, row, rule, SLIP_WIDTH, type Slip, sideBySide, stack, stamp } from './slip';
 import { createQrCode, measureText } from './svg';
@@ -37,7 +38,7 @@ export function layOutTicket({ sale, item, number, code, copyNumber }: TicketCon
     paragraph(value, { ...BOLD, width, size }),
   ];
   // A long event id makes the QR code larger, which may leave no room for the sale id beside it.
-  const isSaleBeside = measureText(sale.sale) * MIN_NUMBER_SIZE <= width;
+  const isSaleBeside = measureText(formatId(sale.sale)) * MIN_NUMBER_SIZE <= width;
   return {
     label: `${texts.ticket} ${number}, ${item.eventName}`,
     header: [
@@ -60,13 +61,18 @@ export function layOutTicket({ sale, item, number, code, copyNumber }: TicketCon
       gap(6),
       rule('dashed'),
       sideBySide(
-        stack([gap(21), ...field(texts.ticket, String(number), 96), gap(12), ...(isSaleBeside ? field(texts.sale, sale.sale, 60) : [])]),
+        stack([
+          gap(21),
+          ...field(texts.ticket, String(number), 96),
+          gap(12),
+          ...(isSaleBeside ? field(texts.sale, formatId(sale.sale), 60) : []),
+        ]),
         {
           height: qrCode.sideLength,
           draw: (top) => qrCode.draw(SLIP_WIDTH - qrCode.sideLength, top),
         },
       ),
-      ...(isSaleBeside ? [] : [row(texts.sale.toUpperCase(), sale.sale, { ...BOLD, size: 48 })]),
+      ...(isSaleBeside ? [] : [row(texts.sale.toUpperCase(), formatId(sale.sale), { ...BOLD, size: 48 })]),
       paragraph(formatSeller(sale, context), { maxHeight: 60 }),
     ],
   };

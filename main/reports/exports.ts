@@ -6,7 +6,7 @@ import { findReplacements } from '../../shared/domain/sales';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { VenueSettings } from '../../shared/domain/site';
 import type { Catalogue } from '../../shared/i18n/catalogue';
-import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
 
 type CsvTexts = Catalogue['csv'];
@@ -80,7 +80,7 @@ function toSaleRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
     return [{ tickets: liveTickets, reversal: null }, ...refundedGroups]
       .filter(({ tickets }) => tickets.length > 0)
       .map(({ tickets, reversal }) => [
-        { id: sale.sale },
+        { id: formatId(sale.sale) },
         { at: sale.at },
         sale.kiosk,
         { id: sale.clerk },
@@ -143,7 +143,7 @@ function toReportRows(report: SalesReport, period: readonly string[], texts: Csv
       ...['', sold, '', '', '', '', '', '', admitted, noShows ?? ''],
     ]),
     ...report.comps.map(({ sale, guest, tickets, eventName, clerk, approver }) => [
-      ...start('comp', { id: sale }, guest),
+      ...start('comp', { id: formatId(sale) }, guest),
       ...['', tickets, '', '', '', '', '', '', '', '', eventName, { id: approver ?? clerk }],
     ]),
   ];

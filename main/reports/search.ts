@@ -4,6 +4,7 @@ import type { SaleView } from '../../shared/api/service';
 import type { CodeCheckResult } from '../../shared/domain/codes';
 import { saleIdSchema } from '../../shared/domain/ids';
 import { hasName } from '../../shared/domain/sales';
+import { parseId } from '../../shared/i18n/ticketText';
 import { SaleMatcher, type Tickets } from '../tickets';
 import { LastResultCache } from './lastResult';
 
@@ -42,8 +43,8 @@ export async function searchSales(
   const isNumber = TICKET_NUMBER_PATTERN.test(text);
   if (text !== '' && !isNumber) {
     const scanned = findScannedTicket(readCode(text), tickets);
-    const isSaleId = saleIdSchema.safeParse(text).success;
-    const sale = isSaleId ? tickets.sale(text) : (tickets.findSaleByRequest(text) ?? (scanned && tickets.sale(scanned.sale)));
+    const id = saleIdSchema.safeParse(parseId(text)).data ?? scanned?.sale;
+    const sale = (id === undefined ? null : tickets.sale(id)) ?? tickets.findSaleByRequest(text);
     const page = toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
     if (sale !== null || !/\p{L}/u.test(text)) return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
   }

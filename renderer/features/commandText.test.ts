@@ -123,13 +123,13 @@ describe('the words for a command in the log', () => {
   it('call a run of prints issued only when all of it is confirmed', () => {
     const claims = [1, 1].map((n) => ({ op: 'print', sale: '7.1', n }));
     const sumUp = (n: number) => describePrintRun([...claims, { op: 'confirm', sale: '7.1', n }] as LoggedCommand[], SITE);
-    expect(sumUp(2)).toEqual({ text: 'Print 2 tickets of sale 7.1', outcome: 'originals issued' });
+    expect(sumUp(2)).toEqual({ text: 'Print 2 tickets of sale 7-1', outcome: 'originals issued' });
     expect(sumUp(1).outcome).toBe('originals cleared for printing');
   });
 
   it('name a receipt that did not come out', () => {
     const command = { ...COMMON_FIELDS, op: 'confirm', sale: '7.1', n: 0, receipt: true, missing: true } as const;
-    expect(describeCommand(command, SITE)).toBe('Receipt of sale 7.1 not printed');
+    expect(describeCommand(command, SITE)).toBe('Receipt of sale 7-1 not printed');
   });
 
   it.each(Object.keys(COMMAND_TEXTS) as CommandView['op'][])('of %s are translated, with the same values', (op) => {

@@ -18,10 +18,10 @@ describe('the text of an order', () => {
 
   it('has the ticket numbers, unless they are from several events', () => {
     const itemsFor = (...events: string[]) => events.map((event) => ({ event }));
-    expect(formatSale('4.1', itemsFor('match', 'match'), [1, 2, 3, 7])).toBe('Sale 4.1 · tickets 1-3, 7');
-    expect(formatSale('4.1', itemsFor('match'), [7])).toBe('Sale 4.1 · ticket 7');
-    expect(formatSale('4.1', itemsFor('match', 'gala'), [1, 2, 1])).toBe('Sale 4.1 · 3 tickets');
+    expect(formatSale('4.1', itemsFor('match', 'match'), [1, 2, 3, 7])).toBe('Sale 4-1 · tickets 1-3, 7');
+    expect(formatSale('4.1', itemsFor('match'), [7])).toBe('Sale 4-1 · ticket 7');
+    expect(formatSale('4.1', itemsFor('match', 'gala'), [1, 2, 1])).toBe('Sale 4-1 · 3 tickets');
     // For a request from before a restart, the items may be unknown.
-    expect(formatSale('4.1', [], [1, 2])).toBe('Sale 4.1 · tickets 1-2');
+    expect(formatSale('4.1', [], [1, 2])).toBe('Sale 4-1 · tickets 1-2');
   });
 });

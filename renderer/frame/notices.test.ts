@@ -5,17 +5,17 @@ import { describeOfflineState, formatNotes, listUnfinishedItemNotices, listUnpri
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
   expect(formatNotes(sales.map((sale) => ({ kind: 'price_changed', sale })))).toBe(
-    'The price has changed meanwhile; sale 4.1001 keeps the price that was paid. The same goes for 2 more sales.',
+    'The price has changed meanwhile; sale 4-1001 keeps the price that was paid. The same goes for 2 more sales.',
   );
   const text = formatNotes(sales.map((sale) => ({ kind: 'request_cancelled', sale })));
-  for (const sale of sales) expect(text).toContain(sale);
+  for (const sale of sales) expect(text).toContain(sale.replace('.', '-'));
 });
 
 it('puts the most important note first, and tells of a replaced sale only if there is nothing else', () => {
   const replacedNote = { kind: 'replaced', sale: '4.1001', other: '5.1' } as const;
   const text = formatNotes([replacedNote, { kind: 'price_changed', sale: '4.1002' }, { kind: 'request_cancelled', sale: '4.1003' }]);
-  expect([...new Set(text.match(/4\.100\d/g))]).toEqual(['4.1003', '4.1002']);
-  expect(formatNotes([replacedNote])).toContain('4.1001');
+  expect([...new Set(text.match(/4-100\d/g))]).toEqual(['4-1003', '4-1002']);
+  expect(formatNotes([replacedNote])).toContain('4-1001');
 });
 
 it('counts the sales whose printing needs the network, but only while the kiosk sells alone', () => {

@@ -15,9 +15,9 @@ export type GateMode = 'in' | 'out' | 'verify';
 /** Identifies a ticket, either by its scanned code or by its sale and ticket number. */
 export type TicketInput = Pick<AdmitRequest, 'code' | 'ticket'>;
 
-/** Parses a ticket number such as 12, or a sale number such as 34.1 or 34,1. Returns null for any other text. */
+/** Parses a ticket number such as 12, or a sale number such as 34-1, 34.1 or 34,1. Returns null for any other text. */
 export function parseTicketNumber(text: string): ManualTicketRef | null {
-  const [, first, second] = /^0*([1-9]\d{0,6})(?:[.,]([1-9]\d{0,6}))?$/.exec(text.trim()) ?? [];
+  const [, first, second] = /^0*([1-9]\d{0,6})(?:[-.,]([1-9]\d{0,6}))?$/.exec(text.trim()) ?? [];
   if (first === undefined) return null;
   return second === undefined ? { number: Number(first) } : { sale: `${first}.${second}` };
 }
@@ -54,7 +54,7 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
       <Keypad
         onDigit={(digit) => onTextChange(text + digit)}
         onErase={() => onTextChange(text.slice(0, -1))}
-        cornerKey={{ label: '.', isCharacter: true, onPress: () => onTextChange(/^\d+$/.test(text) ? `${text}.` : text) }}
+        cornerKey={{ label: '-', isCharacter: true, onPress: () => onTextChange(/^\d+$/.test(text) ? `${text}-` : text) }}
       />
       <ScrollRegion className="gate-tickets scroll" aria-label={texts.title} data-testid="gate-tickets">
         {ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}

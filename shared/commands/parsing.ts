@@ -4,6 +4,7 @@ import { CLERK_LENGTH_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
 import { formatPlainAmount, parseMoney } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
+import { parseId } from '../i18n/ticketText';
 import { MAX_TIMEOUT_MS } from './fields';
 import { parseDigits, quote } from './typedText';
 
@@ -87,18 +88,18 @@ export function parseNameId(text: string, label: string): string {
 export const parseEventId = (text: string) => parseNameId(text, 'event');
 export const parseCategoryId = (text: string) => parseNameId(text, 'category');
 
-/** Returns `text` if it is a well-formed sale id, such as 12.1. @throws ParseError otherwise */
+/** Parses a sale id: 12.1, or 12-1 as it is printed. @throws ParseError */
 export function parseSaleId(text: string): string {
-  if (!saleIdSchema.safeParse(text).success)
+  if (!saleIdSchema.safeParse(parseId(text)).success)
     throw new ParseError(`${quote(text)} is not a valid sale: it has a slot and a number, for example 12.1`);
-  return text;
+  return parseId(text);
 }
 
-/** Returns `text` if it is a well-formed hold id, such as 12.1. @throws ParseError otherwise */
+/** Parses a hold id: 12.1, or 12-1 as the window shows it. @throws ParseError */
 export function parseHoldId(text: string): string {
-  if (!saleIdSchema.safeParse(text).success)
+  if (!saleIdSchema.safeParse(parseId(text)).success)
     throw new ParseError(`${quote(text)} is not a valid hold: it has a slot and a number, for example 12.1; show lists them`);
-  return text;
+  return parseId(text);
 }
 
 /** Thrown if a command line contains an amount of money, but the site's currency is not known yet. */

@@ -4,6 +4,7 @@ import { reserveIdSchema } from '../domain/ids';
 import type { TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { formatTicketNumbers } from '../i18n/reserveText';
+import { parseId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseLastSoldNumber, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
@@ -50,7 +51,8 @@ export const writeOff = {
   ],
   parse(words): WriteOffRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    const [reserve = '', ...pairs] = positional;
+    const [id = '', ...pairs] = positional;
+    const reserve = parseId(id);
     if (!reserveIdSchema.safeParse(reserve).success)
       throw new ParseError('say which reserve, as status lists it: for example write-off 12.1 match=17');
     const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(parseLastSoldNumber);

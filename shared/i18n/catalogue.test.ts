@@ -108,8 +108,8 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
     const notSelling: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
     const [evening, later] = [18, 19].map((hour) => ({ at: Date.UTC(2030, 0, 1, hour, 5), timeZone: 'Europe/Berlin' }));
     for (const [message, fragments] of [
-      [localized('note_admitted_twice', 7, 'Gala', '4.1', 2, evening!, 3, later!), ['7', 'Gala', '4.1', '2 um 19:05:00', '3 um 20:05:00']],
-      [localized('note_admitted_invalid', 7, 'Gala', '4.1', 2, evening!), ['7', 'Gala', '4.1', 'Kiosk 2', '19:05:00']],
+      [localized('note_admitted_twice', 7, 'Gala', '4.1', 2, evening!, 3, later!), ['7', 'Gala', '4-1', '2 um 19:05:00', '3 um 20:05:00']],
+      [localized('note_admitted_invalid', 7, 'Gala', '4.1', 2, evening!), ['7', 'Gala', '4-1', 'Kiosk 2', '19:05:00']],
       [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
       [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
       [localized('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
@@ -314,6 +314,19 @@ describe.each(LANGUAGES)('the texts for a clerk in %s', (language) => {
     /^(sell|cart|comps|payment|result|holds|reserve|sales|refunds|voiding|replacing|gate|print|shift|signIn|clerkMenu|approval|actions|openSales|state)\./;
   const PROTOCOL_WORDS =
     /\b(majority|quorum(?! kiosk)|leader|leads|members?|ballot|slot|votes?|commit\w*|log)\b|mehrheit|hauptkiosk|mitglied|stimmberechtigt/i;
+
+  it('show no sale, hold or reserve as a decimal', () => {
+    const catalogue = CATALOGUES[language];
+    const texts = [...flattenTexts(catalogue)].flatMap(([key, text]) => {
+      if (typeof text === 'string' || STRUCTURED_KEYS.has(key)) return [];
+      const values = Array<never>(text.length).fill('6.1001' as never);
+      return key.startsWith('errors.') ? catalogue.formatMessage({ code: key.slice(7) as MessageCode, values }) : String(text(...values));
+    });
+    const findIds = (id: string) =>
+      texts.filter((text) => new RegExp(`(sale|release hold|reserve|verkauf|reservierung|vorrat) ${id}`, 'i').test(text));
+    expect(findIds('6\\.1001')).toEqual([]);
+    expect(findIds('6-1001').length).toBeGreaterThan(50);
+  });
 
   it('use no word of the protocol', () => {
     const catalogue = CATALOGUES[language];

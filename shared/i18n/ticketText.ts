@@ -42,3 +42,16 @@ export function formatPrintKinds(
     .map(([count, [one, many]]) => (count === copies.length ? many : `${count} ${count === 1 ? one : many}`))
     .join(', ');
 }
+
+/**
+ * Formats the id of a sale, a hold or a reserve for the screen and for paper: 12.1 becomes 12-1, which nobody reads as a decimal.
+ * Any other value is returned as it is.
+ */
+export function formatId<T>(id: T): T | string {
+  return typeof id === 'string' ? id.replace(/^([1-9]\d*)\.([1-9]\d*)$/, '$1-$2') : id;
+}
+
+/** Undoes `formatId`, for an id that somebody has read and typed. Any other text is returned as it is. */
+export function parseId(text: string): string {
+  return text.replace(/^(\d+)-(\d+)$/, '$1.$2');
+}

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for signing in, approvals, and managing clerks.
 
 import type { Catalogue } from '../catalogue';
@@ -37,11 +39,11 @@ export const approval: Catalogue['approval'] = {
   title: 'Genehmigung nötig',
   text: 'Dafür muss ein berechtigter Mitarbeiter seine PIN eingeben. Sie bleiben angemeldet.',
   actions: {
-    refund: (sale) => `Erstattung von Verkauf ${sale}`,
+    refund: (sale) => `Erstattung von Verkauf ${formatId(sale)}`,
     inCash: (amount) => `${amount} in bar`,
     toCard: (amount) => `${amount} auf die Karte`,
-    payment: (sale, kind) => `Zahlungsart von Verkauf ${sale} ändern auf: ${kind}`,
-    replace: (sale) => `Tickets von Verkauf ${sale} ersetzen`,
+    payment: (sale, kind) => `Zahlungsart von Verkauf ${formatId(sale)} ändern auf: ${kind}`,
+    replace: (sale) => `Tickets von Verkauf ${formatId(sale)} ersetzen`,
     undoScan: 'Einlass rückgängig machen',
     clerk: (name) => `Zugang von ${name} ändern`,
   },

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // The messages that a kiosk sends to people: refusals, errors and warnings.
 
 import type { FaultKind } from '../../domain/faults';
@@ -566,5 +568,5 @@ export const errors: Catalogue['errors'] = {
 };
 
 export function formatMessage({ code, values }: LocalizedMessage): string {
-  return (errors[code] as (...values: readonly unknown[]) => string)(...values);
+  return (errors[code] as (...values: readonly unknown[]) => string)(...values.map(formatId));
 }

@@ -1,4 +1,5 @@
 import type { Catalogue } from '../catalogue';
+import { formatId } from '../ticketText';
 
 export const flows: Catalogue['flows'] = {
   site: 'Dieser Standort',
@@ -63,7 +64,7 @@ export const flows: Catalogue['flows'] = {
   writeOff: {
     open: 'Abschreiben',
     correct: 'Abschreibung berichtigen',
-    title: (reserve) => `Vorrat ${reserve} abschreiben`,
+    title: (reserve) => `Vorrat ${formatId(reserve)} abschreiben`,
     text: (id) =>
       `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, nehmen Sie ihn lieber wieder auf: Er meldet dann seine Verkäufe.`,
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
 import { MAX_LISTED_UNPRINTED_SALES } from '../../constants';
@@ -126,11 +128,11 @@ export const openSales: Catalogue['openSales'] = {
   none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
   unprintedTitle: 'Verkauft und noch nicht gedruckt',
   cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',
-  voidedText: (id) => `Als Verkauf ${id} gebucht und später erstattet. Die Tickets sind wieder im Verkauf.`,
+  voidedText: (id) => `Als Verkauf ${formatId(id)} gebucht und später erstattet. Die Tickets sind wieder im Verkauf.`,
   unfinished: 'Der Druck wurde nicht abgeschlossen. Beim Nachdruck werden diese Tickets als Kopien gekennzeichnet.',
   cancelSale: 'Verkauf abbrechen',
-  sale: (id, numbers, n) => `Verkauf ${id} · ${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
-  printSale: (id) => `Verkauf ${id} drucken`,
+  sale: (id, numbers, n) => `Verkauf ${formatId(id)} · ${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
+  printSale: (id) => `Verkauf ${formatId(id)} drucken`,
   what: (lines) => lines.join(' + '),
   line: (n, event, category) => `${n} × ${event}, ${category}`,
 };

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for printing, on the screen and on paper.
 
 import type { Catalogue } from '../catalogue';
@@ -6,7 +8,7 @@ import { formatTicketCount } from './plurals';
 
 export const print: Catalogue['print'] = {
   title: 'Tickets drucken',
-  sale: (id, n, refunded = 0) => `Verkauf ${id} · ${formatTicketCount(n)}${refunded === 0 ? '' : ` · ${refunded} erstattet`}`,
+  sale: (id, n, refunded = 0) => `Verkauf ${formatId(id)} · ${formatTicketCount(n)}${refunded === 0 ? '' : ` · ${refunded} erstattet`}`,
   preview: (number) => `Ticket ${number}`,
   choose: (number, selected) => `Ticket ${number}: ${selected ? 'gewählt' : 'nicht gewählt'}`,
   previews: 'Ticketvorschau',

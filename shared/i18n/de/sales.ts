@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for what happens to a sale afterwards: finding it, refunding it, and checking its tickets at the gate.
 
 import type { Catalogue } from '../catalogue';
@@ -49,13 +51,13 @@ export const refunds: Catalogue['refunds'] = {
 };
 
 export const voiding: Catalogue['voiding'] = {
-  title: (sale) => `Verkauf ${sale} erstatten?`,
+  title: (sale) => `Verkauf ${formatId(sale)} erstatten?`,
   inCash: 'Bar auszahlen',
   byCard: 'Am Terminal erstatten',
   planned: { inCash: 'Erstattung (bar)', byCard: 'Erstattung (Karte)' },
   alsoByCard: (amount) => `und ${amount} am Terminal`,
   nothing: 'Nichts auszuzahlen',
-  otherSale: (sale) => `Dieses Ticket gehört nicht zu Verkauf ${sale}.`,
+  otherSale: (sale) => `Dieses Ticket gehört nicht zu Verkauf ${formatId(sale)}.`,
   replaced: (numbers, n) =>
     `${n === 1 ? `Ticket ${numbers} wurde` : `Tickets ${numbers} wurden`} ersetzt. Nur gegen das neue Ticket erstatten und es zur Sicherheit scannen.`,
   text: 'Die Tickets werden ungültig und gehen zurück in den Verkauf.',
@@ -83,7 +85,7 @@ export const voiding: Catalogue['voiding'] = {
 export const replacing: Catalogue['replacing'] = {
   replace: 'Ersetzen',
   replaced: 'Ersetzt',
-  title: (sale) => `Tickets von Verkauf ${sale} ersetzen?`,
+  title: (sale) => `Tickets von Verkauf ${formatId(sale)} ersetzen?`,
   text: 'Jedes gewählte Ticket wird mit einem neuen Code gedruckt, und der Einlass weist das alte samt Kopien ab. Prüfen Sie, ob die Person es gekauft hat. Für ein beschädigtes Ticket genügt Drucken.',
   tickets: 'Verlorene oder gestohlene Tickets',
   confirm: (n) => `${formatTicketCount(n)} ersetzen und drucken`,
@@ -114,10 +116,10 @@ export const gate: Catalogue['gate'] = {
   notChecked: 'Ticket nicht geprüft',
   signedOut: 'Die PIN eingeben und das Ticket erneut scannen.',
   byNumber: 'Per Nummer',
-  restOfSale: (sale) => `Rest von Verkauf ${sale}`,
+  restOfSale: (sale) => `Rest von Verkauf ${formatId(sale)}`,
   manual: {
     title: 'Einlass ohne Code',
-    hint: 'Die Ticketnummer eingeben, etwa 12, oder die Verkaufsnummer, etwa 34.1. Der Einlass wird als manuell protokolliert.',
+    hint: 'Die Ticketnummer eingeben, etwa 12, oder die Verkaufsnummer, etwa 34-1. Der Einlass wird als manuell protokolliert.',
     compare: 'Veranstaltung und Verkaufsnummer mit dem Papier vergleichen.',
     none: 'Kein solches Ticket',
     noneHint: 'Für diesen Einlass wurde kein Ticket mit dieser Nummer verkauft. Die Verkaufsnummer versuchen.',

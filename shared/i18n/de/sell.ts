@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
@@ -101,7 +103,7 @@ export const result: Catalogue['result'] = {
   sold: 'Verkauft',
   ticket: (numbers) => `Ticket ${numbers}`,
   tickets: (numbers) => `Tickets ${numbers}`,
-  sale: (id) => `Verkauf ${id}`,
+  sale: (id) => `Verkauf ${formatId(id)}`,
   refused: 'Nicht verkauft',
   offer: (left) => `Nur noch ${left} übrig. ${left} verkaufen?`,
   offerSeveral: (n) => `Nicht genug übrig. ${n} verkaufen?`,
@@ -201,7 +203,7 @@ export const reserve: Catalogue['reserve'] = {
   kept: (n) => `Vorrat: bis zu ${n} je Kiosk`,
   title: 'Vorräte',
   holds: (kiosk, n) => `Kiosk ${kiosk} hat ${n} ${n === 1 ? 'Ticket' : 'Tickets'}`,
-  since: (id, time) => `Vorrat ${id} · seit ${time}`,
+  since: (id, time) => `Vorrat ${formatId(id)} · seit ${time}`,
   states: { lost: 'Verloren', written_off: 'Abgeschrieben', stolen: 'Gestohlen' },
   maybeSold: 'Vielleicht teils verkauft',
 };

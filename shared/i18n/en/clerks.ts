@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for signing in, approvals, and managing clerks.
 
 import { formatWait } from '../formatters';
@@ -36,11 +38,11 @@ export const approval = {
   title: 'Ask a manager',
   text: 'You need approval for this. Ask somebody with permission to enter a PIN. You stay signed in.',
   actions: {
-    refund: (sale: string) => `Refund of sale ${sale}`,
+    refund: (sale: string) => `Refund of sale ${formatId(sale)}`,
     inCash: (amount: string) => `${amount} in cash`,
     toCard: (amount: string) => `${amount} to the card`,
-    payment: (sale: string, kind: string) => `Change the payment of sale ${sale} to: ${kind}`,
-    replace: (sale: string) => `Replace tickets of sale ${sale}`,
+    payment: (sale: string, kind: string) => `Change the payment of sale ${formatId(sale)} to: ${kind}`,
+    replace: (sale: string) => `Replace tickets of sale ${formatId(sale)}`,
     undoScan: 'Undo a check-in',
     clerk: (name: string) => `Change the account of ${name}`,
   },

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for the step-by-step dialogs on the Kiosks screen.
 
 export const flows = {
@@ -61,7 +63,7 @@ export const flows = {
   writeOff: {
     open: 'Write off',
     correct: 'Correct the write-off',
-    title: (reserve: string) => `Write off reserve ${reserve}`,
+    title: (reserve: string) => `Write off reserve ${formatId(reserve)}`,
     text: (id: number) =>
       `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, do that instead and add it again: it then reports its sales.`,
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',

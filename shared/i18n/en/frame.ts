@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
 import { MAX_LISTED_UNPRINTED_SALES } from '../../constants';
@@ -119,11 +121,11 @@ export const openSales = {
   none: 'All done: nothing is pending, and no ticket is waiting to be printed.',
   unprintedTitle: 'Sold, not printed yet',
   cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
-  voidedText: (id: string) => `It was sold as sale ${id} and refunded later. Its tickets are on sale again.`,
+  voidedText: (id: string) => `It was sold as sale ${formatId(id)} and refunded later. Its tickets are on sale again.`,
   unfinished: 'Printing did not finish. If you print these tickets again, they are marked as copies.',
   cancelSale: 'Cancel sale',
-  sale: (id: string, numbers: string, n: number) => `Sale ${id} · ${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
-  printSale: (id: string) => `Print sale ${id}`,
+  sale: (id: string, numbers: string, n: number) => `Sale ${formatId(id)} · ${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
+  printSale: (id: string) => `Print sale ${formatId(id)}`,
   what: (lines: readonly string[]) => lines.join(' + '),
   line: (n: number, event: string, category: string) => `${n} × ${event}, ${category}`,
 };

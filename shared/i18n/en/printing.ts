@@ -1,10 +1,13 @@
+import { formatId } from '../ticketText';
+
 // Texts for printing, on the screen and on paper.
 
 import { formatTicketCount } from './plurals';
 
 export const print = {
   title: 'Print tickets',
-  sale: (id: string, n: number, refunded = 0) => `Sale ${id} · ${formatTicketCount(n)}${refunded === 0 ? '' : ` · ${refunded} refunded`}`,
+  sale: (id: string, n: number, refunded = 0) =>
+    `Sale ${formatId(id)} · ${formatTicketCount(n)}${refunded === 0 ? '' : ` · ${refunded} refunded`}`,
   preview: (number: number) => `Ticket ${number}`,
   choose: (number: number, selected: boolean) => `Ticket ${number}: ${selected ? 'selected' : 'not selected'}`,
   previews: 'Ticket preview',

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for what happens to a sale afterwards: finding it, refunding it, and checking its tickets at the gate.
 
 import { formatTicketCount } from './plurals';
@@ -49,13 +51,13 @@ export const refunds = {
 };
 
 export const voiding = {
-  title: (sale: string) => `Refund sale ${sale}?`,
+  title: (sale: string) => `Refund sale ${formatId(sale)}?`,
   inCash: 'Give back in cash',
   byCard: 'Refund at the card terminal',
   planned: { inCash: 'Refund amount (cash)', byCard: 'Refund amount (card)' },
   alsoByCard: (amount: string) => `and ${amount} at the card terminal`,
   nothing: 'Nothing to give back',
-  otherSale: (sale: string) => `That ticket is not part of sale ${sale}.`,
+  otherSale: (sale: string) => `That ticket is not part of sale ${formatId(sale)}.`,
   replaced: (numbers: string, n: number) =>
     `${n === 1 ? `Ticket ${numbers} was` : `Tickets ${numbers} were`} replaced. Refund only against the new ticket, and scan it to be sure.`,
   text: 'The tickets become invalid and go back on sale.',
@@ -83,7 +85,7 @@ export const voiding = {
 export const replacing = {
   replace: 'Replace',
   replaced: 'Replaced',
-  title: (sale: string) => `Replace tickets of sale ${sale}?`,
+  title: (sale: string) => `Replace tickets of sale ${formatId(sale)}?`,
   text: 'Each chosen ticket is printed with a new code, and the gate refuses the old one and its copies. Make sure that this is the buyer. For a damaged ticket, Print is enough.',
   tickets: 'Lost or stolen tickets',
   confirm: (n: number) => `Replace and print ${formatTicketCount(n)}`,
@@ -114,10 +116,10 @@ export const gate = {
   notChecked: 'Ticket not checked',
   signedOut: 'Enter your PIN, and scan the ticket again.',
   byNumber: 'By number',
-  restOfSale: (sale: string) => `Rest of sale ${sale}`,
+  restOfSale: (sale: string) => `Rest of sale ${formatId(sale)}`,
   manual: {
     title: 'Admit without the code',
-    hint: 'Type the ticket’s number, such as 12, or its sale number, such as 34.1. The admission is logged as manual.',
+    hint: 'Type the ticket’s number, such as 12, or its sale number, such as 34-1. The admission is logged as manual.',
     compare: 'Compare the event and the sale number with the paper.',
     none: 'No such ticket',
     noneHint: 'This gate’s events have no sold ticket with this number. Try the sale number.',

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
@@ -101,7 +103,7 @@ export const result = {
   sold: 'Sold',
   ticket: (numbers: string) => `Ticket ${numbers}`,
   tickets: (numbers: string) => `Tickets ${numbers}`,
-  sale: (id: string) => `Sale ${id}`,
+  sale: (id: string) => `Sale ${formatId(id)}`,
   refused: 'Not sold',
   offer: (left: number) => `Only ${left} left. Sell ${left}?`,
   offerSeveral: (n: number) => `Not enough left. Sell ${n}?`,
@@ -198,7 +200,7 @@ export const reserve = {
   kept: (n: number) => `Reserve: up to ${n} at each kiosk`,
   title: 'Reserves',
   holds: (kiosk: number, n: number) => `Kiosk ${kiosk} holds ${n} ${n === 1 ? 'ticket' : 'tickets'}`,
-  since: (id: string, time: string) => `Reserve ${id} · since ${time}`,
+  since: (id: string, time: string) => `Reserve ${formatId(id)} · since ${time}`,
   states: { lost: 'Lost', written_off: 'Written off', stolen: 'Stolen' },
   maybeSold: 'Some may be sold',
 };

@@ -1,3 +1,5 @@
+import { formatId } from '../ticketText';
+
 // The window's versions of the messages in `errors.ts`. Where those tell the user to run a command, these name the button to press instead.
 // They also show amounts with their currency.
 
@@ -70,7 +72,7 @@ export const errors: MessageFormatters = {
 
 /** Formats a message. The text begins with a lower-case letter, so that it can be part of a sentence. */
 export function formatMessage({ code, values }: LocalizedMessage): string {
-  return (errors[code] as (...values: readonly unknown[]) => string)(...values);
+  return (errors[code] as (...values: readonly unknown[]) => string)(...values.map(formatId));
 }
 
 /** Explains why a kiosk can't sell. The text begins with a lower-case letter. */
