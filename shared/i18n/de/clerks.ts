@@ -30,7 +30,7 @@ export const clerkMenu: Catalogue['clerkMenu'] = {
   noShift: 'Keine Schicht offen',
   shift: (n) => `Schicht ${n} offen`,
   lock: 'Bildschirm sperren',
-  lockHint: 'Nichts geht verloren. Entsperren mit PIN.',
+  lockHint: 'Der Warenkorb bleibt. Entsperren mit PIN.',
   signOut: 'Abmelden',
   signOutHint: 'Die Schicht bleibt für die Ablösung offen.',
 };

@@ -29,7 +29,7 @@ export const clerkMenu = {
   noShift: 'No shift open',
   shift: (n: number) => `Shift ${n} open`,
   lock: 'Lock the screen',
-  lockHint: 'Nothing is lost. Unlock with your PIN.',
+  lockHint: 'The cart stays. Unlock with your PIN.',
   signOut: 'Sign out',
   signOutHint: 'The shift stays open for whoever works here next.',
 };
