@@ -262,6 +262,7 @@ describe('an attacker', () => {
     const value = toBatch({ op: 'enrol', ...fields, enrolment: forged.chain[0]! });
     const entries = [{ slot: applied + 1, ballot: { round: 1, priority: 0, ...thief.self }, value }];
     await thief.send({ t: 'log-page', entries, commitIndex: applied + 1, generation: 1, recovery: '' });
+    await site.expectStatus(ABSENT, { applied: applied + 1 });
     await thief.leave();
     const accomplice = await Attacker.dial(site, forged, ABSENT, NO_EPOCHS);
     expect(accomplice.isLinked).toBe(true);
