@@ -56,7 +56,7 @@ export class OtherLogs {
     });
   }
 
-  /** Returns why this kiosk must stop selling, or null if it may sell. */
+  /** Returns why this kiosk must stop selling, or null if it may sell. The message's first value names the kiosks that reported it. */
   findReasonToStop(localLog: LocalLog, now: Millis): LocalizedMessage | null {
     const survivors = localLog.recoveries.map((): KioskId[] => []);
     let reason: LocalizedMessage | null = null;

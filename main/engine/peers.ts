@@ -371,9 +371,11 @@ export class Peers {
   }
 
   private wasDropped(kiosk: KioskId): boolean {
-    const { memberships } = this.deps.tickets();
+    // A recovery from an older backup also drops the kiosks that were retired after that backup.
+    if (this.deps.config.keyring.isRetired(kiosk)) return false;
+    const { memberships, roster } = this.deps.tickets();
     const lastIndex = memberships.findLastIndex(({ members }) => members.some((member) => member.node === kiosk));
-    return memberships[lastIndex + 1]?.kind === 'recovery';
+    return roster.isDropped(kiosk) || memberships[lastIndex + 1]?.kind === 'recovery';
   }
 
   /** Whether the keyring knows more than the log. It may know that a kiosk which the log has retired so far was added again. */

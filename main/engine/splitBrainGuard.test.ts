@@ -17,8 +17,9 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
   const view = { generation: 1, recovery: '', commitIndex: 5, peers: [], members, disputedBy, canPropose: false, diskDelayMs: 0 };
   const inputs: Input[] = [];
   const effects: Effect[] = [];
+  const keyring = { stolen: [] as number[], trustLevel: (kiosk: number) => (keyring.stolen.includes(kiosk) ? 'stolen' : 'pinned') };
   const deps = {
-    config: { self: { node: 1 } },
+    config: { self: { node: 1 }, keyring },
     replica: {
       view: () => view,
       get clusterTime() {
@@ -34,7 +35,7 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
   const fences = new Fences(deps, savedFences);
   const guard = new SplitBrainGuard(deps, fences, []);
   guard.start();
-  return { guard, fences, view, clock, inputs, effects };
+  return { guard, fences, view, clock, inputs, effects, keyring };
 }
 
 it('the age of a recovery is right even if the wall clock was ahead when it was made', () => {
@@ -96,6 +97,19 @@ it.each([
   const { guard, clock, inputs } = startGuard({ other_log: { reason } }, members);
   expect(guard.problem).toEqual(reason);
   expect(inputs.at(-1)).toEqual({ type: 'suspend', on: true });
+  clock.now += OTHER_LOG_TTL_MS;
+  guard.tick();
+  expect(inputs.at(-1)).toEqual({ type: 'suspend', on: isFinal });
+});
+
+it.each([
+  { reason: localized('recovered_twice', 2, 1), stolen: [2], isFinal: false },
+  { reason: localized('recovered_twice', 2, 1), stolen: [3], isFinal: true },
+  { reason: localized('recovery_was_needless', [2, 3], 1), stolen: [2, 3], isFinal: false },
+  { reason: localized('recovery_was_needless', [2, 3], 1), stolen: [3], isFinal: true },
+])('holding back for $reason.code is still final after $stolen is marked as stolen: $isFinal', ({ reason, stolen, isFinal }) => {
+  const { guard, clock, inputs, keyring } = startGuard({ other_log: { reason } }, [1]);
+  keyring.stolen.push(...stolen);
   clock.now += OTHER_LOG_TTL_MS;
   guard.tick();
   expect(inputs.at(-1)).toEqual({ type: 'suspend', on: isFinal });

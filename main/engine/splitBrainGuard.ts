@@ -1,4 +1,4 @@
-import type { Incarnation } from '../../shared/ballot';
+import type { Incarnation, KioskId } from '../../shared/ballot';
 import { isClearlyAfter } from '../../shared/clocks';
 import { formatClockTime } from '../../shared/domain/day';
 import type { FenceKind } from '../../shared/domain/fences';
@@ -181,11 +181,15 @@ export class SplitBrainGuard {
    * Returns the saved reason why this kiosk was suspended for a diverged log, or null if that reason has expired.
    *
    * The reason normally expires at `suspendedUntil`. For a recovered kiosk that is the only member, the reason lasts until the kiosk
-   * rejoins the site. Such a kiosk is a majority by itself, so it would otherwise resume selling whenever its network failed.
+   * rejoins the site. Such a kiosk is a majority by itself, so it would otherwise resume selling whenever its network failed. The reason
+   * also ends if the kiosks that reported the other log are marked as stolen.
    */
   private findSavedSuspensionReason(memberCount: number): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
-    const isFinal = memberCount === 1 && reason?.code !== 'older_generation';
+    if (reason === null) return null;
+    const reporters = [reason.values[0] as KioskId | KioskId[]].flat();
+    if (reporters.every((kiosk) => this.deps.config.keyring.trustLevel(kiosk) === 'stolen')) return null;
+    const isFinal = memberCount === 1 && reason.code !== 'older_generation';
     return isFinal || this.deps.now() < this.suspendedUntil ? reason : null;
   }
 

@@ -88,7 +88,7 @@ describe('kiosks that are missing from the site file', () => {
 });
 
 describe('a site that is restored with its old keys', () => {
-  it('still refuses a kiosk that joined and was retired after the backup', async () => {
+  it('still refuses the kiosks that were retired after the backup', async () => {
     const site = await LiveSite.open({ kiosks: 4 });
     const backup = path.join(site.folder, 'backup');
     const paths = ['--site', site.siteFile, '--data', site.dataFolder(1)];
@@ -97,19 +97,20 @@ describe('a site that is restored with its old keys', () => {
     await site.start(4);
     expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
     expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
+    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
     const listRetired = () => unwrap(readKeyring(site.siteFolder, 1)).retired;
-    await expect.poll(listRetired).toEqual([4]);
+    await expect.poll(listRetired).toEqual([3, 4]);
     await site.killKiosks([1, 2, 3, 4]);
     for (const kiosk of [1, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
     await site.runProgram('restore', [backup, '1', '--nothing-since', ...paths]);
     await site.start(1);
     await site.sellWithRetry(1);
-    await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1))).toMatchObject({ dropped: [2, 3], retired: [4] });
+    await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1))).toMatchObject({ dropped: [2], retired: [3, 4] });
 
     await site.start(4);
     await expect.poll(() => site.stderr(1)).toMatch(/kiosk 4 was removed from the site/);
     expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true, members: [1, 4] });
-    await expect.poll(listRetired).toBeUndefined();
+    await expect.poll(listRetired).toEqual([3]);
   });
 });
 

@@ -113,6 +113,8 @@ const rosterSchema = z.strictObject({
   enrolled: z.array(enrolledKioskSchema),
   /** The enrolled kiosks that are still waiting to become members. */
   joining: z.array(kioskIdSchema),
+  /** The kiosks that were joining at a recovery. They may have become members in the entries that it has lost. */
+  dropped: z.array(kioskIdSchema),
   stolen: z.array(kioskIdSchema),
 });
 export type RosterState = z.infer<typeof rosterSchema>;

@@ -202,6 +202,14 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (_, { 
 });
 
 describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
+  it('believes a kiosk no further than the recovery that has lost its retirement', async () => {
+    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)] }));
+    const admitted: string[] = [];
+    for (const [kind, ticket] of Object.entries(site.tickets))
+      if ((await openGate(site, mode, { retired: [3] }).scan(sign(ticket, 3))) === 'admitted') admitted.push(kind);
+    expect(admitted).toEqual([...PRINTED, "another kiosk's earlier sale"]);
+  });
+
   it("admits one person for each number of a retired kiosk's reserve, whatever the sale and the secret", async () => {
     const site = runSite(retire);
     const gate = openGate(site, mode);

@@ -32,7 +32,9 @@ describe('enrol', () => {
     const { office, enrol } = openSite();
     enrol(4);
     office.tickets.apply(office.tickets.applied + 1, recovery());
-    expect(office.tickets.roster.isJoining(4)).toBe(false);
+    expect([office.tickets.roster.isJoining(4), office.tickets.roster.isDropped(4)]).toEqual([false, true]);
+    enrol(4);
+    expect([office.tickets.roster.isJoining(4), office.tickets.roster.isDropped(4)]).toEqual([true, false]);
   });
 
   it('gives a number to one machine, and a machine one number', () => {

@@ -6,7 +6,7 @@ import type { EnrolledKiosk, RosterState } from '../log/snapshot';
  * Tracks the kiosks that were enrolled through the log, including whether each is still joining, and the kiosks that were reported stolen.
  */
 export class Roster {
-  constructor(private readonly current: RosterState = { enrolled: [], joining: [], stolen: [] }) {}
+  constructor(private readonly current: RosterState = { enrolled: [], joining: [], dropped: [], stolen: [] }) {}
 
   /** The kiosks that were enrolled through the log, oldest first. This excludes kiosks whose keys were created with the site file. */
   get enrolledKiosks(): readonly EnrolledKiosk[] {
@@ -36,6 +36,11 @@ export class Roster {
     return this.current.joining.includes(kiosk);
   }
 
+  /** Reports whether a recovery has ended a kiosk's joining. */
+  isDropped(kiosk: KioskId): boolean {
+    return this.current.dropped.includes(kiosk);
+  }
+
   isStolen(kiosk: KioskId): boolean {
     return this.stolenKiosks.includes(kiosk);
   }
@@ -44,14 +49,21 @@ export class Roster {
   add(record: EnrolledKiosk): void {
     const { kiosk } = record.enrolment;
     if (this.get(kiosk) === undefined) this.current.enrolled.push(record);
-    if (!this.isJoining(kiosk)) this.current.joining.push(kiosk);
+    this.endJoining(kiosk);
+    this.current.joining.push(kiosk);
   }
 
   /** Revokes a kiosk's permission to add itself as a member. Returns whether it had that permission. */
   endJoining(kiosk: KioskId): boolean {
     const wasJoining = this.isJoining(kiosk);
     this.current.joining = this.current.joining.filter((other) => other !== kiosk);
+    this.current.dropped = this.current.dropped.filter((other) => other !== kiosk);
     return wasJoining;
+  }
+
+  /** Ends all joining at a recovery, because the lost entries may have retired those kiosks. */
+  dropJoining(): void {
+    this.current.dropped.push(...this.current.joining.splice(0));
   }
 
   markStolen(kiosk: KioskId): void {

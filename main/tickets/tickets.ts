@@ -431,8 +431,7 @@ export class Tickets implements State {
       case 'no-op':
         return [];
       case 'recovery':
-        // The lost entries may have retired a kiosk that is still joining in this log.
-        for (const { enrolment } of this.roster.enrolledKiosks) this.roster.endJoining(enrolment.kiosk);
+        this.roster.dropJoining();
         for (const pool of this.inventory.pools) {
           const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
           this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(previousMembership!)));
