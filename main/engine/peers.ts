@@ -37,8 +37,8 @@ interface Link {
   hearing: Hearing;
   /** Whether the replica has heard from the peer over this link. */
   wasHeard: boolean;
-  /** Whether a snapshot of the peer was refused. It is then asked for its archive, whose entries can be judged one by one. */
-  isSnapshotRefused: boolean;
+  /** The epochs of the peer's last refused snapshot. It is then asked for its archive, whose entries can be judged one by one. */
+  refusedEpochs: Tickets['epochs'] | null;
   askedAt: Millis;
 }
 
@@ -133,17 +133,29 @@ export class Peers {
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
-    if (this.isInvitedHere(from)) return true;
-    // Go by the epochs. The rest of the state may be forged, but to forge an epoch is to diverge from the others. They bar only kiosks of
-    // the log, and say nothing about a key that such a kiosk has signed.
-    const { keyring } = this.deps.config;
-    const knownSlot = this.goesByKeyring ? keyring.slot : applied;
-    if (keyring.trustLevel(from) === 'pinned' && !state.epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(from)))
-      return true;
+    if (this.isInvitedHere(from) || this.isClearedBy(state.epochs, from)) return true;
     // The sender may be honest, and have been added again.
     const link = this.links.get(from);
-    if (link !== undefined) link.isSnapshotRefused = true;
+    if (link !== undefined) link.refusedEpochs = state.epochs;
     return false;
+  }
+
+  /**
+   * Reports whether a snapshot's epochs show that its sender is in good standing. The rest of the state may be forged, but to forge an epoch
+   * is to diverge from the others. Only the end can be forged unnoticed, so if they say that the sender was barred and added again, a peer
+   * that they never bar must have the same epochs. They bar only kiosks of the log, and say nothing about a key that such a kiosk has signed.
+   */
+  private isClearedBy(epochs: Tickets['epochs'], sender: KioskId): boolean {
+    const { keyring } = this.deps.config;
+    const knownSlot = this.goesByKeyring ? keyring.slot : this.deps.tickets().applied;
+    const isPinned = (kiosk: KioskId) => keyring.trustLevel(kiosk) === 'pinned';
+    const isNeverBarred = (kiosk: KioskId) => !epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(kiosk));
+    const isWitness = ([kiosk, link]: [KioskId, Link]) =>
+      isPinned(kiosk) &&
+      !this.isRetired(kiosk) &&
+      isNeverBarred(kiosk) &&
+      countCommonEpochs({ applied: 0, epochs }, link.epochs) === epochs.length;
+    return isPinned(sender) && (isNeverBarred(sender) || (!epochs.at(-1)!.barred.includes(sender) && [...this.links].some(isWitness)));
   }
 
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
@@ -161,7 +173,7 @@ export class Peers {
       relation,
       hearing: 'nothing',
       wasHeard: false,
-      isSnapshotRefused: false,
+      refusedEpochs: null,
       askedAt: this.deps.now(),
     };
     this.onDisconnected(kiosk);
@@ -209,11 +221,14 @@ export class Peers {
         const isProposal = (value: Value) => value.kind !== 'bootstrap' && value.kind !== 'recovery' && this.canApply(value);
         return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
-      case 'log-page':
+      case 'log-page': {
         if (!message.entries.every(({ value }) => this.canApply(value))) return null;
-        if (message.base === undefined || (this.believes(kiosk, 'snapshot-page') && !link.isSnapshotRefused)) return message;
+        const maySendSnapshot = this.believes(kiosk, 'snapshot-page');
+        if (message.base === undefined || (maySendSnapshot && link.refusedEpochs === null)) return message;
         this.send(kiosk, { t: 'archive-request', fromSlot: this.deps.tickets().applied + 1 });
-        return null;
+        // The archive may lack the oldest entries, so try the snapshot again once a witness has turned up.
+        return maySendSnapshot && this.isClearedBy(link.refusedEpochs!, kiosk) ? message : null;
+      }
       case 'forward': {
         // Only a false name proves a lie. While a kiosk joins or leaves, an honest relay may judge the origin differently.
         if (message.commands.some((command) => findSubmitter(command) !== (message.origin ?? kiosk)))

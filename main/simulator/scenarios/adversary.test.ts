@@ -373,13 +373,14 @@ it('the leader blames a relay for a command in a false name, but not for an orig
 });
 
 describe('a kiosk that has missed a retirement refuses a snapshot', () => {
-  function meetThief(initialMembers: number) {
+  function meetThief(initialMembers: number, isAddedAgain = false) {
     const site = openSite(1, { initialMembers, kiosks: 5, snapshotEvery: 1_000 });
     sell(site, 2);
     site.crash(2);
     if (initialMembers === 3) addKiosks(site, 1, [4]);
     execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
     site.run(500);
+    if (isAddedAgain) addKiosks(site, 1, [3]);
     const truth = site.kiosk(1).tickets.snapshot();
     for (const kiosk of [1, 3, 4, 5]) site.crash(kiosk);
     site.start(2);
@@ -391,7 +392,7 @@ describe('a kiosk that has missed a retirement refuses a snapshot', () => {
       peer: { ...victim.member, ...thief, supports: 1, observedVote: null },
       epochs: victim.engine!.peers.epochs,
     });
-    return { victim, engine: victim.engine!, truth };
+    return { site, victim, engine: victim.engine!, truth };
   }
 
   it('that bars its sender, even if he has asked to be added again', () => {
@@ -407,6 +408,18 @@ describe('a kiosk that has missed a retirement refuses a snapshot', () => {
     } as const;
     vi.spyOn(Forwarder.prototype, 'listAdditions').mockReturnValue([request]);
     expect([3, 1].map((sender) => engine.peers.acceptsSnapshot(new Tickets(truth), sender))).toEqual([false, true]);
+  });
+
+  it('that has its sender as added again, until a kiosk that was never retired has the same epochs', () => {
+    const { site, victim, engine, truth } = meetThief(3, true);
+    const state = new Tickets(truth);
+    const acceptsAfter = (node: number, epochs: Tickets['epochs']) => {
+      const peer = { ...victim.member, ...site.kiosk(node).identity, supports: 1, observedVote: null };
+      victim.input({ type: 'connected', peer, epochs: { applied: epochs.at(-1)!.slot, epochs } });
+      return engine.peers.acceptsSnapshot(state, 3);
+    };
+    const { epochs } = state;
+    expect([acceptsAfter(3, epochs), acceptsAfter(1, epochs.slice(0, -1)), acceptsAfter(1, epochs)]).toEqual([false, false, true]);
   });
 
   it('that has another kiosk without another epoch, even if the site has had no epoch yet', () => {
