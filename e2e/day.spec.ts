@@ -178,8 +178,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await goToScreen(page(1), 'Sell');
     await cups.setMode('ok');
     await cups.enablePrinter('front');
-    await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
-    await dialog.getByRole('button', { name: 'Done' }).click();
+    await expect(dialog).toBeHidden();
   });
 
   await test.step('ten tickets outlast an empty roll, an open cover, a pulled cable and a killed kiosk', async () => {
@@ -237,7 +236,9 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await fillCart(page(1), order);
     day.recordSale(1, order, await sellCart(page(1)));
     await press(printDialog(page(1)), 'Print');
-    await expect(printDialog(page(1))).toContainText('1 ticket printed by Receipt printer');
+    await expect(printDialog(page(1))).toBeHidden();
+    await expect(page(1).getByTestId('result')).toContainText('Printed');
+    await press(page(1), 'Reprint');
     await press(printDialog(page(1)), 'Receipt only');
     await expect(printDialog(page(1))).toContainText('Receipt printed by Receipt printer');
     await press(printDialog(page(1)), 'Done');

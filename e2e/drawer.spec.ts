@@ -75,7 +75,7 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
     await relieve(page, MANAGER, BEN);
     await press(page, 'Count and take over');
     await typeAmount(page, 'Other amount', 16_200);
-    await press(dialog, 'Close the shift', 'Close with $162.00');
+    await press(dialog, 'Take over', 'Close with $162.00');
     await expect(page.getByTestId('toast')).toHaveText('Z report 1 · Difference $0.00');
     await expect(report).toContainText(/X report, shift 2.*Starting cash\$162.00/);
     await press(page, 'Count and close');

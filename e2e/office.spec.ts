@@ -260,7 +260,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await page.getByTestId('sales').getByRole('button').first().click();
   await refund(page);
   const approvalDialog = page.getByRole('dialog', { name: 'Ask a manager' });
-  await expect(approvalDialog.getByTestId('approval-subject')).toHaveText(/^Refund of sale [\d.]+\$36.00 in cash$/);
+  await expect(approvalDialog.getByTestId('approval-subject')).toHaveText(/^Refund of sale [\d-]+\$36.00 in cash$/);
   await approvalDialog.getByLabel('PIN').fill('0000');
   await approvalDialog.getByRole('button', { name: 'Approve' }).click();
   await expect(approvalDialog.getByRole('alert')).toContainText('Kiosk 1 · code wrong_pin');

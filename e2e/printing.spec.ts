@@ -66,8 +66,7 @@ test('a page that was printed although the printer reported an error: "Already p
   // In the print dialog, the clerk decides about all failed pages with one tap.
   const firstSale = await sellAndJam(2);
   await printDialog(page).getByRole('button', { name: 'Already printed' }).click();
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
-  await printDialog(page).getByRole('button', { name: 'Done' }).click();
+  await expect(printDialog(page)).toBeHidden();
   await expect.poll(() => readPrintState(page, firstSale)).toEqual([{ printed: [1, 1], confirmed: [true, true] }]);
 
   // The clerk can also decide about a failed page later, on the Printing screen.
@@ -86,8 +85,7 @@ test('a page that was printed although the printer reported an error: "Already p
   const { page: reopenedPage } = await openSoloKiosk(soloSite);
   await sell(reopenedPage, 1);
   await printButton(reopenedPage).click();
-  await expect(printDialog(reopenedPage).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
-  await printDialog(reopenedPage).getByRole('button', { name: 'Done' }).click();
+  await expect(printDialog(reopenedPage)).toBeHidden();
   await expect(reopenedPage.getByTestId('open-sales')).toBeHidden();
   await goToScreen(reopenedPage, 'Printing');
   await expect(reopenedPage.getByText('Needs attention')).toBeHidden();
@@ -96,15 +94,17 @@ test('a page that was printed although the printer reported an error: "Already p
 
 test('the Printing screen lists questions first, then printers, jobs in progress, and finished jobs', async ({ soloSite, cups }) => {
   const page = await openWithPrinter(soloSite);
-  const sellAndPrint = async (n: number, stage: string) => {
+  const sellAndPrint = async (n: number, stage?: string) => {
     await sell(page, n);
     await printButton(page).click();
-    await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', stage);
-    await page.keyboard.press('Escape');
+    if (stage !== undefined) {
+      await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', stage);
+      await page.keyboard.press('Escape');
+    }
     await expect(printDialog(page)).toBeHidden();
   };
-  await sellAndPrint(1, 'finished');
-  await sellAndPrint(2, 'finished');
+  await sellAndPrint(1);
+  await sellAndPrint(2);
   await cups.setMode('cancel');
   await sellAndPrint(3, 'needs_clerk');
   await waitForFailedJobs(page, 3);
@@ -165,14 +165,12 @@ test('a double tap sells once, prints once, and makes one copy', async ({ soloSi
   const sale = await waitForSale(page);
   await expect(eventTile(page, 'match')).toContainText('98 of 100 left');
   await doubleTap(printButton(page));
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
-  // The second tap is ignored without an error.
-  await expect(printDialog(page).getByRole('alert')).toBeHidden();
+  await expect(printDialog(page)).toBeHidden();
   expect(await readPrintState(page, sale)).toMatchObject([{ printed: [1, 1] }]);
-  await doubleTap(printDialog(page).getByRole('button', { name: 'Print copies' }));
+  await press(resultPanel(page), 'Reprint');
+  await doubleTap(printButton(page));
   await expect.poll(() => readPrinted(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1']);
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
-  await printDialog(page).getByRole('button', { name: 'Done' }).click();
+  await expect(printDialog(page)).toBeHidden();
   await cups.setMode('cancel');
   await sell(page, 1);
   await printButton(page).click();
@@ -194,9 +192,10 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
   // Refund a ticket while the dialog is open, as another kiosk might.
   await execute(page, { op: 'void', sale, tickets: [{ number: 1 }] });
   await printButton(page).click();
-  await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'finished');
-  await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
+  await expect(printDialog(page)).toBeHidden();
   expect(await readPrinted(cups)).toEqual(['2', '3']);
+  await press(resultPanel(page), 'Reprint');
+  await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
 });
 
 test('a receipt printer is added in the window, and its drawer opens once for each movement of cash', async ({ soloSite }) => {

@@ -179,7 +179,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await typeAmount(page, 'Starting cash', FLOAT_CENTS);
     await press(page.getByRole('dialog'), 'Open');
     await goToScreen(page, 'Sell');
-    await expect(page.locator('.why')).toContainText('Cut off; this event has no reserve');
+    await expect(page.locator('.why')).toContainText('No reserve here: try another kiosk');
     await auditSizes('no reserve');
     await sellAndPrint(page, cashOrder(1));
     await goToScreen(page, 'Reports');

@@ -71,7 +71,9 @@ export async function print(page: Page, pause?: () => Promise<void>): Promise<vo
   const dialog = printDialog(page);
   await dialog.locator('button:focus', { hasText: /^Print/ }).waitFor();
   await page.keyboard.press('Enter');
-  await dialog.locator('[data-testid=print-job][data-stage=finished]').waitFor();
+  await expect(dialog.filter({ hasNot: page.locator('[data-testid=print-job][data-stage=finished]') })).toBeHidden();
+  // Beside the result of a sale, the dialog closes by itself once the tickets are on paper.
+  if (await dialog.isHidden()) return;
   await pause?.();
   await dialog.locator('button:focus', { hasText: 'Done' }).waitFor();
   await page.keyboard.press('Enter');

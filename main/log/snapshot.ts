@@ -30,6 +30,7 @@ const openShiftSchema = z.strictObject({
   /** The cash in the drawer when the shift was opened. */
   float: centsSchema,
   lastCount: centsSchema.nullable(),
+  clerks: z.array(z.string().min(1).max(64)).readonly(),
   totals: z.strictObject({
     sold: byPaymentSchema,
     /** The refunds made in this shift. */

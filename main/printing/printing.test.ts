@@ -252,7 +252,8 @@ describe('a receipt', () => {
 
   it.each(['void', 'cancelled'] as const)('of a sale that is %s says that nothing is paid', (status) => {
     const text = readSlip(layOutReceipt({ ...SALE, status }, 0, DEPS));
-    for (const part of ['VOID', 'Refunded in cash -$24.00', 'Paid after refunds $0.00']) expect(text).toContain(part);
+    for (const part of [status === 'void' ? 'REFUND RECEIPT' : 'VOID', 'Refunded in cash -$24.00', 'Paid after refunds $0.00'])
+      expect(text).toContain(part);
   });
 
   it('of a sale that is refunded in full is a refund receipt, and says who refunded it and when', () => {

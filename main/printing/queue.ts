@@ -313,8 +313,10 @@ export class PrintQueue {
       else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.update(job, { tickets });
     }
     const confirmedJobs = this.jobs.inState('done').filter((job) => !this.confirmations.isPending(job));
-    // Keep all jobs of the newest order, because the print dialog shows how many of them are done.
-    for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED)) if (job.sale !== this.recentSales.at(-1)) await this.remove(job);
+    // An order is listed whole or not at all. The newest stays, because the print dialog shows how many of its jobs are done.
+    const listedSales = [this.recentSales.at(-1), ...confirmedJobs.slice(-DONE_JOBS_LISTED).map(({ sale }) => sale)];
+    for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED))
+      if (job.kind !== 'tickets' || !listedSales.includes(job.sale)) await this.remove(job);
   }
 
   /** Sends each printer as many pages as it can take. */

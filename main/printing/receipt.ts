@@ -12,7 +12,8 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   const { site } = context;
   const texts = CATALOGUES[context.language].paper;
   const money = (cents: number) => formatAmount(cents, site.currency, texts);
-  const rowUnlessZero = (label: string, cents: number) => (cents === 0 ? [] : [row(label, money(cents))]);
+  const rowUnlessZero = (label: string, cents: number, style = {}) => (cents === 0 ? [] : [row(label, money(cents), style)]);
+  const isRefund = sale.status === 'void';
   const listRefunded = ({ tickets, states }: Item) => tickets.filter((_, index) => sale.status !== 'live' || states[index] === 'void');
   const layOutItem = (item: Item) => {
     const refunded = listRefunded(item);
@@ -33,7 +34,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   const refund = computeRefund(sale.payment, sale.total, sale.total - refundedTotal, site.currency);
   const payment = [
     rule('thick'),
-    row(texts.total, money(sale.total), { ...BOLD, size: 48 }),
+    row(texts.total, money(sale.total), isRefund ? BOLD : { ...BOLD, size: 48 }),
     ...rowUnlessZero(texts.rounding, rounding),
     ...(kind === 'free' ? [paragraph(texts.paid.free)] : []),
     ...(kind === 'cash' || kind === 'split' ? [row(texts.paid.cash, money(given))] : []),
@@ -42,11 +43,11 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   ];
   const refunds = [
     rule('thin'),
-    ...rowUnlessZero(texts.refund.cash, -refund.cash),
-    ...rowUnlessZero(texts.refund.card, -refund.card),
+    ...rowUnlessZero(texts.refund.cash, -refund.cash, isRefund ? { ...BOLD, size: 36 } : {}),
+    ...rowUnlessZero(texts.refund.card, -refund.card, isRefund ? { ...BOLD, size: 36 } : {}),
     row(texts.afterRefunds, money(paid.cash + paid.card - refund.cash - refund.card), { ...BOLD, size: 33 }),
   ];
-  const title = sale.status === 'void' ? texts.refundReceipt : texts.receipt;
+  const title = isRefund ? texts.refundReceipt : texts.receipt;
   const refundStamps = sale.reversals.flatMap((reversal) => [
     paragraph(texts.refunded(formatTicketRanges(reversal.items.flatMap(({ tickets }) => tickets)))),
     paragraph(formatDateAndTime(reversal.at, site.timeZone, texts)),
@@ -58,7 +59,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
       paragraph(site.place || site.id, { ...BOLD, size: 42, maxHeight: 96 }),
       row(title.toUpperCase(), `${texts.sale} ${formatId(sale.sale)}`, { ...BOLD, size: 33 }),
       rule('thick'),
-      ...(sale.status === 'live' ? [] : [stamp(texts.void)]),
+      ...(sale.status === 'cancelled' ? [stamp(texts.void)] : []),
       ...(copy === 0 ? [] : [stamp(texts.copy(copy))]),
     ],
     body: [

@@ -60,6 +60,9 @@ export function layOutShiftReport(
       ]),
       ...section(listChangesSinceClosing(shift, catalogue).map(layOutLine)),
       ...section(sales),
+      ...section(
+        shift.clerks.length === 0 ? [] : [paragraph(texts.workedBy(shift.clerks.map((id) => findClerkName(id, context)).join(', ')))],
+      ),
     ];
   };
   const layOutEntry = (text: string, cents: number, { at, clerk, approver }: CashMovement | Correction) =>

@@ -181,7 +181,7 @@ export class ClerkSession {
     if (typeof permission !== 'function') return permission;
     return permission(request as never, {
       id,
-      shift: this.findShift()?.shift ?? null,
+      shift: this.findShift(),
       findPendingCommand: (target) => this.deps.requests.findPendingCommand(target),
     });
   }

@@ -206,6 +206,14 @@ describe('a clerk without the permission for reports', () => {
     expect(listShifts()).toEqual([2, 1]);
   });
 
+  it('needs a manager to change a colleague’s starting cash, and the report names everybody who took money', async () => {
+    const { apply, execute, report } = await createKiosk();
+    apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
+    apply({ op: 'shift', action: { kind: 'open', float: 10_000 }, clerk: 'bob' });
+    expect(await execute({ op: 'shift', action: { kind: 'float', float: 5_000 } })).toMatchObject({ needs: 'clerks' });
+    expect(await report()).toMatchObject({ clerks: ['ann'] });
+  });
+
   it('can’t find the expected cash by lowering the float', async () => {
     const { execute } = await createKiosk();
     const setFloat = (float: number) => execute({ op: 'shift', action: { kind: 'float', float } });

@@ -22,12 +22,14 @@ export interface Transaction {
   /** How many of the tickets have no price. */
   readonly freeTickets: number;
   readonly takings: Takings;
+  /** Who took the money or paid it back. */
+  readonly clerk: string;
 }
 
-export function toTransaction(sale: Pick<NewSale, 'payment' | 'items'>, currency: string): Transaction {
+export function toTransaction(sale: Pick<NewSale, 'payment' | 'items' | 'clerk'>, currency: string): Transaction {
   const freeTickets = countTickets({ items: sale.items.filter(({ price }) => price === 0) });
   const takings = computeTakings(sale.payment, computeTotal(sale), currency);
-  return { kind: sale.payment.kind, tickets: countTickets(sale), freeTickets, takings };
+  return { kind: sale.payment.kind, tickets: countTickets(sale), freeTickets, takings, clerk: sale.clerk };
 }
 
 /** A closed shift as it is stored. It does not include cancellations that were made after it closed. */
@@ -153,7 +155,8 @@ export class Shifts {
     const open = this.open.get(shift);
     if (open === undefined) return;
     const rounding = open.totals.rounding + (side === 'sold' ? sign : -sign) * transaction.takings.rounding;
-    this.open.set(shift, { ...open, totals: { ...open.totals, [side]: addToSums(open.totals[side], transaction, sign), rounding } });
+    const totals = { ...open.totals, [side]: addToSums(open.totals[side], transaction, sign), rounding };
+    this.open.set(shift, { ...open, totals, clerks: [...new Set([...open.clerks, transaction.clerk])] });
   }
 
   /** Applies a `shift` command, which opens or closes a shift, corrects its float, or moves cash into or out of its drawer. */
@@ -187,7 +190,17 @@ export class Shifts {
 
   /** Returns a shift that has just been opened, with `float` cents in its drawer. It does not record the shift. */
   createOpenShift(shift: number, slot: Slot, { kiosk, clerk, at }: Pick<Command, 'kiosk' | 'clerk' | 'at'>, float: number): OpenShift {
-    return { shift, kiosk, clerk, openedAt: at, openedSlot: slot, float, lastCount: this.findLastCount(kiosk), totals: ZERO_TOTALS };
+    return {
+      shift,
+      kiosk,
+      clerk,
+      openedAt: at,
+      openedSlot: slot,
+      float,
+      lastCount: this.findLastCount(kiosk),
+      clerks: [],
+      totals: ZERO_TOTALS,
+    };
   }
 
   private closeShift(slot: Slot, shift: OpenShift, clerk: string, at: number, counted: number): CommandResult {

@@ -103,7 +103,8 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   const [error, setError] = useState<DisplayError | null>(null);
   const [refundOpen, setRefundOpen] = useState(false);
   const copyNumber = findCopyNumber(job);
-  const sale = useSaleView(refundOpen || copyNumber > 0 ? job.sale : null);
+  const offersReprint = onReprint !== undefined && job.state === 'done' && job.kind === 'tickets' && job.file === null;
+  const sale = useSaleView(refundOpen || offersReprint || copyNumber > 0 ? job.sale : null);
   const isReplacement = job.tickets.some((ticket) => isReplacementPrint(sale ?? {}, ticket));
   const showError = (error: unknown) => setError(toDisplayError(error));
   const decideJobs = (list: readonly PrintJob[], decision: PrintDecision) => {
@@ -155,9 +156,12 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
       </div>
       <div className="open-actions cluster">
         {job.file !== null && <OpenButton file={job.file} onError={showError} />}
-        {onReprint !== undefined && job.state === 'done' && job.kind === 'tickets' && job.file === null && (
-          <Button onClick={() => onReprint(job.sale)}>{messages.result.reprint}</Button>
-        )}
+        {offersReprint &&
+          (sale === null || sale.status === 'live' ? (
+            <Button onClick={() => onReprint(job.sale)}>{messages.result.reprint}</Button>
+          ) : (
+            <span className="chip chip-removed">{messages.sales.statuses[sale.status]}</span>
+          ))}
         {queuedJobs.length > 0 && job.kind !== 'report' && job.printer !== choice.printer && (
           <Button kind="primary" onClick={() => void moveToSelectedPrinter().catch(showError)}>
             {messages.print.move}

@@ -61,9 +61,8 @@ interface TicketChoiceProps {
 export function TicketChoice({ label, tickets, selection, onChange }: TicketChoiceProps) {
   const keys = selection !== 'all' ? selection : tickets.length === 1 ? tickets.map(ticketKey) : [];
   const toggle = (key: string) => onChange(keys.includes(key) ? keys.filter((other) => other !== key) : [...keys, key]);
-  const events = groupByEvent(tickets);
   return (
-    <section>
+    <section className="ticket-choices">
       <fieldset className="options ticket-choice">
         <legend className="label">{label}</legend>
         {tickets.length > 1 && (
@@ -71,12 +70,10 @@ export function TicketChoice({ label, tickets, selection, onChange }: TicketChoi
             {messages.voiding.all(tickets.length, tickets.filter(({ isUsed }) => isUsed).length)}
           </ToggleButton>
         )}
-        {events.flatMap((group) => [
-          events.length > 1 && (
-            <p key={group[0]!.event} className="ticket-event">
-              {group[0]!.eventName}
-            </p>
-          ),
+        {groupByEvent(tickets).flatMap((group) => [
+          <p key={group[0]!.event} className="ticket-event">
+            {group[0]!.eventName}
+          </p>,
           ...group.map((ticket) => (
             <ToggleButton
               key={ticketKey(ticket)}

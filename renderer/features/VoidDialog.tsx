@@ -118,8 +118,8 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
         )}
         <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
       </div>
+      <TicketChoice label={messages.voiding.tickets} tickets={tickets} selection={choice} onChange={setChoice} />
       <DialogForm onSubmit={submit}>
-        <TicketChoice label={messages.voiding.tickets} tickets={tickets} selection={choice} onChange={setChoice} />
         <fieldset className="options">
           <legend className="label">{messages.common.reason}</legend>
           {REASONS.map((key) => {

@@ -5,6 +5,7 @@ import { getSiteTime } from '../api/clock';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
+import { formatDayAndMonth } from '../ui/format';
 
 /** The value of a filter's "All" option. */
 export const ALL = '';
@@ -14,8 +15,12 @@ export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?:
   return <SelectField className="picker" options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
 
-export function listEventOptions(events: readonly EventState[]): readonly Option[] {
-  return sortByDate(events, getSiteTime()).map(({ id, name }) => ({ value: id, label: name }));
+export function listEventOptions(events: readonly EventState[], timeZone: string): readonly Option[] {
+  return sortByDate(events, getSiteTime()).map(({ id, name, starts }) => ({
+    value: id,
+    // The date comes first, because a narrow field cuts off the end, where long names differ.
+    label: starts === undefined ? name : `${formatDayAndMonth(starts, timeZone)} · ${name}`,
+  }));
 }
 
 export const PERIOD_KINDS = ['today', 'yesterday', 'dates', 'all'] as const;

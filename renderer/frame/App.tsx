@@ -315,7 +315,13 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
       )}
       {incidentsOpen && <IncidentsDialog view={view} onClose={() => setIncidentsOpen(false)} />}
       {saleToPrint !== null && queue !== null && (
-        <PrintDialog key={saleToPrint} sale={saleToPrint} queue={queue} onClose={() => setSaleToPrint(null)} />
+        <PrintDialog
+          key={saleToPrint}
+          sale={saleToPrint}
+          queue={queue}
+          isBesideResult={screen === 'sell' && saleToPrint === newSaleId}
+          onClose={() => setSaleToPrint(null)}
+        />
       )}
     </>
   );

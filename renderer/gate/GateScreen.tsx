@@ -207,7 +207,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               label={messages.gate.events}
               all={messages.gate.current}
               value={settings.gate ?? ALL}
-              options={listEventOptions(view.events)}
+              options={listEventOptions(view.events, view.site.timeZone)}
               onChange={(event) => setSettings({ gate: event === ALL ? null : event })}
             />
           </div>

@@ -8,6 +8,7 @@ import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../s
 import { countHeld } from '../../shared/domain/holds';
 import { matchesSearch } from '../../shared/domain/search';
 import { getSiteTime, useNow } from '../api/clock';
+import { listEventOptions } from '../features/filters';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
@@ -205,18 +206,18 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
     <Dialog title={messages.holds.create} onClose={onClose}>
       <p>{messages.holds.text}</p>
       <DialogForm onSubmit={submit}>
+        <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={setName} />
+        <SelectField
+          label={messages.sales.event}
+          value={eventId}
+          options={listEventOptions(events, timeZone)}
+          onChange={(id) => {
+            setEventId(id);
+            setUntil(undefined);
+          }}
+        />
         <div className="form-pair">
-          <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={setName} />
           <TextField label={messages.sell.quantity} inputMode="numeric" value={quantity} onValue={setQuantity} />
-          <SelectField
-            label={messages.sales.event}
-            value={eventId}
-            options={events.map((other) => ({ value: other.id, label: other.name }))}
-            onChange={(id) => {
-              setEventId(id);
-              setUntil(undefined);
-            }}
-          />
           <DateField label={messages.holds.untilLabel} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
         <ErrorLine error={error} />

@@ -162,6 +162,7 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
       <SiteStatus view={view} freshness={freshness} event={filter} />
       <LogToolbar
         events={view.events}
+        timeZone={view.site.timeZone}
         filter={filter}
         onFilter={(next) => {
           setFilter(next);
@@ -281,6 +282,7 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
 
 interface LogToolbarProps {
   readonly events: readonly EventState[];
+  readonly timeZone: string;
   /** The current filter: an event id, a value returned by `toKindFilter`, or null to show all entries. */
   readonly filter: string | null;
   readonly onFilter: (filter: string | null) => void;
@@ -290,7 +292,7 @@ interface LogToolbarProps {
   readonly onJump: (slot: number) => void;
 }
 
-function LogToolbar({ events, filter, onFilter, onNewest, onOldest, onJump }: LogToolbarProps) {
+function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, onJump }: LogToolbarProps) {
   const [slotText, setSlotText] = useState('');
   const slot = Number(slotText);
   const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
@@ -307,7 +309,7 @@ function LogToolbar({ events, filter, onFilter, onNewest, onOldest, onJump }: Lo
         onChange={(id) => onFilter(id === ALL ? null : id)}
         options={[
           ...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })),
-          ...listEventOptions(events),
+          ...listEventOptions(events, timeZone),
         ]}
       />
       <Button icon={ArrowUpToLine} disabled={onNewest === null} onClick={() => onNewest?.()}>

@@ -14,6 +14,7 @@ import {
 } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { isReplacementPrint } from '../../shared/domain/sales';
+import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { currentSettings } from '../api/useSettings';
@@ -35,7 +36,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
-import { type DisplayError, ErrorText, KioskIdContext, toDisplayError } from '../ui/errors';
+import { type DisplayError, ErrorText, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 
@@ -45,11 +46,13 @@ const PDF_FOLDER_OPTION = '';
 interface PrintDialogProps {
   readonly sale: string;
   readonly queue: PrintQueueView;
+  /** Whether the sale's result is beside the dialog. It also says "Printed", so the dialog closes once all tickets are on paper. */
+  readonly isBesideResult: boolean;
   readonly onClose: () => void;
 }
 
 /** Previews a sale's tickets, lets the clerk choose tickets and change the printer, and shows the progress. */
-export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
+export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialogProps) {
   /** The clerk's changes to the default selection, by ticket key. True selects a ticket, and false deselects it. */
   const [overrides, setOverrides] = useState<ReadonlyMap<string, boolean>>(new Map());
   /** The printer and paper selected in this dialog. If there is no selection, or its printer is gone, the kiosk's default is used. */
@@ -81,17 +84,24 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     placeholderData: keepPreviousData,
   });
   const tickets = previews.data ?? null;
-  const error = printError ?? (previews.error && toDisplayError(previews.error));
+  const isRefunded = (saleView?.status ?? 'live') !== 'live';
+  const error =
+    printError ?? (isRefunded ? messageError(localized('no_tickets_left', sale)) : previews.error && toDisplayError(previews.error));
   // Keep the focus on the main button, so that Enter first prints and then closes the dialog.
   // biome-ignore lint/correctness/useExhaustiveDependencies: move the focus whenever the main button changes, or the focused one goes
   useLayoutEffect(() => {
     mainButton.current?.focus();
   }, [tickets === null, stage, isChoosing]);
 
+  const isOnPaper = stage === 'finished' && jobs.every((job) => job.printer !== null) && countTickets(jobs) === tickets?.length;
+  useLayoutEffect(() => {
+    if (isOnPaper && isBesideResult) onClose();
+  });
+
   const saleJobs = queue.jobs.filter((job) => job.sale === sale);
   // Ignore finished jobs that this dialog did not start, because their tickets may have been replaced since they were printed.
   const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobIds.includes(job.id));
-  const selection = selectTickets(tickets ?? [], recentJobs, overrides);
+  const selection = isRefunded ? [] : selectTickets(tickets ?? [], recentJobs, overrides);
   const submitJobs = async (content: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
     if (isSubmitting.current) return;
     isSubmitting.current = true;

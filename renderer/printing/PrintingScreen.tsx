@@ -25,17 +25,19 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
   const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();
   const renderRows = (jobs: typeof queue.jobs, total: number) => (
     <>
-      {groupJobs(jobs.slice(0, MAX_LISTED_JOBS)).map((group) => (
+      {groupJobs(jobs).map((group) => (
         <PrintJobRow key={group.at(-1)!.id} jobs={group} view={view} queue={queue} onReprint={onPrint} />
       ))}
-      {total > MAX_LISTED_JOBS && <li className="quiet">{messages.log.more(total - MAX_LISTED_JOBS)}</li>}
+      {total > jobs.length && <li className="quiet">{messages.log.more(total - jobs.length)}</li>}
     </>
   );
   return (
     <div className="page printing-screen">
       <h2>{messages.nav.printing}</h2>
       {blockedJobs.length > 0 && (
-        <Section title={messages.print.needsAttention}>{renderRows(blockedJobs, queue.awaitingDecisionCount)}</Section>
+        <Section title={messages.print.needsAttention}>
+          {renderRows(blockedJobs.slice(0, MAX_LISTED_JOBS), queue.awaitingDecisionCount)}
+        </Section>
       )}
       <Printers queue={queue} session={view.session} />
       <div className="print-lists stack-wide">
@@ -47,7 +49,9 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
             </li>
           </Section>
         )}
-        {activeJobs.length > 0 && <Section title={messages.print.queue}>{renderRows(activeJobs, queue.inProgressCount)}</Section>}
+        {activeJobs.length > 0 && (
+          <Section title={messages.print.queue}>{renderRows(activeJobs.slice(0, MAX_LISTED_JOBS), queue.inProgressCount)}</Section>
+        )}
         {otherUnprintedSales.length > 0 && (
           <Section title={messages.openSales.unprintedTitle}>
             {otherUnprintedSales.map(({ sale }) => (

@@ -45,7 +45,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           value={event}
           onChange={setEvent}
           all={texts.allEvents}
-          options={listEventOptions(view.events)}
+          options={listEventOptions(view.events, view.site.timeZone)}
         />
         <div className="page-actions cluster">
           <CsvButton query={{ what: 'report', query }} />

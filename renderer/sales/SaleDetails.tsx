@@ -19,7 +19,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, toDisplayError } from '../ui/errors';
-import { formatMoney, formatShortDateTime } from '../ui/format';
+import { formatEventStart, formatMoney, formatShortDateTime } from '../ui/format';
 import { ReplaceDialog } from './ReplaceDialog';
 
 interface SaleDetailsProps {
@@ -37,6 +37,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const clerkName = (id: string) => findName(view.session.clerks, id);
   const { payment, reversals, replacements = [], corrections = [] } = sale;
   const money = (cents: number) => formatMoney(cents, currency);
+  const formatStart = ({ starts, allDay }: SaleView['items'][number]) =>
+    starts !== null && formatEventStart({ starts, ...(allDay && { allDay }) }, timeZone);
   const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
     [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
@@ -59,7 +61,9 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         <div className="stack">
           {groupByEvent(sale.items).map((items) => (
             <section key={items[0]!.event} className="details-event">
-              <h4>{items[0]!.eventName}</h4>
+              <h4>
+                {items[0]!.eventName} <span className="note">{formatStart(items[0]!)}</span>
+              </h4>
               <ul className="details-items">
                 {items.map((item) => (
                   <ItemRow key={item.tickets[0]} sale={sale} item={item} scans={scans} currency={currency} />
@@ -79,7 +83,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
             {reversals.map((reversal) => (
               <SummaryRow
                 key={reversal.slot}
-                label={`${messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
+                label={`${sale.status === 'cancelled' ? messages.sales.statuses.cancelled : messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
                 amount={`${reversal.total > 0 ? '−' : ''}${money(reversal.total)}`}
               >
                 {[reversal.reason, formatStamp(reversal), reversal.approver && messages.shift.approvedBy(clerkName(reversal.approver))]
@@ -256,6 +260,11 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.editPayment} onClose={onClose} />;
   return (
     <Dialog title={messages.sales.editPayment} onClose={onClose}>
+      <p className="semibold">
+        {[messages.result.sale(sale.sale), formatMoney(sale.total, view.site.currency), messages.payment.kinds[sale.payment.kind]].join(
+          ' · ',
+        )}
+      </p>
       <p>{messages.sales.editPaymentText}</p>
       <ErrorLine error={error} />
       <DialogActions>

@@ -141,7 +141,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           />
           <PeriodFields timeZone={view.site.timeZone} period={filters.time} onChange={(time) => update({ time })} />
-          {renderPicker('event', listEventOptions(view.events))}
+          {renderPicker('event', listEventOptions(view.events, view.site.timeZone))}
         </div>
         <Button icon={SlidersHorizontal} aria-expanded={showsAllFilters} onClick={() => setExpanded(!isExpanded)}>
           {messages.sales.filters}
@@ -238,12 +238,12 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
           </span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
+        <span className="sale-event clamp">{spansSeveralEvents(items) ? formatSoldEvents(items) : items[0]!.eventName}</span>
         <span className="sale-line strip note">
           <span className="sale-key">{messages.result.sale(sale.sale)}</span>
-          {!spansSeveralEvents(items) && (
-            <span className="sale-numbers truncate">{messages.result.numbers(formatTicketRanges(numbers))}</span>
-          )}
-          <span className="fill truncate">{spansSeveralEvents(items) ? formatSoldEvents(items) : items[0]!.eventName}</span>
+          <span className="sale-numbers fill truncate">
+            {!spansSeveralEvents(items) && messages.result.numbers(formatTicketRanges(numbers))}
+          </span>
           {status !== 'live' && <span className="chip chip-removed">{messages.sales.statuses[status]}</span>}
           {status === 'live' && refundedCount > 0 && <span className="chip chip-low">{messages.sales.refundedCount(refundedCount)}</span>}
           {status === 'live' && <span>{messages.payment.kinds[sale.payment.kind]}</span>}

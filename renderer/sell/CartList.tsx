@@ -1,14 +1,14 @@
 import { X } from 'lucide-react';
-import { useRef } from 'react';
+import { Fragment, useRef } from 'react';
 import type { EventState } from '../../shared/domain/events';
-import { findLineNames, formatOrderLine } from '../features/orderText';
+import { findLineNames, findName, formatOrderLine, groupByEvent } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
-import { type Cart, findCategory } from './cart';
+import { type Cart, countTickets, findCategory } from './cart';
 import { EventName } from './EventName';
 import type { OrderEditor } from './useOrder';
 
@@ -21,44 +21,51 @@ interface CartListProps {
   readonly onClear: () => void;
 }
 
+/** Lists the cart's lines under the names of their events. */
 export function CartList({ order, events, school, currency, onRemove, onClear }: CartListProps) {
   const { cart, hold } = order;
-  const list = useRef<HTMLUListElement>(null);
+  const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
+  const heldCount = countTickets(cart.filter(({ event }) => event === heldEvent?.id));
+  const panel = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
   useEffect(() => {
-    list.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
+    panel.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [cart, order.event?.id, order.category?.id]);
+  const renderLine = (line: Cart[number]) => {
+    const { event, category, n, price: quotedPrice } = line;
+    const { eventName, categoryName } = findLineNames(line, events);
+    const price = findCategory(line, events.filter(canBeSold))?.price ?? null;
+    const isSelected = order.event?.id === event && order.category?.id === category;
+    return (
+      <li key={category} className="cart-line strip" data-chosen={isSelected}>
+        <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
+          <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
+          <span className="cart-price bold numeric">
+            {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
+            {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
+          </span>
+        </button>
+        <IconButton
+          icon={X}
+          kind="quiet"
+          label={messages.cart.remove(formatOrderLine(n, eventName, categoryName))}
+          onClick={ignoreDoubleTap(() => onRemove(line))}
+        />
+      </li>
+    );
+  };
   return (
-    <section className="cart flex-column scroll" aria-label={messages.cart.title} data-testid="cart">
+    <section className="cart stack scroll" aria-label={messages.cart.title} data-testid="cart" ref={panel}>
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
-      <ul className="cart-lines stack" ref={list}>
-        {cart.map((line) => {
-          const { event, category, n, price: quotedPrice } = line;
-          const { eventName, categoryName } = findLineNames(line, events);
-          const price = findCategory(line, events.filter(canBeSold))?.price ?? null;
-          const isSelected = order.event?.id === event && order.category?.id === category;
-          return (
-            <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
-              <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
-                <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
-                <span className="cart-event note">
-                  <EventName name={eventName} school={school} />
-                </span>
-                <span className="cart-price bold numeric">
-                  {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
-                  {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
-                </span>
-              </button>
-              <IconButton
-                icon={X}
-                kind="quiet"
-                label={messages.cart.remove(formatOrderLine(n, eventName, categoryName))}
-                onClick={ignoreDoubleTap(() => onRemove(line))}
-              />
-            </li>
-          );
-        })}
-      </ul>
+      {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
+      {groupByEvent(cart).map((lines) => (
+        <Fragment key={lines[0]!.event}>
+          <p className="cart-event semibold">
+            <EventName name={findName(events, lines[0]!.event)} school={school} />
+          </p>
+          <ul className="cart-lines stack">{lines.map(renderLine)}</ul>
+        </Fragment>
+      ))}
       <Button className="cart-clear" onClick={ignoreDoubleTap(onClear)}>
         {messages.cart.clear}
       </Button>

@@ -7,7 +7,6 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
 import { countTickets, findUnderstockedEvent, totalPrice, withCurrentPrices } from './cart';
-import { EventName } from './EventName';
 import { PaymentPanel } from './PaymentPanel';
 import { type DisabledReason, findCartWarning } from './sellCheck';
 import { changeDue } from './tender';
@@ -20,18 +19,16 @@ interface CheckoutPanelProps {
   readonly view: KioskView;
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
-  readonly school: string;
   readonly disabledReason: DisabledReason | null;
   /** The main button. Give it `aria-describedby="sell-why"` to link it to the hint that this component displays. */
   readonly children: ReactNode;
 }
 
 /** Shows the total and the payment options above the Sell button. Their position does not depend on the cart's contents. */
-export function CheckoutPanel({ view, order, events, school, disabledReason, children }: CheckoutPanelProps) {
-  const { cart, event, category, tender, setTender, setCart } = order;
+export function CheckoutPanel({ view, order, events, disabledReason, children }: CheckoutPanelProps) {
+  const { cart, tender, setTender, setCart } = order;
   const { currency } = view.site;
   const total = totalPrice(cart);
-  const ticketCount = countTickets(cart);
   const totalText = formatMoney(total, currency);
   const cashDue = roundToCoins(total, currency);
   const change = changeDue(tender, cashDue);
@@ -44,19 +41,8 @@ export function CheckoutPanel({ view, order, events, school, disabledReason, chi
     <section className="checkout stack" aria-label={messages.sell.title}>
       <p className="checkout-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>
         <span className="checkout-order flex-column">
-          {ticketCount === 0 ? (
-            <>
-              <strong className="truncate">
-                <EventName name={event?.name ?? ''} school={school} />
-              </strong>
-              <span className="truncate">{category?.name}</span>
-            </>
-          ) : (
-            <>
-              <span className="label truncate">{messages.common.total}</span>
-              <span className="truncate">{messages.common.tickets(ticketCount)}</span>
-            </>
-          )}
+          <span className="label truncate">{messages.common.total}</span>
+          <span className="truncate">{messages.common.tickets(countTickets(cart))}</span>
         </span>
         <output className="checkout-amount numeric">{totalText}</output>
       </p>

@@ -75,7 +75,7 @@ function DateBadge({ event: { starts, allDay }, timeZone }: { event: EventState;
 
 function describeStock({ id, remaining, capacity, cancelled, postponed }: EventState, stock: StockLevel, view: KioskView): string {
   if (cancelled) return messages.events.phases.cancelled;
-  if (postponed) return messages.events.phases.postponed;
+  if (postponed) return messages.sell.disabled.postponed;
   if (isOffline(view) && stock === 'sold_out') return lacksReserve(view, id) ? messages.reserve.none : messages.reserve.noneLeft;
   if (isOffline(view) && stock !== 'closed') return messages.reserve.left(formatNumber(remaining));
   switch (stock) {

@@ -4,9 +4,16 @@ import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { TextField } from '../ui/fields';
 
+interface GuestDialogProps {
+  /** The name on the hold that is being collected, or an empty text. */
+  readonly suggestion: string;
+  readonly onGuest: (guest: string) => void;
+  readonly onClose: () => void;
+}
+
 /** Asks who gets the complimentary tickets of a sale. */
-export function GuestDialog({ onGuest, onClose }: { onGuest: (guest: string) => void; onClose: () => void }) {
-  const [name, setName] = useState('');
+export function GuestDialog({ suggestion, onGuest, onClose }: GuestDialogProps) {
+  const [name, setName] = useState(suggestion);
   const guest = name.trim();
   return (
     <Dialog title={messages.comps.title} onClose={onClose}>

@@ -4,7 +4,7 @@ import { roundToCoins } from '../../shared/domain/money';
 import { findLargestBanknote } from '../features/denominations';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
-import { ToggleButton } from '../ui/Button';
+import { Button, ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney, formatWrappableMoney } from '../ui/format';
 import { cashPart, suggestCashAmounts, type Tender } from './tender';
@@ -106,8 +106,8 @@ export function PaymentPanel({ tender, total, currency, onTenderChange }: Paymen
           kind={tender.kind}
           total={tender.kind === 'cash' ? due : total}
           currency={currency}
-          onConfirm={(cents) => {
-            onTenderChange(tender.kind === 'cash' ? { kind: 'cash', given: cents } : { kind: 'card', cash: cents });
+          onConfirm={(next) => {
+            onTenderChange(next);
             setKeypadOpen(false);
           }}
           onClose={() => setKeypadOpen(false)}
@@ -135,7 +135,7 @@ interface CashDialogProps {
   readonly kind: Tender['kind'];
   readonly total: number;
   readonly currency: string;
-  readonly onConfirm: (cents: number) => void;
+  readonly onConfirm: (tender: Tender) => void;
   readonly onClose: () => void;
 }
 
@@ -145,7 +145,9 @@ function CashDialog({ kind, total, currency, onConfirm, onClose }: CashDialogPro
   const cents = typedCents ?? 0;
   const { given, partInCash, missing, change, charge } = messages.payment;
   const title = kind === 'cash' ? given : partInCash;
-  const isValid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && roundToCoins(cents, currency) === cents;
+  const isPart = cents > 0 && cents < total && roundToCoins(cents, currency) === cents;
+  const isValid = kind === 'cash' ? cents >= total : isPart;
+  const split: Tender = { kind: 'card', cash: cents };
   const remainder = formatMoney(Math.max(0, total - cents), currency);
   const changeText = isValid ? change(formatMoney(cents - total, currency)) : missing(remainder);
   return (
@@ -153,11 +155,17 @@ function CashDialog({ kind, total, currency, onConfirm, onClose }: CashDialogPro
       <p className="given-total">
         {messages.common.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
-      <DialogForm className="form-beside" onSubmit={() => isValid && onConfirm(cents)}>
+      <DialogForm className="form-beside" onSubmit={() => isValid && onConfirm(kind === 'cash' ? { kind, given: cents } : split)}>
         <AmountPad label={title} currency={currency} maxPlausibleCents={total + findLargestBanknote(currency)} onAmountChange={setCents} />
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
-      <DialogActions confirm={messages.payment.apply} disabled={!isValid} />
+      <DialogActions confirm={messages.payment.apply} disabled={!isValid}>
+        {kind === 'cash' && (
+          <Button disabled={!isPart} onClick={() => onConfirm(split)}>
+            {messages.payment.restByCard}
+          </Button>
+        )}
+      </DialogActions>
     </Dialog>
   );
 }

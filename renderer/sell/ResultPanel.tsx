@@ -75,8 +75,8 @@ function ResultContent(props: ResultPanelProps) {
       return (
         <>
           <PitchIllustration />
-          <h2>{messages.result.none}</h2>
-          <p>{messages.result.noneHint}</p>
+          <h2>{offline ? messages.reserve.keepSelling : messages.result.none}</h2>
+          <p>{offline ? messages.reserve.workingText : messages.result.noneHint}</p>
         </>
       );
     case 'selling':
@@ -178,7 +178,10 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
         {sold.items.length === 1 ? (
           <>
             <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
-            <p>{formatOrder(sold.items, view.events)}</p>
+            <p>{formatCount(sold.items, findLineNames(sold.items[0]!, view.events).categoryName)}</p>
+            <p className="note">
+              <EventName name={findName(view.events, sold.items[0]!.event)} school={school} />
+            </p>
           </>
         ) : (
           groupByEvent(sold.items).map((items) => <SoldItems key={items[0]!.event} items={items} events={view.events} school={school} />)
@@ -213,7 +216,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
 function SoldItems({ items, events, school }: { items: readonly SoldItem[]; events: KioskView['events']; school: string }) {
   return (
     <div className="result-items">
-      <p className="truncate semibold">
+      <p className="semibold">
         <EventName name={findName(events, items[0]!.event)} school={school} />
       </p>
       <ul>

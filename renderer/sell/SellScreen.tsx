@@ -116,7 +116,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
     });
     observer.observe(screen.current!);
     return () => observer.disconnect();
-  }, [event?.id, category?.id]);
+  }, [event?.id, category?.id, order.quantity.value > 0]);
 
   useShortcuts(order, sell);
 
@@ -146,13 +146,13 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
           {event?.categories.map((other) => (
             <ToggleButton
               key={other.id}
-              pressed={other.id === category?.id}
+              pressed={other.id === category?.id && order.quantity.value > 0}
               disabled={other.left === 0}
               onClick={() => order.enterPrice(other)}
             >
               <span className="choice-name">{other.name}</span>
               <span className="choice-price bold numeric">
-                {other.price === 0 ? messages.sell.free : formatWrappableMoney(other.price, currency)}
+                {other.price === 0 ? (other.comp ? messages.events.comp : messages.sell.free) : formatWrappableMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
               </span>
             </ToggleButton>
@@ -166,7 +166,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
         ) : (
           <ResultPanel sale={sale} view={view} school={school} onUndo={undo} onRetry={retry} onChange={restoreCart} {...printProps} />
         )}
-        <CheckoutPanel view={view} order={order} events={events} school={school} disabledReason={disabledReason}>
+        <CheckoutPanel view={view} order={order} events={events} disabledReason={disabledReason}>
           {disabledReason === 'no_shift' ? (
             <button type="button" className="sell-button button-primary" onClick={() => setOpeningShift(true)}>
               {messages.shift.open}
@@ -188,7 +188,13 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
         <DrawerDialog step="open" view={view} onDone={() => setOpeningShift(false)} onClose={() => setOpeningShift(false)} />
       )}
       {saleToRefund !== null && <VoidDialog sale={saleToRefund} view={view} onClose={() => setRefundSaleId(null)} />}
-      {compOrder !== null && <GuestDialog onGuest={(guest) => beginSale({ ...compOrder, guest })} onClose={() => setCompOrder(null)} />}
+      {compOrder !== null && (
+        <GuestDialog
+          suggestion={hold?.for ?? ''}
+          onGuest={(guest) => beginSale({ ...compOrder, guest })}
+          onClose={() => setCompOrder(null)}
+        />
+      )}
       {cardOrder !== null && (
         <ChargeDialog
           amount={totalPrice(cardOrder.cart) - cashPart(cardOrder.tender, totalPrice(cardOrder.cart))}
@@ -237,7 +243,7 @@ function useShortcuts(order: OrderEditor, onSell: () => void): void {
         keyEvent.preventDefault();
       } else if (keyEvent.key === 'ArrowRight' || keyEvent.key === 'ArrowLeft') {
         const next = findAdjacent(event?.categories ?? [], category, keyEvent.key === 'ArrowRight' ? 1 : -1);
-        if (next !== undefined) order.enterPrice(next);
+        if (next !== undefined) order.stepToPrice(next);
         keyEvent.preventDefault();
       } else if (keyEvent.key === 'Enter' && !(keyEvent.target instanceof HTMLButtonElement)) onSell();
     };

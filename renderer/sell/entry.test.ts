@@ -1,14 +1,16 @@
 import { expect, it } from 'vitest';
 import { getLineQuantity } from './cart';
-import { beginLine, enterNumber, enterPrice } from './entry';
+import { beginLine, enterHold, enterNumber, enterPrice, stepToPrice } from './entry';
 
 const toPrice = (category: string) => ({ event: 'game', category, price: 100 });
 
-/** Taps numbers and prices, with `adult` selected at first. */
+/** Taps numbers and prices, with `adult` selected at first. A price behind > is reached with an arrow key. A hold has 4. */
 function tap(taps: readonly string[]) {
   let [entry, selected] = [beginLine([]), toPrice('adult')];
   for (const label of taps)
-    if (/\d/.test(label)) entry = enterNumber(entry, selected, Number(label));
+    if (label === 'hold') entry = enterHold(entry.cart, selected, 4);
+    else if (/\d/.test(label)) entry = enterNumber(entry, selected, Number(label));
+    else if (label.startsWith('>')) [entry, selected] = [stepToPrice(entry, selected, toPrice(label.slice(1))), toPrice(label.slice(1))];
     else [entry, selected] = [enterPrice(entry, selected, toPrice(label)), toPrice(label)];
   return { cart: entry.cart, selected };
 }
@@ -23,10 +25,19 @@ it.each([
   ['2 adult 3 youth', '2 adult, 3 youth'],
   ['2 adult youth 3', '2 adult, 3 youth'],
   ['2 3 youth', '3 youth'],
-  ['youth senior 2', '2 senior'],
+  ['adult youth', '1 adult, 1 youth'],
+  ['adult adult youth', '2 adult, 1 youth'],
+  ['youth senior 2', '1 youth, 2 senior'],
+  ['>youth >senior 2', '2 senior'],
+  ['adult 2 >youth >senior', '2 adult, 1 senior'],
   ['youth 2 3 adult', '3 youth, 1 adult'],
   ['youth 2 adult 3 youth 4', '4 youth, 3 adult'],
   ['youth 2 adult 3 youth senior', '2 youth, 3 adult, 1 senior'],
+  ['hold youth', '4 youth'],
+  ['hold adult 2 youth 2', '2 adult, 2 youth'],
+  ['hold youth 3 senior', '3 youth, 1 senior'],
+  ['hold 2 adult 2 youth', '2 adult, 2 youth'],
+  ['hold 3 youth 1 senior', '3 youth, 1 senior'],
   ['0 youth', '1 youth'],
 ])('the taps "%s" make %s', (taps, lines) => {
   const { cart } = tap(taps.split(' '));

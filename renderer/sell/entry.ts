@@ -9,8 +9,11 @@ export interface Entry {
   readonly cart: Cart;
   /** The cart as it was before this line. */
   readonly before: Cart;
-  /** What the clerk has tapped for this line. With `both`, a further number corrects it, and a further price begins the next line. */
-  readonly has: 'nothing' | 'number' | 'price' | 'both';
+  /**
+   * What the clerk has tapped for this line. With `both`, a further number corrects it, and a further price begins the next line. With
+   * `hold`, the number came from a hold, so the clerk's first tap decides the order.
+   */
+  readonly has: 'nothing' | 'hold' | 'number' | 'price' | 'both';
 }
 
 export function beginLine(cart: Cart, has: Entry['has'] = 'nothing'): Entry {
@@ -19,14 +22,25 @@ export function beginLine(cart: Cart, has: Entry['has'] = 'nothing'): Entry {
 
 /** Gives the selected price `n` tickets. If the number comes first, the next price that is tapped takes it over. */
 export function enterNumber({ cart, before, has }: Entry, selected: Price, n: number): Entry {
-  return { cart: withLine(cart, selected, n), before, has: has === 'nothing' || has === 'number' ? 'number' : 'both' };
+  return { cart: withLine(cart, selected, n), before, has: has === 'price' || has === 'both' ? 'both' : 'number' };
 }
 
-/** Puts a price into the cart: with the number that was tapped just before, or else with one ticket. */
+/** Enters a hold's `n` tickets at a price, which the next price that is tapped replaces. */
+export function enterHold(cart: Cart, price: Price, n: number): Entry {
+  const earlierCount = getLineQuantity(cart, price.event, price.category);
+  return { cart: withLine(cart, price, earlierCount + n), before: cart, has: earlierCount === 0 ? 'hold' : 'both' };
+}
+
+/** Puts a price into the cart: with the number that was tapped just before, or else with one ticket for each tap. */
 export function enterPrice({ cart, before, has }: Entry, selected: Price, tapped: Price): Entry {
   const n = getLineQuantity(cart, selected.event, selected.category);
+  if (has === 'hold') return beginLine(withLine(before, tapped, n), 'both');
   if (has === 'number' && n > 0) return beginLine(withLine(before, tapped, n));
-  // A second price without a number in between corrects the first.
-  const rest = has === 'price' ? before : cart;
-  return { cart: withLine(rest, tapped, getLineQuantity(rest, tapped.event, tapped.category) || 1), before: rest, has: 'price' };
+  if (has === 'price' && tapped.category === selected.category) return { cart: withLine(cart, tapped, n + 1), before, has };
+  return { cart: withLine(cart, tapped, getLineQuantity(cart, tapped.event, tapped.category) || 1), before: cart, has: 'price' };
+}
+
+/** Like `enterPrice`, for the arrow keys: a price that they only pass does not stay in the cart. */
+export function stepToPrice(entry: Entry, selected: Price, next: Price): Entry {
+  return enterPrice(entry.has === 'price' ? beginLine(entry.before) : entry, selected, next);
 }

@@ -38,6 +38,7 @@ export type DisabledReason =
   | 'hold_unused'
   | 'sold_out'
   | 'closed'
+  | 'postponed'
   | 'not_for_sale'
   | 'no_event'
   /** A price has changed, and the clerk has to confirm the new total. */
@@ -89,6 +90,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (offline && hold !== null) return 'hold_offline';
   const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const cartEvent of cartEvents) {
+    if (cartEvent.postponed && !cartEvent.cancelled) return 'postponed';
     const stock = getStockLevel(cartEvent);
     if (offline && stock === 'sold_out')
       return cartEvents.length > 1 ? 'line_not_here' : lacksReserve(view, cartEvent.id) ? 'no_reserve' : 'none_here';

@@ -9,7 +9,7 @@ import { getCached, queryClient } from '../api/queries';
 import { canBeSold, listEventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
 import { type Cart, getLineQuantity, withLine } from './cart';
-import { beginLine, enterNumber, enterPrice } from './entry';
+import { beginLine, enterHold, enterNumber, enterPrice, stepToPrice } from './entry';
 import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
@@ -50,6 +50,14 @@ export function useOrder(allEvents: readonly EventState[]) {
     const line = next.find((other) => other.event === event?.id && other.category === category?.id) ?? next.at(-1);
     if (line !== undefined) select(line.event, line.category);
   };
+  const choosePrice =
+    (enter: typeof enterPrice) =>
+    ({ id, price }: EventState['categories'][number]) => {
+      if (selected === null) return;
+      select(selected.event, id);
+      if (canBeSold(event!) || heldEvent?.id === selected.event)
+        setEntry(enter(entry, selected, { event: selected.event, category: id, price }));
+    };
   const quantity: Quantity = { value: selected === null ? 0 : getLineQuantity(cart, selected.event, selected.category), isTyping };
   return {
     events,
@@ -71,12 +79,8 @@ export function useOrder(allEvents: readonly EventState[]) {
       setEntry(beginLine(cart, 'both'));
     },
     /** Selects a price of the selected event, and puts it into the cart. */
-    enterPrice: ({ id, price }: EventState['categories'][number]) => {
-      if (selected === null) return;
-      select(selected.event, id);
-      if (canBeSold(event!) || heldEvent?.id === selected.event)
-        setEntry(enterPrice(entry, selected, { event: selected.event, category: id, price }));
-    },
+    enterPrice: choosePrice(enterPrice),
+    stepToPrice: choosePrice(stepToPrice),
     setQuantity: (change: (old: Quantity) => Quantity) => {
       if (selected === null) return;
       const next = change(quantity);
@@ -93,11 +97,7 @@ export function useOrder(allEvents: readonly EventState[]) {
       if (holdId === hold.id && cart.length > 0) return;
       select(id);
       // A sale can draw on only one hold.
-      const rest = holdId === null ? cart : [];
-      const earlierCount = getLineQuantity(rest, id, category);
-      setEntry(
-        enterNumber(beginLine(rest, earlierCount === 0 ? 'nothing' : 'both'), { event: id, category, price }, earlierCount + hold.n),
-      );
+      setEntry(enterHold(holdId === null ? cart : [], { event: id, category, price }, hold.n));
       setHoldId(hold.id);
       setTender(EXACT_CASH);
     },

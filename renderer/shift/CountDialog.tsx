@@ -100,7 +100,7 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
           onClick={(click) => isConfirming && isRepeatedTap(click) && click.preventDefault()}
           disabled={isDisabled}
         >
-          {isConfirming ? texts.again : texts.done}
+          {isConfirming ? texts.again : isTakeover ? texts.takeOver : texts.done}
         </Button>
       </div>
       {dialog}

@@ -65,6 +65,9 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
           <p className="note">
             {shift.closed === null ? messages.shift.interim : messages.shift.closedBy(findName(view.session.clerks, shift.closed.clerk))}
           </p>
+          {shift.totals !== null && shift.clerks.length > 0 && (
+            <p className="note">{messages.shift.workedBy(shift.clerks.map((id) => findName(view.session.clerks, id)).join(', '))}</p>
+          )}
         </div>
         <div className="cluster not-printed">
           <Button icon={Printer} disabled={print.isPending || (latestJob !== undefined && isInProgress(latestJob))} onClick={printReport}>

@@ -103,6 +103,11 @@ export function formatEventStart({ starts, allDay }: EventTimes, timeZone: strin
   return allDay ? messages.events.withoutTime(text) : text;
 }
 
+/** Formats the day of an ISO 8601 time briefly, for example "Dec 28". */
+export function formatDayAndMonth(isoTime: string, timeZone: string): string {
+  return dateFormat({ timeZone, day: 'numeric', month: 'short' }).format(new Date(isoTime));
+}
+
 /** Formats the month of an ISO 8601 time, with its year. */
 export function formatMonth(isoTime: string, timeZone: string): string {
   return dateFormat({ timeZone, month: 'long', year: 'numeric' }).format(new Date(isoTime));

@@ -56,8 +56,11 @@ export type ShiftResponse = Omit<ResponseTo<ShiftResult>, 'expected'> & { readon
 
 export const shift = {
   op: 'shift',
-  permission: ({ action }: ShiftRequest, context) =>
-    action.kind !== 'open' && action.shift !== undefined && action.shift !== context.shift ? 'clerks' : 'sell',
+  permission: ({ action }: ShiftRequest, { id, shift: own }) => {
+    if (action.kind !== 'open' && action.shift !== undefined && action.shift !== own?.shift) return 'clerks';
+    // Lowering a colleague's starting cash would hide a shortage.
+    return action.kind === 'float' && own !== null && own.clerk !== id ? 'clerks' : 'sell';
+  },
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,

@@ -85,7 +85,9 @@ export function getEventPhase(event: EventTimes & { readonly open: boolean; read
  * since 1970.
  */
 export function sortByDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
-  const rank = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined || event.postponed ? 1 : 0);
+  // A postponed event keeps its place until it would have ended, because that is where people look for it.
+  const lacksDate = (event: E) => event.starts === undefined || (event.postponed && now >= (getEndTime(event) ?? 0));
+  const rank = (event: E) => (isOver(event, now) ? 2 : lacksDate(event) ? 1 : 0);
   const parseStart = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
   return [...events].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? parseStart(b) - parseStart(a) : parseStart(a) - parseStart(b)));
 }

@@ -61,6 +61,8 @@ export interface ShiftView {
   readonly float: number;
   /** The cash that was counted at the end of this kiosk's previous shift, or null if there was none. */
   readonly lastCount: number | null;
+  /** Everybody who has sold or refunded in the shift. */
+  readonly clerks: readonly string[];
   readonly totals: ShiftTotals;
   /** Cash that should be in the drawer. */
   readonly expected: number;

@@ -59,6 +59,7 @@ export function makeReport(): ShiftReport {
     kiosk: 2,
     clerk: 'ann',
     lastCount: null,
+    clerks: ['ann'],
     corrections: [],
     openedAt: at,
     openedSlot: 2,

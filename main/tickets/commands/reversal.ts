@@ -79,7 +79,10 @@ export const voidSale: CommandHandler<VoidCommand> = {
     if (shiftRefusal !== null) return shiftRefusal;
     if (!shifts.hasCash(shift, refund.cash)) return refuse('void', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
-    shifts.addRefund(shift, { ...toTransaction({ ...part, payment: sale.payment }, venueSettings!.currency), takings: refund });
+    shifts.addRefund(shift, {
+      ...toTransaction({ ...part, payment: sale.payment, clerk: command.clerk }, venueSettings!.currency),
+      takings: refund,
+    });
     const used = toSoldItems(selectTickets(sale, usedIndexes));
     return { ok: true, op: 'void', sale: formatSaleId(sale), items: toSoldItems(part), used, total, refund, slot };
   },

@@ -1,9 +1,8 @@
-import { formatId } from '../ticketText';
-
 // Texts for signing in, approvals, and managing clerks.
 
 import type { Catalogue } from '../catalogue';
 import { formatWait } from '../formatters';
+import { formatId } from '../ticketText';
 
 export const signIn: Catalogue['signIn'] = {
   title: 'Wer verkauft?',

@@ -1,5 +1,3 @@
-import { formatId } from '../ticketText';
-
 // The messages that a kiosk sends to people: refusals, errors and warnings.
 
 import type { FaultKind } from '../../domain/faults';
@@ -9,6 +7,7 @@ import type { Catalogue } from '../catalogue';
 import type { ZonedTime } from '../en/errors';
 import { formatWait } from '../formatters';
 import type { FileOperation, LocalizedMessage, NotSelling, RefusalPhrase } from '../messages';
+import { formatId } from '../ticketText';
 
 const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
 

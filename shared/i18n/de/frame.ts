@@ -1,10 +1,9 @@
-import { formatId } from '../ticketText';
-
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
 import { MAX_LISTED_UNPRINTED_SALES } from '../../constants';
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
+import { formatId } from '../ticketText';
 import { formatTicketCount } from './plurals';
 
 export const common: Catalogue['common'] = {

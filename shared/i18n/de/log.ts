@@ -1,9 +1,8 @@
-import { formatId } from '../ticketText';
-
 // Texts for the Log screen and the Console.
 
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
+import { formatId } from '../ticketText';
 import { formatTicketCount } from './plurals';
 
 /** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */

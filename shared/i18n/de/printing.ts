@@ -1,8 +1,7 @@
-import { formatId } from '../ticketText';
-
 // Texts for printing, on the screen and on paper.
 
 import type { Catalogue } from '../catalogue';
+import { formatId } from '../ticketText';
 import { systemMessage } from './errors';
 import { formatTicketCount } from './plurals';
 

@@ -1,13 +1,12 @@
-import { formatId } from '../ticketText';
-
 // Texts for what happens to a sale afterwards: finding it, refunding it, and checking its tickets at the gate.
 
 import type { Catalogue } from '../catalogue';
+import { formatId } from '../ticketText';
 import { formatTicketCount } from './plurals';
 
 export const sales: Catalogue['sales'] = {
   editPayment: 'Zahlung korrigieren',
-  editPaymentText: 'Wie wurde bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
+  editPaymentText: 'Wie wurde wirklich bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
   searchLabel: 'Ticketnummer, Verkaufsnummer oder Name',
   searchHint: 'Nummer oder Name',
   period: 'Zeitraum',

@@ -1,9 +1,8 @@
-import { formatId } from '../ticketText';
-
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
 import type { Catalogue } from '../catalogue';
+import { formatId } from '../ticketText';
 import { formatSaleCount, formatTicketCount } from './plurals';
 
 export const sell: Catalogue['sell'] = {
@@ -32,8 +31,9 @@ export const sell: Catalogue['sell'] = {
     faulty: 'Kein Verkauf: dieser Kiosk wurde gestoppt',
     sold_out: 'Diese Veranstaltung ist ausverkauft',
     closed: 'Diese Veranstaltung ist geschlossen',
+    postponed: 'Verschoben: Tickets bleiben gültig',
     none_here: 'Hier keine mehr: an anderen Kiosk verweisen',
-    no_reserve: 'Getrennt; dafür kein Vorrat',
+    no_reserve: 'Kein Vorrat: anderen Kiosk versuchen',
     line_not_here: 'Entfernen, was es hier nicht gibt',
     few_here: 'Der Vorrat reicht dafür nicht',
     hold_ended: 'Reservierung beendet: Korb leeren',
@@ -75,6 +75,7 @@ export const comps: Catalogue['comps'] = {
 export const payment: Catalogue['payment'] = {
   kinds: { cash: 'Bar', card: 'Karte', free: 'Gratis', split: 'Bar und Karte' },
   parts: (cash, card) => `${cash} bar, ${card} mit Karte`,
+  restByCard: 'Rest mit Karte',
   allByCard: 'Alles',
   partInCash: 'Teil in bar',
   charge: (amount) => `${amount} mit Karte`,
@@ -146,6 +147,7 @@ export const holds: Catalogue['holds'] = {
   noMatch: (search) => `Keine Reservierung für „${search}“`,
   noMatchHint: 'Einen Teil des Namens versuchen. Abgelaufene Reservierungen stehen nicht mehr in der Liste.',
   total: (n) => `${formatTicketCount(n)} reserviert`,
+  inCart: (n) => `Im Warenkorb: ${n}`,
   cart: (name, n) => `Reserviert für ${name}: ${n}`,
   for: (name) => `Reserviert für ${name}`,
   count: (n) => `${n} reserviert`,
@@ -157,6 +159,7 @@ export const reserve: Catalogue['reserve'] = {
   cutOffGate: 'Getrennt: Scannen möglich',
   toReport: (n) => `${formatSaleCount(n)} noch nicht gemeldet`,
   working: 'Betrieb ohne Netz',
+  keepSelling: 'Getrennt: weiter verkaufen',
   workingText: 'Verkäufe aus dem Vorrat und Scans werden gemeldet, sobald das Netzwerk wieder da ist.',
   usedUp: 'Der Vorrat ist aufgebraucht',
   usedUpText: 'An einen anderen Kiosk verweisen und das Netzwerk prüfen.',

@@ -1,8 +1,7 @@
-import { formatId } from '../ticketText';
-
 // Texts for signing in, approvals, and managing clerks.
 
 import { formatWait } from '../formatters';
+import { formatId } from '../ticketText';
 
 export const signIn = {
   title: 'Who is selling?',

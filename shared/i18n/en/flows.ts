@@ -1,6 +1,6 @@
-import { formatId } from '../ticketText';
-
 // Texts for the step-by-step dialogs on the Kiosks screen.
+
+import { formatId } from '../ticketText';
 
 export const flows = {
   site: 'This site',

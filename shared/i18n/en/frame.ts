@@ -1,9 +1,8 @@
-import { formatId } from '../ticketText';
-
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
 import { MAX_LISTED_UNPRINTED_SALES } from '../../constants';
 import { formatAge } from '../age';
+import { formatId } from '../ticketText';
 import { formatTicketCount } from './plurals';
 
 export const common = {

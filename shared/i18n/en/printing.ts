@@ -1,7 +1,6 @@
-import { formatId } from '../ticketText';
-
 // Texts for printing, on the screen and on paper.
 
+import { formatId } from '../ticketText';
 import { formatTicketCount } from './plurals';
 
 export const print = {

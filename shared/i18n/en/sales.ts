@@ -1,12 +1,11 @@
-import { formatId } from '../ticketText';
-
 // Texts for what happens to a sale afterwards: finding it, refunding it, and checking its tickets at the gate.
 
+import { formatId } from '../ticketText';
 import { formatTicketCount } from './plurals';
 
 export const sales = {
   editPayment: 'Edit payment',
-  editPaymentText: 'How was it paid? This can be corrected until the shift is closed.',
+  editPaymentText: 'How was it really paid? This can be corrected until the shift is closed.',
   searchLabel: 'Ticket or sale number, or name',
   searchHint: 'Number or name',
   period: 'Period',

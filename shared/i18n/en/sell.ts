@@ -1,8 +1,7 @@
-import { formatId } from '../ticketText';
-
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
+import { formatId } from '../ticketText';
 import { formatSaleCount, formatTicketCount } from './plurals';
 
 export const sell = {
@@ -32,8 +31,9 @@ export const sell = {
     faulty: 'Not selling: this kiosk has stopped',
     sold_out: 'This event is sold out',
     closed: 'This event is closed',
+    postponed: 'Postponed: its tickets stay valid',
     none_here: 'None left here: try another kiosk',
-    no_reserve: 'Cut off; this event has no reserve',
+    no_reserve: 'No reserve here: try another kiosk',
     line_not_here: 'Remove what is not for sale here',
     few_here: 'Not that many left here: choose fewer',
     hold_ended: 'This hold has ended: press Clear',
@@ -75,6 +75,7 @@ export const comps = {
 export const payment = {
   kinds: { cash: 'Cash', card: 'Card', free: 'Free', split: 'Cash and card' },
   parts: (cash: string, card: string) => `${cash} in cash, ${card} by card`,
+  restByCard: 'Rest by card',
   allByCard: 'Full amount',
   partInCash: 'Part in cash',
   charge: (amount: string) => `${amount} by card`,
@@ -148,6 +149,7 @@ export const holds = {
   noMatchHint: 'Try a part of the name. A hold that has expired is no longer listed.',
   total: (n: number) => `${formatTicketCount(n)} held`,
   cart: (name: string, n: number) => `Held for ${name}: ${n}`,
+  inCart: (n: number) => `In the cart: ${n}`,
   for: (name: string) => `Held for ${name}`,
   count: (n: string) => `${n} held`,
 };
@@ -159,6 +161,7 @@ export const reserve = {
   cutOffGate: 'Cut off: scanning works',
   toReport: (n: number) => `${formatSaleCount(n)} not yet reported`,
   working: 'Working offline',
+  keepSelling: 'Cut off: keep selling',
   workingText: 'Sales from the reserve and scans are reported when the network is back.',
   usedUp: 'The reserve is used up',
   usedUpText: 'Send customers to another kiosk, and check the network.',

@@ -1,9 +1,8 @@
-import { formatId } from '../ticketText';
-
 // The window's versions of the messages in `errors.ts`. Where those tell the user to run a command, these name the button to press instead.
 // They also show amounts with their currency.
 
 import { formatPlainAmount } from '../../domain/money';
+import { formatId } from '../ticketText';
 import {
   errors as clientErrors,
   notSelling as clientNotSelling,
