@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
+import { PROFILES, ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import { suggestCashAmounts } from '../renderer/sell/tender';
 import { parseId } from '../shared/i18n/ticketText';
 import { test as base, type Cluster } from './harness/cluster';
@@ -88,7 +88,10 @@ const FAULT_SHOWN_MS = 2_000;
 const test = base.extend<{ printers: Readonly<Record<1 | 3, ReceiptPrinter>> }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern.
   printers: async ({}, use, info) => {
-    const printers = { 1: await ReceiptPrinter.start(), 3: await ReceiptPrinter.start({ dots: 384, answers: 'GS r' }) };
+    const printers = {
+      1: await ReceiptPrinter.start(PROFILES['Epson TM-T88V']),
+      3: await ReceiptPrinter.start({ ...PROFILES['POS-5890K'], answers: 'GS r' }),
+    };
     await use(printers);
     for (const [kiosk, printer] of Object.entries(printers)) await savePaper(printer, (name) => info.outputPath(`paper-${kiosk}-${name}`));
     await Promise.all(Object.values(printers).map((printer) => printer.close()));

@@ -4,6 +4,7 @@ import { cp, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promise
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
 import { BACKUP_EXTENSION } from '../main/operator/backupFile';
+import { TEST_CODE } from '../main/printing/singlePages';
 import { cupsSkipReason, TestCupsServer } from '../main/printing/testing/cups';
 import { type Installation, readInstallation, writeInstallation } from '../main/site/installation';
 import { computeZoomFactor } from '../main/window/layout';
@@ -267,7 +268,7 @@ test('the test page and the sheet are printed completely, and the kiosk then use
     expect(await readFlowingText(sheetFile!)).toContain(sheet.backupCode);
     const pageText = await readFlowingText(file!);
     for (const word of ['TEST', 'If the frame is whole']) expect(pageText).toContain(word);
-    expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test');
+    expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe(TEST_CODE);
     const [, width] = /^Page size:\s+([\d.]+) x/m.exec(await execOutput('pdfinfo', file!))!;
     // 72 mm in points, give or take the printing system's rounding.
     expect(Math.abs(Number(width) - 204.1)).toBeLessThan(1);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { TestCupsServer } from '../main/printing/testing/cups';
-import { ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
+import { PROFILES, ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import type { PageRequest } from '../shared/api/requests';
 import { formatId } from '../shared/i18n/ticketText';
 import { type Cluster, expect, test } from './harness/cluster';
@@ -8,6 +8,7 @@ import { call, execute } from './helpers/api';
 import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, sell } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { readPrintedTickets } from './helpers/paper';
+import { readTickets } from './helpers/receiptPrinter';
 
 /** Tests printing on an unreliable printer: the clerk's answers to failed jobs, the order of the listed jobs, and double taps. */
 
@@ -199,13 +200,22 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
 });
 
 test('a receipt printer is added in the window, and its drawer opens once for each movement of cash', async ({ soloSite }) => {
-  const printer = await ReceiptPrinter.start();
+  const [star, printer] = [await ReceiptPrinter.start(PROFILES['Star TSP143']), await ReceiptPrinter.start(PROFILES['Epson TM-T88V'])];
   const { page } = await openSoloKiosk(soloSite);
   await goToScreen(page, 'Printing');
   await press(page, 'Add a receipt printer');
+  // The first try is a printer that ignores ESC/POS.
+  await page.getByLabel('IP address').fill(`127.0.0.1:${star.port}`);
+  await press(page, 'Save and test', 'No');
+  await expect(page.getByRole('dialog')).toContainText(/will not be used.*Star TSP100/);
+  expect(await call(page, 'printQueue')).toMatchObject({ choice: { printer: null }, printers: [{ state: 'untested' }, {}] });
+  await star.close();
+  await page.getByRole('dialog').getByRole('button', { name: 'Edit' }).click();
   await page.getByLabel('IP address').fill(`127.0.0.1:${printer.port}`);
   await press(page, 'Save and test', 'Done');
   await expect(page.getByTestId('printer').first()).toContainText(/Ready.*Selected.*Tells the kiosk/);
+  printer.setPaperLow(true);
+  await expect(page.getByText('Paper is low: Receipt printer')).toBeVisible();
   /** Returns how often the drawer opens for a request. It opens before the next page, so a test page marks the end. */
   const countPulses = async (request: PageRequest) => {
     const before = printer.pulses;
@@ -219,6 +229,9 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   expect(await countPulses(cashSale)).toBe(0);
   expect(await countPulses({ op: 'buy', id: 'card', items: [{ n: 1 }], payment: { kind: 'card' } })).toBe(0);
   const [byCard, inCash] = (await call(page, 'search', { limit: 2 })).sales;
+  await call(page, 'print', { sale: inCash!.sale, ...(await call(page, 'printQueue')).choice });
+  const site = await soloSite.readSite();
+  await expect.poll(() => readTickets(printer.pieces.slice(-1), site)).toMatchObject([{ number: 1, isCopy: false }]);
   expect(await countPulses({ op: 'void', id: 'card-back', sale: byCard!.sale })).toBe(0);
   expect(await countPulses({ op: 'void', id: 'cash-back', sale: inCash!.sale })).toBe(1);
   expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(1);

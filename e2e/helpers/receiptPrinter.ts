@@ -1,8 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
-import { drawPiece, type Piece, type ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
+import { TEST_CODE } from '../../main/printing/singlePages';
+import { drawPiece, findRoll, type Piece, type ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
 import { Keyring } from '../../main/site/keyring';
 import { verifyCode } from '../../main/site/ticketCode';
+import { BITMAP_WIDTH_MAX } from '../../shared/domain/paper';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { goToScreen } from './clerk';
 import { tap, tapButtons, typeByTouch } from './touch';
@@ -21,10 +23,10 @@ export async function addReceiptPrinter(page: Page, printer: ReceiptPrinter): Pr
   await tapButtons(page, 'Add a receipt printer');
   const dialog = page.getByRole('dialog');
   await typeByTouch(dialog.getByLabel('IP address or host name'), `127.0.0.1:${printer.port}`);
-  if (printer.model.dots === 384) await tap(dialog.getByText('58 mm'));
+  if (findRoll(printer.model) === 'roll58') await tap(dialog.getByText('58 mm'));
   await tapButtons(dialog, 'Save and test');
   await expect(dialog).toContainText('This printer confirms every ticket');
-  expect(printer.pieces.map(readCodes)).toEqual([['quorum-kiosk test']]);
+  expect(printer.pieces.map(readCodes)).toEqual([[TEST_CODE]]);
   await tapButtons(dialog, 'Done');
   await expect(page.getByTestId('printer').filter({ hasText: 'Receipt printer' })).toHaveAttribute('data-selected', 'true');
 }
@@ -42,10 +44,11 @@ export function readTickets(pieces: readonly Piece[], site: SiteFile): PaperTick
 
 /** Looks for the frame around "COPY". Nothing else on a ticket has lines that run down both margins for a tenth of its width. */
 function hasStamp({ rows }: Piece): boolean {
-  const width = rows[0]!.length * 8;
-  const margin = Math.round(width * 0.028);
+  const paperWidth = rows[0]!.length * 8;
+  const width = Math.min(paperWidth, BITMAP_WIDTH_MAX);
+  const margin = (paperWidth - width) / 2 + Math.round(width * 0.028);
   const isBlack = (row: Buffer, x: number) => (row[x >> 3]! & (0x80 >> (x & 7))) !== 0;
-  const marks = rows.map((row) => (isBlack(row, margin) && isBlack(row, width - 1 - margin) ? '|' : ' '));
+  const marks = rows.map((row) => (isBlack(row, margin) && isBlack(row, paperWidth - 1 - margin) ? '|' : ' '));
   return marks.join('').includes('|'.repeat(width / 10));
 }
 

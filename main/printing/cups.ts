@@ -142,7 +142,7 @@ function parsePrinterState(group: Group): PrinterState {
   if (reasons.includes('media-empty') || reasons.includes('media-needed')) return 'out_of_paper';
   if (reasons.some((reason) => ['offline', 'connecting-to-device', 'timed-out', 'shutdown'].includes(reason))) return 'unreachable';
   if (group['printer-state'] === 'stopped' || group['printer-is-accepting-jobs'] === false) return 'stopped';
-  return 'ready';
+  return reasons.includes('media-low') ? 'paper_low' : 'ready';
 }
 
 function parseText(value: Group[string] | undefined): string | null {

@@ -1,6 +1,6 @@
 export { CupsSpooler } from './cups';
 export { type Driver, type Drivers, findDriver, printPage, testReceiptPrinter } from './drivers';
-export { ReceiptSpooler } from './escpos/spooler';
+export { listForeignPrinters, ReceiptSpooler } from './escpos/spooler';
 export { type DocumentRenderer, type PageDeps, renderJob, renderSlips, renderTicketPreviews } from './pages';
 export { PrintQueue } from './queue';
 export { layOutShiftReport } from './shiftReport';

@@ -10,6 +10,7 @@ import type { Spooler } from './spooler';
  */
 const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   ready: 4,
+  paper_low: 4,
   untold: 4,
   // Allow one page even in these states. The state may be stale, and CUPS refreshes it only when another page is submitted.
   out_of_paper: 1,
@@ -17,6 +18,8 @@ const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   faulty: 1,
   unreachable: 1,
   stopped: 0,
+  untested: 0,
+  taken: 0,
   no_access: 0,
   none: 0,
 };

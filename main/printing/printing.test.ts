@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
-import { type PageSize, SHEET_FORMATS, SHEET_SIZES } from '../../shared/domain/paper';
+import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../shared/domain/paper';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { formatAmount } from './format';
@@ -122,14 +122,14 @@ describe('a ticket', () => {
   });
 
   it.each([
-    ['roll80', 72, 6],
+    ['roll80', 72, 5],
     ['roll58', 48, 4],
   ] as const)('is as wide as the head of a %s printer, and its code covers whole dots', async (paper, width, moduleDots) => {
     for (const eventName of NAMES) {
       const { pages, widthMm, heightMm } = await printSlips([makeTicket({ item: { ...ITEM, eventName }, copyNumber: 1 })], { paper });
       expect([widthMm, heightMm % 1]).toEqual([width, 0]);
       const placement = /translate\((\d+) (\d+)\) scale\((\d+)\)/.exec(pages[0]!)!.slice(1);
-      const [x, y, module] = placement.map((length) => (Number(length) * width) / 72);
+      const [x, y, module] = placement.map((length) => (Number(length) * toBitmapSize({ widthMm, heightMm }).width) / 576);
       expect([x! % 1, y! % 1, module]).toEqual([0, 0, moduleDots]);
     }
   });

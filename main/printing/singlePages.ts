@@ -26,21 +26,22 @@ export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: Rec
   };
 }
 
+/** The text in the test page's QR code. It is about as long as a ticket's, so the code is as hard to print and to scan. */
+export const TEST_CODE = 'TEST'.repeat(40);
+
 /**
- * Lays out a test page that can't be mistaken for a ticket. It has a frame that shows whether the printer cuts off the margins, and a QR
- * code for testing a scanner.
+ * Lays out a test page that can't be mistaken for a ticket, but fails wherever a ticket would. Its frame shows whether the printer cuts off
+ * a margin, and its QR code is at the right edge, like a ticket's.
  */
 export function layOutTestPage(language: Language): Slip {
-  const { sideLength, draw } = createQrCode('quorum-kiosk test');
+  const { sideLength, draw } = createQrCode(TEST_CODE);
   const content = [
-    gap(24),
     paragraph('TEST', { ...FRAMED_TEXT, ...BOLD, size: 120 }),
-    { height: sideLength, draw: (top: number) => draw((SLIP_WIDTH - sideLength) / 2, top) },
-    gap(24),
     paragraph(CATALOGUES[language].assistant.testPage, { ...FRAMED_TEXT, size: 33 }),
-    gap(36),
+    gap(12),
   ];
-  return { label: 'TEST', header: [], body: [frame(content, 0)] };
+  const code = { height: sideLength, draw: (top: number) => draw(SLIP_WIDTH - sideLength, top) };
+  return { label: 'TEST', header: [], body: [frame(content, 0), code] };
 }
 
 /** Splits a code into two lines at its middle dash, so that it can be printed in large type. */

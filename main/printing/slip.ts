@@ -2,8 +2,8 @@ import { box, escapeXml, INK_COLOR, LINE_HEIGHT, line, measureText, PAPER_COLOR,
 
 /**
  * The layout of a ticket, receipt or report: a single column of blocks, with no fixed length. The same layout is used for all printers.
- * Lengths are measured in the dots of an 80 mm receipt printer (8 dots per millimetre). On a 58 mm printer, the slip is scaled to two
- * thirds.
+ * Lengths are measured in dots, 8 to the millimetre. A slip is scaled to two thirds for a 58 mm roll, and to five sixths for an 80 mm
+ * receipt printer (see `toBitmapSize`).
  */
 export interface Slip {
   /** A description of the slip for screen readers. */

@@ -16,9 +16,7 @@ const FIRST_CODE_POINT = ' '.codePointAt(0)!;
 const FALLBACK_WIDTH = 1.05;
 /** The height of a line, as a multiple of the font size. */
 export const LINE_HEIGHT = 1.08;
-/**
- * The size of one QR code module: exactly 6 dots on an 80 mm roll and 4 on a 58 mm roll, so that all modules are sharp and equal in size.
- */
+/** The size of a QR code's module. A receipt printer gets exactly 5 dots on an 80 mm roll and 4 on a 58 mm roll, so all are equal. */
 const QR_MODULE_DOTS = 6;
 /** The white border that scanners need around a QR code, in modules (ISO 18004). */
 const QUIET_ZONE = 4;
@@ -52,10 +50,12 @@ export function createQrCode(code: string): { readonly sideLength: number; reado
   const runs = data.flatMap((modules, row) =>
     [...modules.map(Number).join('').matchAll(/1+/g)].map(({ 0: run, index }) => `M${index} ${row}h${run.length}v1H${index}z`),
   );
+  // The code is moved onto the grid of its modules, so that their edges fall between dots at every scale.
+  const snap = (position: number) => position - (position % QR_MODULE_DOTS);
   return {
     sideLength: size * QR_MODULE_DOTS,
     draw: (x, y) =>
-      `<path transform="translate(${x} ${y}) scale(${QR_MODULE_DOTS})" d="${runs.join('')}" fill="${INK_COLOR}" shape-rendering="crispEdges"/>`,
+      `<path transform="translate(${snap(x)} ${snap(y)}) scale(${QR_MODULE_DOTS})" d="${runs.join('')}" fill="${INK_COLOR}" shape-rendering="crispEdges"/>`,
   };
 }
 

@@ -485,6 +485,10 @@ export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Acces
       z.strictObject({ name: receiptPrinterNameSchema, language: z.enum(LANGUAGES) }),
       ({ name, language }) => testReceiptPrinter(drivers, name, language),
     ),
+    /** Records whether a person has seen the test page come out whole. */
+    judgeTestPage: route(testAccess, z.strictObject({ name: receiptPrinterNameSchema, isWhole: z.boolean() }), ({ name, isWhole }) =>
+      drivers.receipt.spooler.judgeTestPage(name, isWhole),
+    ),
   } satisfies RouteTable;
 }
 

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
@@ -103,7 +104,7 @@ export class Status {
   }
 
   setPrinter(printer: PrinterSummary): void {
-    if (printer.label === this.printer?.label && printer.state === this.printer.state) return;
+    if (isDeepStrictEqual(printer, this.printer)) return;
     this.printer = printer;
     this.announce();
   }

@@ -1,7 +1,7 @@
 import { Plus, Printer } from 'lucide-react';
 import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
-import { isPrinterUsable, type PrinterView } from '../../shared/api/printing';
+import { needsAttention, type PrinterView } from '../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import { chooseSheetSize, type SheetFormat } from '../../shared/domain/paper';
 import { useCall, useDeviceRoute } from '../api/queries';
@@ -54,7 +54,10 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
   const selected = printers.find(({ name }) => name === choices.printer);
   const testPrint = useCall('testPrint');
   const texts = messages.assistant;
-  const options = [...printers.filter(({ name }) => name !== null), { name: null, label: messages.print.folder }];
+  const options: readonly Pick<PrinterView, 'name' | 'label' | 'receipt'>[] = [
+    ...printers.filter(({ name }) => name !== null),
+    { name: null, label: messages.print.folder },
+  ];
   const selectPrinter = (printer: string | null) => {
     update({ printer });
     testPrint.reset();
@@ -64,8 +67,12 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
       <Step {...step} title={texts.machineTitle} error={error ?? testPrint.error}>
         <fieldset className="options">
           <legend className="label">{texts.printer}</legend>
-          {options.map(({ name, label }) => (
-            <ToggleButton key={name ?? ''} pressed={name === choices.printer} onClick={() => selectPrinter(name)}>
+          {options.map(({ name, label, receipt }) => (
+            <ToggleButton
+              key={name ?? ''}
+              pressed={name === choices.printer}
+              onClick={() => (receipt?.proof === null ? setEditedPrinter(receipt) : selectPrinter(name))}
+            >
               {label}
             </ToggleButton>
           ))}
@@ -76,7 +83,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
         {options.length === 1 && <p className="hint">{texts.noPrinter}</p>}
         {selected?.receipt !== undefined && (
           <div className="form-pair">
-            <StatusLine tone={isPrinterUsable(selected.state) ? 'good' : 'waits'} icon={Printer}>
+            <StatusLine tone={needsAttention(selected.state) ? 'waits' : 'good'} icon={Printer}>
               <span>
                 {messages.print.printerStates[selected.state]} · {messages.print.papers[selected.receipt.paper]}
               </span>

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { CircleAlert, CircleCheckBig, Eye, Hourglass } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import {
+  isUsbAddress,
   PRINTER_LABEL_MAX,
   parsePrinterAddress,
   type ReceiptPrinterForm,
@@ -20,12 +21,12 @@ const USB_POLL_MS = 1_000;
 interface ReceiptPrinterDialogProps {
   /** The printer to edit, or null to add one. */
   readonly printer: ReceiptPrinterSettings | null;
-  /** Called after a successful test of a new printer or a new address, so that the caller can select the printer. */
+  /** Called once the printer's test page is confirmed, so that the caller can select the printer. */
   readonly onTested: (name: string) => void;
   readonly onClose: () => void;
 }
 
-/** Adds, changes or removes a receipt printer. A printer at a new address is tested as soon as it has been saved. */
+/** Adds, changes or removes a receipt printer. A printer with a new address or paper is tested as soon as it has been saved. */
 export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrinterDialogProps) {
   const texts = messages.receiptPrinter;
   const language = useLanguage();
@@ -37,8 +38,10 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
   const [save, test, remove] = [useCall('saveReceiptPrinter'), useCall('testReceiptPrinter'), useCall('removeReceiptPrinter')];
   const defaults = { label: texts.defaultLabel, address: devices[0]?.address ?? '', paper: 'roll80', hasDrawer: true } as const;
   const { label, address, paper, hasDrawer } = { ...defaults, ...printer, ...changes };
-  const isUsb = address.startsWith('/dev/');
-  const needsTest = printer === null || printer.proof === null || address.trim() !== printer.address;
+  const isUsb = isUsbAddress(address);
+  // `printer` is not updated while the dialog is open. It stays open after saving only if the test has failed.
+  const needsTest =
+    printer === null || printer.proof === null || address.trim() !== printer.address || paper !== printer.paper || save.isSuccess;
   const isBusy = save.isPending || test.isPending;
   const update = (change: Partial<ReceiptPrinterForm>) => {
     setChanges({ ...changes, ...change });
@@ -50,7 +53,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
     test.reset();
     const onSuccess = (savedName: string) => {
       setName(savedName);
-      if (needsTest) test.mutate({ name: savedName, language }, { onSuccess: () => onTested(savedName) });
+      if (needsTest) test.mutate({ name: savedName, language });
       else onClose();
     };
     save.mutate({ name, label: label.trim() || texts.defaultLabel, address: address.trim(), paper, hasDrawer }, { onSuccess });
@@ -65,20 +68,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
       </Dialog>
     );
   if (test.isSuccess)
-    return (
-      <Dialog key="tested" title={label} onClose={onClose}>
-        <TestResult test={test} />
-        <p>
-          {texts.checkPage} {test.data === 'none' && texts.noPage}
-        </p>
-        <div className="dialog-actions">
-          <Button onClick={() => test.reset()}>{messages.common.edit}</Button>
-          <Button kind="primary" onClick={onClose}>
-            {messages.common.done}
-          </Button>
-        </div>
-      </Dialog>
-    );
+    return <TestPageDialog label={label} test={test} onWhole={() => onTested(test.variables.name)} onEdit={test.reset} onClose={onClose} />;
   return (
     <Dialog key="form" title={printer === null ? texts.add : messages.common.editLabel(printer.label)} onClose={onClose}>
       <DialogForm onSubmit={submit}>
@@ -126,7 +116,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
         <Checkbox label={texts.hasDrawer} checked={hasDrawer} onChecked={(checked) => update({ hasDrawer: checked })} />
       </DialogForm>
       <ErrorLine error={hasBadAddress ? inputError(() => (isUsb ? texts.chooseUsb : texts.badAddress)) : save.error} />
-      <TestResult test={test} />
+      <TestProgress test={test} />
       <DialogActions
         close={save.isSuccess ? messages.common.close : messages.common.cancel}
         confirm={needsTest ? texts.saveAndTest : messages.common.save}
@@ -142,24 +132,72 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
   );
 }
 
-/** Shows the progress or outcome of a receipt printer's test page. */
-export function TestResult({ test: { isPending, error, data } }: { test: ReturnType<typeof useCall<'testReceiptPrinter'>> }): ReactNode {
-  const texts = messages.receiptPrinter;
+type Test = ReturnType<typeof useCall<'testReceiptPrinter'>>;
+
+/** Shows that a test page is being printed, or why it was not. */
+export function TestProgress({ test: { isPending, error } }: { test: Test }): ReactNode {
   if (error !== null)
     return (
       <StatusLine tone="bad" icon={CircleAlert}>
         <ErrorText error={toDisplayError(error)} />
       </StatusLine>
     );
-  if (!isPending && data === undefined) return null;
-  const [tone, icon, text] = isPending
-    ? ([undefined, Hourglass, texts.testing] as const)
-    : data === 'none'
-      ? (['waits', Eye, texts.testUnconfirmed] as const)
-      : (['good', CircleCheckBig, texts.testConfirmed] as const);
   return (
-    <StatusLine tone={tone} icon={icon} data-testid="printer-test">
-      <span>{text}</span>
-    </StatusLine>
+    isPending && (
+      <StatusLine icon={Hourglass}>
+        <span>{messages.receiptPrinter.testing}</span>
+      </StatusLine>
+    )
+  );
+}
+
+interface TestPageDialogProps {
+  readonly label: string;
+  readonly test: Extract<Test, { isSuccess: true }>;
+  /** Called before `onClose` if the printer can be used. */
+  readonly onWhole?: () => void;
+  /** Opens the printer's settings. It is null for a clerk who may not change them. */
+  readonly onEdit: (() => void) | null;
+  readonly onClose: () => void;
+}
+
+/** Asks whether the test page came out whole. A printer that does not confirm its pages is used only after a yes. */
+export function TestPageDialog({ label, test, onWhole, onEdit, onClose }: TestPageDialogProps) {
+  const texts = messages.receiptPrinter;
+  const judge = useCall('judgeTestPage');
+  const { name } = test.variables;
+  const isConfirmed = test.data !== 'none';
+  const accept = () => {
+    onWhole?.();
+    onClose();
+  };
+  if (judge.isSuccess && !judge.variables.isWhole)
+    return (
+      <Dialog key="rejected" title={label} onClose={onClose}>
+        <StatusLine tone="bad" icon={CircleAlert}>
+          <span>{texts.rejected}</span>
+        </StatusLine>
+        {texts.causes.map((cause) => (
+          <p key={cause}>{cause}</p>
+        ))}
+        <DialogActions close={messages.common.close} {...(onEdit !== null && { confirm: messages.common.edit, onConfirm: onEdit })} />
+      </Dialog>
+    );
+  return (
+    <Dialog key="tested" title={label} onClose={isConfirmed ? accept : onClose}>
+      <StatusLine tone={isConfirmed ? 'good' : 'waits'} icon={isConfirmed ? CircleCheckBig : Eye}>
+        <span>{isConfirmed ? texts.testConfirmed : texts.testUnconfirmed}</span>
+      </StatusLine>
+      <p>{isConfirmed ? texts.checkPage : texts.askPage}</p>
+      <ErrorLine error={judge.error} />
+      <div className="dialog-actions">
+        <Button disabled={judge.isPending} onClick={() => judge.mutate({ name, isWhole: false })}>
+          {isConfirmed ? texts.pageCut : texts.pageMissing}
+        </Button>
+        <Button kind="primary" disabled={judge.isPending} onClick={() => judge.mutate({ name, isWhole: true }, { onSuccess: accept })}>
+          {isConfirmed ? messages.common.done : texts.pageWhole}
+        </Button>
+      </div>
+    </Dialog>
   );
 }

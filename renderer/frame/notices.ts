@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { BACKUP_STALE_MS } from '../../shared/api/backups';
-import { isInProgress, isPrinterUsable, type PrintQueueView } from '../../shared/api/printing';
+import { isInProgress, needsAttention, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/reserves';
@@ -176,19 +176,19 @@ export function listUnprintableNotices(view: KioskView, saleCount: number): read
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(saleCount), text: messages.reserve.unprintableText }];
 }
 
-/** Returns a notice for each faulty printer that is either selected or has jobs waiting. */
+/** Returns a notice for each printer that needs attention, and is either selected or has jobs waiting. */
 export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: () => void): readonly Notice[] {
   if (queue === null) return [];
   const isNeeded = (name: string | null) =>
     name === queue.choice.printer || queue.jobs.some((job) => job.printer === name && isInProgress(job));
   return queue.printers
-    .filter(({ name, state }) => !isPrinterUsable(state) && isNeeded(name))
+    .filter(({ name, state }) => needsAttention(state) && isNeeded(name))
     .map((printer) => {
-      const resumes = printer.state === 'out_of_paper' || printer.state === 'cover_open';
+      const isRoutine = printer.state === 'paper_low' || printer.state === 'out_of_paper' || printer.state === 'cover_open';
       return {
         id: 'printer-fault',
         key: `printer ${printer.name}`,
-        kind: resumes ? 'waiting' : 'problem',
+        kind: isRoutine ? 'waiting' : 'problem',
         title: messages.print.fault(messages.print.printerStates[printer.state], printer.label),
         text: describeRemedy(printer),
         action: { label: messages.print.printers, run: showPrinters },

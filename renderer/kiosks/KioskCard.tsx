@@ -1,5 +1,5 @@
 import { Crown, Link2, Link2Off, OctagonAlert, Plus, Printer, ScrollText, Snail } from 'lucide-react';
-import { isPrinterUsable, type PrinterSummary } from '../../shared/api/printing';
+import { needsAttention, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary } from '../../shared/api/service';
 import { SECOND_MS } from '../../shared/constants';
 import { isFailure } from '../../shared/domain/faults';
@@ -167,7 +167,7 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
 function PrinterStatus({ kiosk: { report, isConnected } }: { kiosk: KioskSummary }) {
   if (!isConnected) return null;
   const printer = report?.printer ?? null;
-  const isHealthy = printer === null || isPrinterUsable(printer.state);
+  const isHealthy = printer === null || !needsAttention(printer.state);
   return (
     <li className={isHealthy ? '' : 'text-warn'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />

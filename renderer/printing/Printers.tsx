@@ -1,13 +1,13 @@
 import { Check, CircleCheck, CircleHelp, FileText, Plus, Printer, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { isPrinterUsable, type PrintChoice, type PrinterView, type PrintQueueView } from '../../shared/api/printing';
-import type { ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
+import { isPrinterUsable, needsAttention, type PrintChoice, type PrinterView, type PrintQueueView } from '../../shared/api/printing';
+import { isUsbAddress, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
 import { usePaperOptions } from '../features/paperOptions';
 import { confirmsPages, describeRemedy, formatPrinterName } from '../features/printStage';
-import { ReceiptPrinterDialog, TestResult } from '../features/ReceiptPrinterDialog';
+import { ReceiptPrinterDialog, TestPageDialog, TestProgress } from '../features/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
@@ -69,9 +69,10 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
   const texts = messages.receiptPrinter;
   const isSelected = name === choice.printer;
   const isUsable = isPrinterUsable(state);
+  const mayTest = isUsable || state === 'untested';
   const Icon = name === null ? FileText : Printer;
-  const StateIcon = state === 'ready' ? CircleCheck : isUsable ? CircleHelp : TriangleAlert;
-  const confirmationText = receipt?.proof === null ? texts.untested : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
+  const StateIcon = state === 'ready' ? CircleCheck : state === 'untold' ? CircleHelp : TriangleAlert;
+  const confirmationText = receipt?.proof === null ? '' : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
   // A printer that has stopped mid-page sends no status updates, so the kiosk can't tell whether it is still plugged in.
   const isSilent = receipt !== undefined && (state === 'out_of_paper' || state === 'cover_open');
   return (
@@ -88,12 +89,13 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
         <Button
           icon={isSelected ? Check : undefined}
           aria-pressed={isSelected}
+          disabled={!isSelected && receipt?.proof === null}
           onClick={() => onChoose({ printer: name, paper: choice.paper })}
         >
           {isSelected ? messages.print.selected : messages.print.select}
         </Button>
       </div>
-      {!isUsable && (
+      {needsAttention(state) && (
         <p className="printer-remedy">
           {describeRemedy(printer)} {detail !== null && messages.print.systemMessage(detail)}
         </p>
@@ -101,7 +103,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
       <p className="printer-facts">
         {receipt !== undefined && (
           <span>
-            {messages.print.papers[receipt.paper]} · {texts.connections[receipt.address.startsWith('/') ? 'usb' : 'network']}
+            {messages.print.papers[receipt.paper]} · {texts.connections[isUsbAddress(receipt.address) ? 'usb' : 'network']}
             {receipt.hasDrawer && ` · ${texts.drawer}`}
           </span>
         )}
@@ -118,7 +120,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
         )
       ) : (
         <div className="printer-actions cluster">
-          <Button disabled={test.isPending || !isUsable} onClick={() => test.mutate({ name: receipt.name, language })}>
+          <Button disabled={test.isPending || !mayTest} onClick={() => test.mutate({ name: receipt.name, language })}>
             {texts.test}
           </Button>
           {isSelected && receipt.hasDrawer && mayOpenDrawer && <Button onClick={() => openDrawer.mutate()}>{texts.openDrawer}</Button>}
@@ -129,8 +131,22 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
           )}
         </div>
       )}
-      {!isUsable && receipt?.hasDrawer && <p className="hint">{texts.useKey}</p>}
-      {isUsable && <TestResult test={test} />}
+      {!mayTest && receipt?.hasDrawer && <p className="hint">{texts.useKey}</p>}
+      {mayTest && <TestProgress test={test} />}
+      {test.isSuccess && (
+        <TestPageDialog
+          label={printer.label}
+          test={test}
+          onEdit={
+            onEdit &&
+            (() => {
+              test.reset();
+              onEdit();
+            })
+          }
+          onClose={test.reset}
+        />
+      )}
     </li>
   );
 }

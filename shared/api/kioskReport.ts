@@ -19,7 +19,13 @@ export const kioskReportSchema = z.object({
   /** Why the kiosk has stopped and closes its links, or null while it works. */
   failure: z.enum(FAILURES).nullable(),
   /** The kiosk's printer, or null if the kiosk runs without a window. */
-  printer: z.object({ label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }).nullable(),
+  printer: z
+    .object({
+      label: z.string().max(200).nullable(),
+      state: z.enum(PRINTER_STATES),
+      addresses: z.array(z.string().max(300)).readonly().optional(),
+    })
+    .nullable(),
   /** True if the kiosk should currently hold a reserve of tickets for at least one event. */
   expectsReserve: z.boolean(),
   /** How many of the kiosk's offline sales and scans are not in the log yet. */

@@ -1,6 +1,6 @@
 import type { Paper } from '../domain/paper';
 import type { LocalizedMessage } from '../i18n/messages';
-import type { ReceiptPrinterSettings } from './receiptPrinter';
+import { isUsbAddress, type ReceiptPrinterSettings } from './receiptPrinter';
 
 /**
  * The states of a print job.
@@ -43,13 +43,18 @@ export type PrintReason = (typeof PRINT_REASONS)[number];
 /**
  * The states of a printer. The less obvious ones are:
  * - untold: the printer does not report its state.
+ * - untested: a receipt printer whose test page neither it nor a person has confirmed.
+ * - taken: a receipt printer that another kiosk uses.
  * - faulty: it has an error, such as a jammed cutter.
  * - no_access: the operating system denies access to its device.
  * - none: the printer does not exist.
  */
 export const PRINTER_STATES = [
   'ready',
+  'paper_low',
   'untold',
+  'untested',
+  'taken',
   'out_of_paper',
   'cover_open',
   'faulty',
@@ -61,7 +66,12 @@ export const PRINTER_STATES = [
 export type PrinterState = (typeof PRINTER_STATES)[number];
 
 export function isPrinterUsable(state: PrinterState): boolean {
-  return state === 'ready' || state === 'untold';
+  return state === 'ready' || state === 'paper_low' || state === 'untold';
+}
+
+/** Reports whether somebody should see to a printer: it can't print, or soon won't. */
+export function needsAttention(state: PrinterState): boolean {
+  return state === 'paper_low' || !isPrinterUsable(state);
 }
 
 export interface PrinterView {
@@ -81,6 +91,8 @@ export interface PrinterSummary {
   /** The printer's name as shown on that kiosk's own screen, or null for "PDF to a folder". */
   readonly label: string | null;
   readonly state: PrinterState;
+  /** The addresses of all receipt printers on the network that the kiosk uses, selected or not. */
+  readonly addresses?: readonly string[] | undefined;
 }
 
 export interface PrintJobTicket {
@@ -156,7 +168,11 @@ export interface PrintQueueView {
 /** Returns the label and state of this kiosk's selected printer, for reporting to the other kiosks. */
 export function toPrinterSummary({ printers, choice }: PrintQueueView): PrinterSummary {
   const printer = printers.find(({ name }) => name === choice.printer);
-  return { label: choice.printer === null ? null : (printer?.label ?? choice.printer), state: printer?.state ?? 'none' };
+  return {
+    label: choice.printer === null ? null : (printer?.label ?? choice.printer),
+    state: printer?.state ?? 'none',
+    addresses: printers.flatMap(({ receipt }) => (receipt?.proof && !isUsbAddress(receipt.address) ? [receipt.address] : [])),
+  };
 }
 
 /**

@@ -32,7 +32,10 @@ export interface ReceiptPrinterForm {
 export interface ReceiptPrinterSettings extends ReceiptPrinterForm {
   /** The printer's id. It begins with `RECEIPT_PRINTER_PREFIX`. */
   readonly name: string;
-  /** How the printer acknowledged the test page, or null if the printer has not been tested at this address. */
+  /**
+   * How the printer acknowledged the test page. `none` means that a person has confirmed it instead. It is null, and the printer is not
+   * used, until a test page for this address and paper is confirmed.
+   */
   readonly proof: AckKind | null;
   /** Whether the printer answers status requests. If so, a missing answer means that the printer is unreachable. */
   readonly reportsStatus: boolean;
@@ -51,6 +54,10 @@ export function parsePrinterAddress(address: string): PrinterAddress | null {
   // Reject incomplete IPv4 addresses, because the resolver would silently expand a typo such as 192.168.1 to 192.168.0.1.
   if (host === undefined || Number(port) > 65_535 || (/^[\d.]+$/.test(host) && !IPV4_ADDRESS.test(host))) return null;
   return { host, port: Number(port) };
+}
+
+export function isUsbAddress(address: string): boolean {
+  return address.startsWith('/dev/');
 }
 
 export function isReceiptPrinter(name: string | null): boolean {

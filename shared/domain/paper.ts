@@ -6,7 +6,7 @@ export const PAPER_TYPES = ['roll80', 'roll58', 'sheet'] as const;
 export type Paper = (typeof PAPER_TYPES)[number];
 export type RollPaper = Exclude<Paper, 'sheet'>;
 
-/** The resolution of receipt printers, which is usually given as 203 dpi. */
+/** The resolution of most receipt printers, which is usually given as 203 dpi. */
 export const DOTS_PER_MM = 8;
 /** The printable width of each roll. A page on a roll is exactly this wide, so it fits whether a driver centres it or aligns it left. */
 export const ROLL_WIDTHS_MM: Readonly<Record<RollPaper, number>> = { roll80: 72, roll58: 48 };
@@ -14,6 +14,18 @@ export const ROLL_WIDTHS_MM: Readonly<Record<RollPaper, number>> = { roll80: 72,
 export interface PageSize {
   readonly widthMm: number;
   readonly heightMm: number;
+}
+
+/**
+ * The width of a bitmap for an 80 mm receipt printer, in dots. These have 504 to 640 dots, and can't be asked how many. This is the largest
+ * width that fits them all and keeps a QR code's modules whole dots.
+ */
+export const BITMAP_WIDTH_MAX = 480;
+
+/** Returns the size in dots of the bitmap that a receipt printer gets for a page on a roll. */
+export function toBitmapSize({ widthMm, heightMm }: PageSize): { readonly width: number; readonly height: number } {
+  const width = Math.min(widthMm * DOTS_PER_MM, BITMAP_WIDTH_MAX);
+  return { width, height: Math.round((heightMm * width) / widthMm) };
 }
 
 export const SHEET_FORMATS = ['a4', 'letter'] as const;

@@ -73,6 +73,7 @@ export function checkPrinter(printer: PrinterSummary | null, { ready, print }: R
   const { label, state } = printer;
   if (label === null) return warningFinding(ready.printer.folder, ready.printer.folderRemedy);
   const what = `${label}: ${print.printerStates[state]}`;
+  if (state === 'paper_low') return warningFinding(what, print.remedies[state]);
   return isPrinterUsable(state) ? goodFinding(what) : badFinding(what, print.remedies[state]);
 }
 

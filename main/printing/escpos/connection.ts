@@ -33,8 +33,6 @@ const STALE_RESPONSES_MAX = 8;
 const BYTES_PER_TICK_MAX = 4_096;
 /** A change of the printer's state counts as this many bytes, because each updates the print queue and the screen. */
 const STATE_CHANGE_BYTES = 512;
-/** The first band of a page is short, so that it is encoded quickly and the printer starts at once. */
-const FIRST_BAND_ROWS = 40;
 
 /**
  * How the printing of a page ended.
@@ -91,6 +89,7 @@ export class Connection {
   private fault: escpos.Fault | null | undefined;
   /** Whether the printer reports changes of its state without being polled (GS a). */
   private hasAutomaticStatus = false;
+  private isPaperLow = false;
   /**
    * Whether data may be waiting in the printer's input buffer. A printer with a fault stops reading its input, so it does not answer a poll
    * that is queued behind such data.
@@ -126,7 +125,7 @@ export class Connection {
     // Poll before sending the padding, because a printer without paper stops reading and would never reach a later poll. Skip this poll
     // after an interrupted page, because the printer could read it as part of the unfinished image.
     if (!isInterrupted) this.write(escpos.QUERY_STATE);
-    this.write(escpos.PADDING, escpos.INITIALIZE);
+    this.write(escpos.PADDING, escpos.INITIALIZE, escpos.CENTRE);
     if (settings.proof === 'status') this.write(escpos.QUERY_PAPER);
     if (isInterrupted) this.write(escpos.CUT);
     this.write(escpos.QUERY_STATE);
@@ -134,8 +133,10 @@ export class Connection {
   }
 
   get state(): PrinterState {
-    if (!this.isSilent)
-      return this.fault === undefined ? (this.printer.respondsToPolls ? 'unreachable' : 'untold') : (this.fault ?? 'ready');
+    if (!this.isSilent) {
+      if (this.fault === undefined) return this.printer.respondsToPolls ? 'unreachable' : 'untold';
+      return this.fault ?? (this.isPaperLow ? 'paper_low' : 'ready');
+    }
     if (this.fault && this.hasBacklog) return this.fault;
     // A printer without automatic status reports stops responding when its paper runs out in the middle of a page.
     return this.inFlight !== null && !this.hasAutomaticStatus ? 'faulty' : 'unreachable';
@@ -195,8 +196,11 @@ export class Connection {
   private onResponse(response: escpos.PrinterResponse): void {
     const { inFlight } = this;
     this.silentTicks = 0;
+    if ('isPaperLow' in response) this.isPaperLow = response.isPaperLow;
     if (response.kind === 'state') {
       this.fault = response.fault;
+      // A printer without automatic status tells of its paper only after a page. If it has stopped, it is probably getting a new roll.
+      if (response.fault !== null && !this.hasAutomaticStatus) this.isPaperLow = false;
       if (response.isAutomatic) this.hasAutomaticStatus = true;
       else this.printer.respondsToPolls = true;
       if (inFlight !== null) return;
@@ -231,11 +235,11 @@ export class Connection {
    */
   private async send(page: Page): Promise<void> {
     const { dots, width, isTest } = page;
-    const bandBytes = (escpos.BAND_ROWS * width) / 8;
-    const bandCount = Math.ceil(dots.length / bandBytes);
+    const rowBytes = width / 8;
+    const bands = escpos.splitIntoBands(dots.length / rowBytes);
     const expectedAck = isTest ? 'status' : (this.printer.settings.proof ?? 'none');
     // If the printer does not acknowledge pages, wait about as long as printing takes, so that pages don't pile up at a stopped printer.
-    const ticksLeft = expectedAck === 'none' ? bandCount : ACK_TIMEOUT_TICKS + 2 * bandCount;
+    const ticksLeft = expectedAck === 'none' ? bands.length : ACK_TIMEOUT_TICKS + 2 * bands.length;
     const id = randomBytes(3).toString('base64');
     const inFlight: PageInFlight = { page, id, expectedAck, ack: 'none', isWritten: false, ticksLeft };
     this.inFlight = inFlight;
@@ -243,10 +247,11 @@ export class Connection {
     // A printer that does not support GS ( H prints the command as text. Send the command before the image, so that any stray text lands on
     // the test page and not on the next ticket.
     if (isTest) this.write(escpos.LINE_FEED, escpos.encodeIdQuery(id), escpos.LINE_FEED);
-    const firstBandBytes = (FIRST_BAND_ROWS * width) / 8;
-    for (let start = 0, end = firstBandBytes; start < dots.length && this.inFlight === inFlight; start = end, end += bandBytes) {
+    for (const { start, end } of bands) {
+      if (this.inFlight !== inFlight) return;
+      const band = await this.encodeBand(dots.slice(start * rowBytes, end * rowBytes), width);
       // A poll after each band shows that the printer is alive while it works through a long page.
-      this.write(await this.encodeBand(dots.slice(start, end), width), ...(this.printer.respondsToPolls ? [escpos.QUERY_STATE] : []));
+      this.write(band, ...(this.printer.respondsToPolls ? [escpos.QUERY_STATE] : []));
     }
     if (this.inFlight !== inFlight) return;
     // Most 58 mm printers have no cutter, so feed the page far enough to be torn off.

@@ -1,26 +1,25 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Duplex } from 'node:stream';
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { parsePrinterAddress } from '../../../shared/api/receiptPrinter';
-import { ReceiptPrinter } from '../testing/receiptPrinter';
-import { advanceBy, advanceUntil, drawTicket, installFakeClock, NAME, PROOFS, PrintStation, readPaper } from '../testing/station';
+import type { KioskView } from '../../../shared/api/service';
+import { PROFILES, type PrinterModel, ReceiptPrinter } from '../testing/receiptPrinter';
+import { advanceBy, advanceUntil, installFakeClock, NAME, PROOFS, PrintStation, readPaper } from '../testing/station';
 import { encodeBand } from './band';
 import { openLink } from './link';
-import { ResponseReader } from './protocol';
+import { ResponseReader, splitIntoBands } from './protocol';
+import { listForeignPrinters } from './spooler';
 
 /** Prints the sale, and lets the paper run out in the first band of a ticket. */
 async function printUntilPaperOut(station: PrintStation, ticket: number): Promise<void> {
   await Promise.all([station.duringTicket(ticket, () => station.printer.setFault('paper', true)), station.print()]);
 }
 
-/** Prints a test page that looks like the ticket with this number, and advances the clock until the test has ended. */
-async function printTestPage({ spooler }: PrintStation, number: number) {
-  const result = spooler.printTestPage(NAME, async (paper) => drawTicket(number, 0, paper));
-  let hasEnded = false;
-  void Promise.allSettled([result]).then(() => (hasEnded = true));
-  await advanceUntil(() => hasEnded);
-  return result;
+async function startPrinter(model?: PrinterModel): Promise<ReceiptPrinter> {
+  const printer = await ReceiptPrinter.start(model);
+  onTestFinished(() => printer.close());
+  return printer;
 }
 
 describe('a receipt printer behind the print queue', () => {
@@ -101,25 +100,44 @@ describe('a receipt printer behind the print queue', () => {
 
   it('asks about the ticket in flight when its address changes, and sends the others to the new one', async () => {
     const station = await PrintStation.start(3);
-    const other = await ReceiptPrinter.start();
-    onTestFinished(() => other.close());
+    const other = await startPrinter();
     await printUntilPaperOut(station, 2);
-    await station.spooler.save(NAME, { ...station.savedPrinters[0]!, address: `127.0.0.1:${other.port}` });
+    await station.moveTo(other);
+    await station.printTestPage();
     await station.waitForJobs('done unknown done');
-    expect([readPaper(station.printer), readPaper(other)]).toEqual([['1'], ['3']]);
+    expect([readPaper(station.printer), readPaper(other)]).toEqual([['1'], ['9', '3']]);
   });
 
-  it('prints waiting tickets on the paper that it has now', async () => {
-    const station = await PrintStation.start(1, { dots: 384 });
+  it('needs a test page for another paper, and then prints waiting tickets on that', async () => {
+    const station = await PrintStation.start(1);
     const { printer, spooler, savedPrinters } = station;
-    await spooler.save(NAME, { ...savedPrinters[0]!, paper: 'roll80' });
     printer.setFault('paper', true);
     await station.waitForState('out_of_paper');
     await station.print();
     await spooler.save(NAME, { ...savedPrinters[0]!, paper: 'roll58' });
     printer.setFault('paper', false);
+    await station.waitForState('untested');
+    await station.printTestPage();
     await station.waitForJobs('done');
-    expect([station.jobs[0]!.paper, readPaper(printer)]).toEqual(['roll80', ['1']]);
+    expect([station.jobs[0]!.paper, readPaper(printer)]).toEqual(['roll80', ['9', '1']]);
+    expect(Math.max(...printer.pieces.at(-1)!.rows.map((row) => row.findLastIndex(Boolean) - row.findIndex(Boolean) + 1))).toBe(384 / 8);
+  });
+
+  it.each(['Epson TM-T88V', 'Munbyn ITPP047'] as const)('says that the paper of an %s is low, and goes on printing', async (profile) => {
+    const station = await PrintStation.start(2, PROFILES[profile]);
+    const { printer } = station;
+    await station.waitForState('ready');
+    printer.setPaperLow(true);
+    if (!printer.model.lacksAutomaticStatus) await station.waitForState('paper_low');
+    await station.print();
+    await station.waitForJobs('done done');
+    await advanceBy(1_000);
+    await station.waitForState('paper_low');
+    printer.setFault('cover', true);
+    await station.waitForState('cover_open');
+    printer.setPaperLow(false);
+    printer.setFault('cover', false);
+    await station.waitForState('ready');
   });
 
   it('opens the drawer between two tickets for a refund, and leaves out the refunded ones', async () => {
@@ -177,20 +195,19 @@ describe('a receipt printer behind the print queue', () => {
 
   it.each(['GS ( H', 'GS r'] as const)('finds out with the test page that it answers %s, and saves that', async (answers) => {
     const station = await PrintStation.start(1);
-    const other = await ReceiptPrinter.start({ answers });
-    onTestFinished(() => other.close());
+    const other = await startPrinter({ answers });
     const { label, paper, hasDrawer, address } = station.savedPrinters[0]!;
     await expect(station.spooler.save(null, { label, paper, hasDrawer, address })).rejects.toThrow('already has this address');
-    await station.spooler.save(NAME, { label, paper, hasDrawer, address: `127.0.0.1:${other.port}` });
+    await station.moveTo(other);
     expect(station.savedPrinters).toMatchObject([{ proof: null }]);
     other.when(
       () => other.rowsPrinted > 0,
       () => other.setFault('cover', true),
     );
-    await expect(printTestPage(station, 1)).rejects.toThrow('is not ready');
+    await expect(station.printTestPage()).rejects.toThrow('is not ready');
     other.setFault('cover', false);
-    await station.waitForState('ready');
-    expect(await printTestPage(station, 2)).toBe(PROOFS[answers]);
+    await station.waitForState('untested');
+    expect(await station.printTestPage()).toBe(PROOFS[answers]);
     expect(station.savedPrinters).toMatchObject([{ proof: PROOFS[answers], reportsStatus: true }]);
   });
 
@@ -202,14 +219,81 @@ describe('a receipt printer behind the print queue', () => {
     expect([station.jobs[0]!.reason, readPaper(station.printer)]).toEqual(['no_proof', ['1']]);
   });
 
-  it('finds out with the test page that it never answers', async () => {
-    const station = await PrintStation.start(1, { answers: 'nothing' });
-    await station.waitForState('untold');
-    // This timeout does not follow the fake clock.
-    vi.spyOn(AbortSignal, 'timeout').mockReturnValue(AbortSignal.abort());
-    expect(await printTestPage(station, 1)).toBe('none');
-    expect([readPaper(station.printer), station.savedPrinters[0]!.reportsStatus]).toEqual([['1'], false]);
+  it('is used without a proof only while a person vouches for its test page', async () => {
+    const [station, silent] = [await PrintStation.start(1), await startPrinter({ answers: 'nothing' })];
+    await station.moveTo(silent);
+    await expect(station.spooler.judgeTestPage(NAME, true)).rejects.toThrow('has not been tested');
+    expect(await station.printTestPage()).toBe('none');
+    await station.print();
+    station.spooler.openDrawer(NAME);
+    await advanceBy(5_000);
+    expect([readPaper(silent), silent.pulses, station.log.item.printed]).toEqual([['9'], 0, [0]]);
+    await station.spooler.judgeTestPage(NAME, true);
+    await station.waitForJobs('done');
+    expect([readPaper(silent), station.savedPrinters]).toMatchObject([['9', '1'], [{ proof: 'none', reportsStatus: false }]]);
+    await station.spooler.judgeTestPage(NAME, false);
+    await station.waitForState('untested');
   });
+
+  it('takes nothing that a Star TSP143 sends for a proof, and issues no ticket on it', async () => {
+    const [station, star] = [await PrintStation.start(1), await startPrinter(PROFILES['Star TSP143'])];
+    await station.moveTo(star);
+    await station.print();
+    expect(await station.printTestPage()).toBe('none');
+    await advanceBy(5_000);
+    await station.waitForState('untested');
+    expect(station.log.item.printed).toEqual([0]);
+  });
+
+  describe.each(['GS ( H', 'nothing'] as const)('that answers %s, and that another kiosk uses', (answers) => {
+    it('fails the test page, and is not taken over when that kiosk restarts', async () => {
+      const [first, second] = [await PrintStation.start(1, { answers }), await PrintStation.start(2)];
+      await advanceBy(500);
+      await second.moveTo(first.printer);
+      expect(await second.printTestPage()).toBe('none');
+      await second.print();
+      second.spooler.openDrawer(NAME);
+      first.killKiosk();
+      await first.startKiosk();
+      await first.print();
+      await advanceUntil(() => readPaper(first.printer).includes('1'));
+      await second.waitForState('untested');
+      expect([first.printer.pulses, second.log.item.printed]).toEqual([0, [0, 0]]);
+    });
+
+    it('is refused if that kiosk has reported it, and left to the lower number if both have it', async () => {
+      const station = await PrintStation.start(1, { answers });
+      const [settings] = station.savedPrinters;
+      const report = (id: number, isConnected: boolean, address: string) => {
+        const kiosks = [{ id, name: 'North', isConnected, report: { printer: { addresses: [address] } } }];
+        station.spooler.setForeignPrinters(listForeignPrinters({ kiosk: { id: 2 }, kiosks } as unknown as KioskView));
+      };
+      report(3, true, 'Till.local:9100');
+      await expect(station.spooler.save(null, { ...settings!, address: 'till.local' })).rejects.toThrow('North already uses');
+      report(3, true, settings!.address);
+      await station.waitForState(answers === 'nothing' ? 'untold' : 'ready');
+      report(1, true, settings!.address);
+      await station.waitForState('taken');
+      await station.print();
+      station.spooler.openDrawer(NAME);
+      await advanceBy(1_000);
+      expect([station.link.destroyed, station.printer.output, station.log.item.printed]).toEqual([true, [], [0]]);
+      report(1, false, settings!.address);
+      await station.waitForJobs('done');
+      expect(station.printer.pulses).toBe(0);
+    });
+  });
+});
+
+it('sends every row of a page once, in bands whose height no printer minds', () => {
+  for (let height = 1; height <= 700; height += 1) {
+    const bands = splitIntoBands(height);
+    expect([0, ...bands.map(({ end }) => end)]).toEqual([...bands.map(({ start }) => start), height]);
+    // The encoder may add blank rows, so read the heights from its commands.
+    const sentRows = bands.map(({ start, end }) => Buffer.from(encodeBand(new Uint8Array(end - start), 8)).readUInt16LE(6));
+    expect(sentRows.filter((rows) => rows > 200 || rows % 48 === 0)).toEqual([]);
+    expect(sentRows.slice(0, -1)).toEqual(bands.slice(0, -1).map(({ start, end }) => end - start));
+  }
 });
 
 it.runIf(process.platform === 'linux')('prints through a character device, with a terminal in place of a USB printer', async () => {
@@ -238,9 +322,9 @@ it('reads responses that arrive in pieces, mixed with flow control', () => {
   const bytes = [0x16, 0x18, 0x13, 0x00, 0x0f, 0x00, 0x37, 0x22, 0x11, 65, 66, 67, 68, 0, 0x0c, 0xff, 0x12];
   expect(bytes.flatMap((byte) => reader.read(Uint8Array.of(byte)))).toEqual([
     { kind: 'state', fault: 'cover_open', isAutomatic: false },
-    { kind: 'state', fault: 'out_of_paper', isAutomatic: true },
+    { kind: 'state', fault: 'out_of_paper', isAutomatic: true, isPaperLow: true },
     { kind: 'id', id: 'ABCD' },
-    { kind: 'paper', hasPaper: false },
+    { kind: 'paper', hasPaper: false, isPaperLow: false },
     { kind: 'state', fault: null, isAutomatic: false },
   ]);
 });

@@ -5,12 +5,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { isPrinterUsable, type PrinterState, type PrinterView, type PrintJob } from '../../../shared/api/printing';
 import {
   type AckKind,
+  isUsbAddress,
   parsePrinterAddress,
   RECEIPT_PRINTER_PREFIX,
   type ReceiptPrinterForm,
   type ReceiptPrinterSettings,
 } from '../../../shared/api/receiptPrinter';
-import { DOTS_PER_MM, type RollPaper } from '../../../shared/domain/paper';
+import type { KioskView } from '../../../shared/api/service';
+import { type RollPaper, toBitmapSize } from '../../../shared/domain/paper';
 import { appError, localized } from '../../../shared/i18n/messages';
 import { SerialQueue } from '../../serialQueue';
 import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '../spooler';
@@ -35,7 +37,21 @@ export interface ReceiptSpoolerDeps {
   readonly openLink?: typeof openLink;
 }
 
+/** A receipt printer on the network that another kiosk uses. */
+export interface ForeignPrinter {
+  readonly address: string;
+  /** The name of that kiosk. */
+  readonly kiosk: string;
+  /** Whether that kiosk keeps the printer if this one has it too. */
+  readonly hasPriority: boolean;
+}
+
 interface Printer extends PrinterContext {
+  /** Whether the spooler is connected, or trying to connect. */
+  isActive: boolean;
+  runningTestCount: number;
+  /** What the last test page has shown, or null if none was sent by this process. It is saved once the page is confirmed. */
+  testResult: Pick<ReceiptPrinterSettings, 'proof' | 'reportsStatus'> | null;
   link: Duplex | null;
   connection: Connection | null;
   /** The state to report while there is no connection. */
@@ -45,8 +61,8 @@ interface Printer extends PrinterContext {
 }
 
 /**
- * Prints on ESC/POS receipt printers directly, without a system driver. It stays connected to each of them, so that it always knows their
- * state. Its documents are bitmaps with one bit per dot. Its `Spooler` methods return at once, even if a printer hangs.
+ * Prints on ESC/POS receipt printers directly, without a system driver. It stays connected to those that it uses, so that it always knows
+ * their state. Its documents are bitmaps with one bit per dot. Its `Spooler` methods return at once, even if a printer hangs.
  */
 export class ReceiptSpooler implements Spooler {
   readonly tracksJobs = true;
@@ -54,6 +70,8 @@ export class ReceiptSpooler implements Spooler {
   private readonly pages = new Map<string, { readonly page: Page; state: SpooledState }>();
   private readonly events = new EventEmitter<{ change: [] }>();
   private readonly writeQueue = new SerialQueue();
+  private foreignPrinters: readonly ForeignPrinter[] = [];
+  private isStopped = false;
 
   constructor(private readonly deps: ReceiptSpoolerDeps) {
     const sentJobs = deps.jobs.filter(({ state }) => state === 'submitted' || state === 'printing' || state === 'unknown');
@@ -70,8 +88,16 @@ export class ReceiptSpooler implements Spooler {
   }
 
   async printers(): Promise<readonly PrinterView[]> {
-    return [...this.byName.values()].map(({ settings, lastState: state }) => {
-      return { name: settings.name, label: settings.label, isDefault: false, state, detail: null, receipt: settings };
+    return [...this.byName.values()].map((printer) => {
+      const { settings } = printer;
+      return {
+        name: settings.name,
+        label: settings.label,
+        isDefault: false,
+        state: this.findState(printer),
+        detail: null,
+        receipt: settings,
+      };
     });
   }
 
@@ -87,6 +113,8 @@ export class ReceiptSpooler implements Spooler {
     this.pages.set(name, { page, state: { state: 'submitted' } });
     if (this.pages.size > OUTCOMES_MAX) this.pages.delete(this.pages.keys().next().value!);
     printer.pendingPages.push(page);
+    // The printer may have been given up while the page was being rendered.
+    if (!this.isInUse(printer)) this.withdraw(printer, [page]);
     printer.connection?.wake();
     return { kind: 'accepted' };
   }
@@ -105,24 +133,33 @@ export class ReceiptSpooler implements Spooler {
 
   /** Opens the cash drawer of the `preferred` printer. If that printer has no drawer, it uses the first printer that has one. */
   openDrawer(preferred: string | null): void {
-    const printers = [...this.byName.values()].filter(({ settings }) => settings.hasDrawer);
+    const printers = [...this.byName.values()].filter((printer) => printer.settings.hasDrawer && this.isInUse(printer));
     const printer = printers.find(({ settings }) => settings.name === preferred) ?? printers[0];
     if (printer === undefined) return;
     printer.pulseDeadline = performance.now() + PULSE_DEADLINE_MS;
     printer.connection?.wake();
   }
 
+  /** Tells the spooler which printers the other kiosks use. A printer serves one connection, so two kiosks can't share it. */
+  setForeignPrinters(printers: readonly ForeignPrinter[]): void {
+    if (isDeepStrictEqual(printers, this.foreignPrinters)) return;
+    this.foreignPrinters = printers;
+    for (const printer of this.byName.values()) this.updateConnection(printer);
+  }
+
   /**
-   * Adds a printer, or changes the one with the given name, and resolves with its name. A printer with a new address must be tested again.
-   * @throws AppError if another printer has the address, or if the change can't be saved
+   * Adds a printer, or changes the one with the given name, and resolves with its name. A new address or paper needs a new test page.
+   * @throws AppError if another printer or another kiosk has the address, or if the change can't be saved
    */
   save(name: string | null, form: ReceiptPrinterForm): Promise<string> {
     return this.writeQueue.run(async () => {
       const old = name === null ? undefined : this.requirePrinter(name);
-      const parse = ({ address }: ReceiptPrinterForm) => parsePrinterAddress(address.toLowerCase());
-      const printerAtAddress = this.settings.find((other) => isDeepStrictEqual(parse(other), parse(form)));
-      if (old !== undefined && printerAtAddress === old.settings) return this.updateSettings(old, form);
+      if (old !== undefined && hasSameAddress(old.settings, form) && old.settings.paper === form.paper)
+        return this.updateSettings(old, form);
+      const printerAtAddress = this.settings.find((other) => other.name !== name && hasSameAddress(other, form));
       if (printerAtAddress !== undefined) throw appError('printer_exists', printerAtAddress.label);
+      const foreignPrinter = this.foreignPrinters.find((other) => hasSameAddress(other, form));
+      if (foreignPrinter !== undefined) throw appError('printer_taken', foreignPrinter.kiosk);
       const newName = name ?? RECEIPT_PRINTER_PREFIX + randomBytes(4).toString('hex');
       const settings = { ...form, name: newName, proof: null, reportsStatus: false };
       await this.deps.save([...this.settings.filter((other) => other.name !== name), settings]);
@@ -144,12 +181,48 @@ export class ReceiptSpooler implements Spooler {
   }
 
   /**
-   * Prints a test page, detects how the printer acknowledges pages, and saves the result in the printer's settings.
+   * Prints a test page, and resolves with how the printer acknowledged it. If it did, the printer is used from now on. Otherwise that takes
+   * a person's `judgeTestPage`.
    * @throws AppError if the printer is not ready, or stops before the page is fully printed
    */
   async printTestPage(name: string, render: (paper: RollPaper) => Promise<Printout>): Promise<AckKind> {
     const printer = this.requirePrinter(name);
     const printout = await render(printer.settings.paper);
+    printer.runningTestCount += 1;
+    printer.testResult = null;
+    this.updateConnection(printer);
+    try {
+      const ack = await this.sendTestPage(printer, printout);
+      // A Star printer ignores ESC/POS, but sends bytes of its own that look like responses to GS r.
+      const proof = ack === 'status' && !printer.respondsToPolls ? 'none' : ack;
+      printer.testResult = { proof, reportsStatus: printer.respondsToPolls };
+      if (proof !== 'none') await this.judgeTestPage(name, true);
+      return proof;
+    } finally {
+      printer.runningTestCount -= 1;
+      this.updateConnection(printer);
+    }
+  }
+
+  /**
+   * Saves whether the last test page came out whole. The printer is used only if it did.
+   * @throws AppError if no test page was sent to the printer, or if the change can't be saved
+   */
+  judgeTestPage(name: string, isWhole: boolean): Promise<void> {
+    return this.writeQueue.run(async () => {
+      const printer = this.requirePrinter(name);
+      if (printer.testResult === null) throw appError('printer_untested', printer.settings.label);
+      await this.updateSettings(printer, isWhole ? printer.testResult : { proof: null });
+    });
+  }
+
+  /** Closes all connections for good, so that another program can use the printers. */
+  stop(): void {
+    this.isStopped = true;
+    for (const printer of this.byName.values()) this.disconnect(printer);
+  }
+
+  private async sendTestPage(printer: Printer, printout: Printout): Promise<AckKind> {
     const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);
     while (!signal.aborted && (printer.lastState === 'unreachable' || printer.lastState === 'untold'))
       await once(this.events, 'change', { signal }).catch(() => undefined);
@@ -159,22 +232,41 @@ export class ReceiptSpooler implements Spooler {
     let onChange!: () => void;
     const result = new Promise<AckKind>((resolve, reject) => {
       page = { ...toPage(printout, (outcome, proof) => (outcome === 'lost' ? reject(notReady()) : resolve(proof))), isTest: true };
-      onChange = () => (this.byName.get(name) === printer && isPrinterUsable(printer.lastState)) || reject(notReady());
+      onChange = () => isPrinterUsable(printer.lastState) || reject(notReady());
     });
     this.events.on('change', onChange);
     printer.pendingPages.push(page);
     printer.connection?.wake();
-    const proof = await result.finally(() => {
+    return result.finally(() => {
       this.events.off('change', onChange);
       this.withdraw(printer, [page]);
     });
-    await this.writeQueue.run(() => this.updateSettings(printer, { proof, reportsStatus: printer.respondsToPolls }));
-    return proof;
   }
 
-  /** Closes all connections, so that another program can use the printers. */
-  stop(): void {
-    for (const printer of this.byName.values()) this.disconnect(printer);
+  private isTaken({ settings }: Printer): boolean {
+    return this.foreignPrinters.some((other) => other.hasPriority && hasSameAddress(other, settings));
+  }
+
+  private isInUse(printer: Printer): boolean {
+    return printer.settings.proof !== null && !this.isTaken(printer);
+  }
+
+  private findState(printer: Printer): PrinterState {
+    if (this.isTaken(printer)) return 'taken';
+    // A missing permission is shown even so, because no test page can be printed until it is granted.
+    return printer.settings.proof === null && printer.lastState !== 'no_access' ? 'untested' : printer.lastState;
+  }
+
+  /**
+   * Connects or disconnects a printer, and reports a change. A network printer that is not in use is connected only for a test page. A
+   * waiting connection would take the printer from another kiosk as soon as that one restarts.
+   */
+  private updateConnection(printer: Printer): void {
+    const { name, address } = printer.settings;
+    const isNeeded = this.isInUse(printer) || isUsbAddress(address) || (printer.runningTestCount > 0 && !this.isTaken(printer));
+    if (!isNeeded || this.isStopped || this.byName.get(name) !== printer) this.disconnect(printer);
+    else if (!printer.isActive) this.connect(printer);
+    this.events.emit('change');
   }
 
   private requirePrinter(name: string): Printer {
@@ -187,7 +279,7 @@ export class ReceiptSpooler implements Spooler {
     const settings = { ...printer.settings, ...change };
     await this.deps.save(this.settings.map((other) => (other === printer.settings ? settings : other)));
     printer.settings = settings;
-    this.events.emit('change');
+    this.updateConnection(printer);
     return settings.name;
   }
 
@@ -211,14 +303,16 @@ export class ReceiptSpooler implements Spooler {
       isInterrupted,
       respondsToPolls: settings.reportsStatus,
       pulseDeadline: 0,
+      isActive: false,
+      runningTestCount: 0,
+      testResult: null,
       link: null,
       connection: null,
       failure: 'unreachable',
       lastState: 'unreachable',
     };
     this.byName.set(settings.name, printer);
-    this.connect(printer);
-    this.events.emit('change');
+    this.updateConnection(printer);
   }
 
   private connect(printer: Printer): void {
@@ -231,7 +325,7 @@ export class ReceiptSpooler implements Spooler {
       printer.lastState = state;
       this.events.emit('change');
     };
-    printer.link = link;
+    Object.assign(printer, { link, isActive: true });
     link.on('error', ({ code, syscall }: NodeJS.ErrnoException) => {
       if (code === 'EACCES' && syscall === 'open') failure = 'no_access';
     });
@@ -251,13 +345,26 @@ export class ReceiptSpooler implements Spooler {
   private disconnect(printer: Printer): void {
     const { link, connection } = printer;
     clearTimeout(printer.reconnectTimer);
-    Object.assign(printer, { link: null, connection: null });
+    Object.assign(printer, { link: null, connection: null, isActive: false, failure: 'unreachable', lastState: 'unreachable' });
     this.withdraw(printer, printer.pendingPages);
     connection?.close();
     link?.destroy();
   }
 }
 
+function hasSameAddress(a: { readonly address: string }, b: { readonly address: string }): boolean {
+  return isDeepStrictEqual(parsePrinterAddress(a.address.toLowerCase()), parsePrinterAddress(b.address.toLowerCase()));
+}
+
+/** Lists the receipt printers that the connected kiosks have reported. Of two kiosks with one printer, the lower number keeps it. */
+export function listForeignPrinters({ kiosk, kiosks }: Pick<KioskView, 'kiosk' | 'kiosks'>): readonly ForeignPrinter[] {
+  return kiosks
+    .filter(({ isSelf, isConnected }) => isConnected && !isSelf)
+    .flatMap(({ id, name, report }) =>
+      (report?.printer?.addresses ?? []).map((address) => ({ address, kiosk: name, hasPriority: id < kiosk.id })),
+    );
+}
+
 function toPage({ document, size }: Printout, onEnd: Page['onEnd']): Page {
-  return { dots: document, width: size.widthMm * DOTS_PER_MM, onEnd };
+  return { dots: document, width: toBitmapSize(size).width, onEnd };
 }

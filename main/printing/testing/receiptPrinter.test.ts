@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { print } from 'receiptio';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { skipAllBecause } from '../../../shared/testing/skip';
-import { type PrinterModel, ReceiptPrinter, readCodes } from './receiptPrinter';
+import { PROFILES, type PrinterModel, ReceiptPrinter, readCodes } from './receiptPrinter';
 
 const CUT = '1d564200';
 const PROCESS_ID = '1d28480600303041424344';
@@ -65,10 +65,11 @@ test.each([
   ['41', /not part of a command/],
   ['1d28480600303000000000', /malformed/],
   [image(49, 1), /392 dots wide/],
+  [image(1, 96), /Garbage follows/],
   [image(1, 257), /257 rows tall/],
   [`${image(1, 1)}0a1d5600`, /through the print/],
 ])('rejects wrong input (%#)', async (bytes, error) => {
-  const printer = await ReceiptPrinter.start({ dots: 384 });
+  const printer = await ReceiptPrinter.start(PROFILES['POS-5890K']);
   (await connectTo(printer)).send(bytes);
   await printer.until(() => printer.errors.length > 0);
   await expect(printer.close()).rejects.toThrow(error);

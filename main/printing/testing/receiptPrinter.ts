@@ -25,12 +25,43 @@ const PREFIXES: Record<number, string> = { 16: 'DLE', 27: 'ESC', 28: 'FS', 29: '
 const REAL_TIME = /10040[1-4]|10050[12]|1014010[01]0[1-8]|10140801031401060208/g;
 
 export interface PrinterModel {
-  /** The printable width: 576 dots on 80 mm paper (the default), 384 on 58 mm. */
-  dots?: 576 | 384;
+  /** The printable width in dots, a multiple of 8. The default is 576. */
+  dots?: number;
   /** A printer answers everything (the default), everything but GS ( H, or nothing at all. */
   answers?: 'GS ( H' | 'GS r' | 'nothing';
   /** The print speed. If omitted, printing takes no time. A real printer manages about 1600. */
   rowsPerSecond?: number;
+  /** Set if it ignores GS a, and so tells its state only when asked. */
+  lacksAutomaticStatus?: true;
+  /** It prints garbage after an image whose height is a multiple of this. */
+  garblesAfterRows?: number;
+  /** Set if it discards all ESC/POS. It greets each connection with its status in Star's format. */
+  isStarRasterOnly?: true;
+}
+
+/**
+ * Common models. The widths are from escpos-printer-db, and the POS-5890K's and the TSP143's quirks from their users' reports. Which
+ * requests a model answers is assumed, so that each kind of answer occurs.
+ */
+export const PROFILES = {
+  'Epson TM-T88V': { dots: 512 },
+  'Epson TM-T88III': { dots: 512, answers: 'GS r' },
+  'Epson TM-T20III': { dots: 576 },
+  'Epson TM-T20II with 42 columns': { dots: 544 },
+  'Epson TM-T70II with 58 mm paper': { dots: 416 },
+  'Metapace T-1': { dots: 504, answers: 'GS r' },
+  'Munbyn ITPP047': { dots: 512, answers: 'GS r', lacksAutomaticStatus: true },
+  'Citizen CT-S651': { dots: 640, answers: 'GS r' },
+  'Seiko RP-F10 with 58 mm paper': { dots: 432, answers: 'GS r' },
+  'POS-5890K': { dots: 384, answers: 'nothing', garblesAfterRows: 48 },
+  'Star TSP143': { dots: 576, answers: 'nothing', isStarRasterOnly: true },
+} as const satisfies Record<string, PrinterModel>;
+/** Star's automatic status of a printer that is ready. */
+const STAR_STATUS = Buffer.from('2386000000000000000000', 'hex');
+
+/** Returns the roll that a model holds. */
+export function findRoll({ dots = 576 }: PrinterModel): 'roll80' | 'roll58' {
+  return dots < 500 ? 'roll58' : 'roll80';
 }
 
 /** A piece of paper that has been cut off. */
@@ -63,6 +94,7 @@ export class ReceiptPrinter {
   /** While the cable is out: the responses that are held up, and the connections that were attempted. */
   private unplugged: { responses: Buffer[]; attempts: Duplex[] } | undefined;
   private faults = { paper: false, cover: false, cutter: false };
+  private isPaperLow = false;
   private buffer = Buffer.alloc(0);
   private lastBytes = '';
   private bytesTaken = 0;
@@ -94,7 +126,8 @@ export class ReceiptPrinter {
   /** Serves a connection. Call it directly to use a stream in place of a USB device. */
   attach(stream: Duplex): void {
     (this.unplugged?.attempts ?? this.connections).push(stream);
-    stream.on('readable', () => this.run());
+    if (this.model.isStarRasterOnly) stream.resume().write(STAR_STATUS);
+    else stream.on('readable', () => this.run());
     stream.on('error', () => {});
     stream.on('close', () => {
       this.connections = this.connections.filter((other) => other !== stream);
@@ -139,6 +172,12 @@ export class ReceiptPrinter {
     this.faults[fault] = present;
     this.sendAutomaticStatus();
     this.run();
+  }
+
+  /** Sets the near-end sensor, which does not stop the printer. */
+  setPaperLow(isLow: boolean): void {
+    this.isPaperLow = isLow;
+    this.sendAutomaticStatus();
   }
 
   /** Simulates a pulled cable: no data gets through, and neither end is notified. The printer still prints what is in its buffer. */
@@ -204,7 +243,7 @@ export class ReceiptPrinter {
   private receive(): boolean {
     const stream = this.connections[0];
     const room = RECEIVE_BUFFER_BYTES - this.buffer.length;
-    if (!stream || this.unplugged || room === 0) return false;
+    if (!stream || this.unplugged || room === 0 || this.model.isStarRasterOnly) return false;
     const chunk: Buffer | null = stream.read(Math.min(room, stream.readableLength));
     if (!chunk) return false;
     if (stream !== this.sender) this.seams.push(this.bytesTaken + this.buffer.length);
@@ -224,7 +263,7 @@ export class ReceiptPrinter {
         bits(this.offline, 0x08),
         bits(cover, 0x04) | bits(paper, 0x20) | bits(cutter, 0x40),
         bits(cutter, 0x08),
-        bits(paper, 0x6c),
+        bits(paper, 0x6c) | bits(this.isPaperLow, 0x0c),
       ];
       this.respond(0x12 | status[n - 1]!);
     } else if (command.startsWith('101401')) {
@@ -247,8 +286,13 @@ export class ReceiptPrinter {
 
   private sendAutomaticStatus(): void {
     const { paper, cover, cutter } = this.faults;
-    if (this.settings.automaticStatus)
-      this.respond(0x10 | bits(this.offline, 0x08) | bits(cover, 0x20), bits(cutter, 0x08), bits(paper, 0x0f), 0);
+    if (this.settings.automaticStatus && !this.model.lacksAutomaticStatus)
+      this.respond(
+        0x10 | bits(this.offline, 0x08) | bits(cover, 0x20),
+        bits(cutter, 0x08),
+        bits(paper, 0x0f) | bits(this.isPaperLow, 0x03),
+        0,
+      );
   }
 
   private *take(count: number): Steps<Buffer> {
@@ -323,7 +367,7 @@ export class ReceiptPrinter {
         return this.sendAutomaticStatus();
       case 'GS r':
         yield* byte(1, 2, 49, 50);
-        return this.respond(0);
+        return this.respond(bits(this.isPaperLow, 0x03));
       case 'GS (': {
         const name = (yield* this.take(1)).toString('latin1');
         const body = (yield* this.take(Math.min(RECEIVE_BUFFER_BYTES, yield* this.parameter(command, 2)))).toString('latin1');
@@ -339,6 +383,7 @@ export class ReceiptPrinter {
   private *printImage(widthBytes: number, height: number): Steps {
     if (widthBytes < 1 || widthBytes > this.rowBytes) this.errors.push(`An image is ${widthBytes * 8} dots wide`);
     if (height < 1 || height > MAX_BAND_ROWS) this.errors.push(`An image is ${height} rows tall`);
+    if (height % (this.model.garblesAfterRows ?? Number.NaN) === 0) this.errors.push(`Garbage follows an image of ${height} rows`);
     this.startedAt ??= performance.timeOrigin + performance.now();
     const left = Math.max(0, ((this.rowBytes - widthBytes) * this.settings.alignment) >> 1);
     let before = '';

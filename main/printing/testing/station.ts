@@ -1,22 +1,24 @@
 import type { Duplex } from 'node:stream';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../../shared/api/printing';
-import type { ReceiptPrinterSettings } from '../../../shared/api/receiptPrinter';
-import { type Paper, ROLL_WIDTHS_MM, type RollPaper } from '../../../shared/domain/paper';
+import type { AckKind, ReceiptPrinterSettings } from '../../../shared/api/receiptPrinter';
+import { type Paper, ROLL_WIDTHS_MM, type RollPaper, toBitmapSize } from '../../../shared/domain/paper';
 import { tempPath } from '../../../shared/testing/folder';
 import { encodeBand } from '../escpos/band';
 import { openLink } from '../escpos/link';
 import { ReceiptSpooler } from '../escpos/spooler';
 import type { PrintQueue } from '../queue';
+import type { Printout } from '../spooler';
 import { FakeLog } from './fakeLog';
 import { EMPTY_SPOOLER, makeSavedQueue, startQueue } from './queue';
-import { type PrinterModel, ReceiptPrinter } from './receiptPrinter';
+import { findRoll, type PrinterModel, ReceiptPrinter } from './receiptPrinter';
 
 export const NAME = 'escpos#1';
 /** The length of every ticket. */
 export const ROWS = 240;
 /** The proof that each kind of printer gives. */
 export const PROOFS = { 'GS ( H': 'id', 'GS r': 'status', nothing: 'none' } as const;
+const END_OF_ROW = 0x7e;
 const STEP_MS = 125;
 const realSetTimeout = setTimeout;
 
@@ -43,18 +45,19 @@ export function advanceBy(ms: number): Promise<void> {
 /** Draws a ticket. Each row has its number and copy number, and the bytes that would open the drawer if they were sent unchanged. */
 export function drawTicket(number: number, copy: number, paper: Paper) {
   const widthMm = ROLL_WIDTHS_MM[paper as RollPaper];
-  // A millimetre has 8 dots, so it takes one byte.
-  const row = Buffer.alloc(widthMm, 0xff);
+  const rowBytes = toBitmapSize({ widthMm, heightMm: 0 }).width / 8;
+  const row = Buffer.alloc(rowBytes, 0xff);
   row.set([128 + number, 128 + copy, 0x10, 0x14, 1, 0, 1]);
-  return { document: Buffer.alloc(widthMm * ROWS, row), size: { widthMm, heightMm: ROWS / 8 } };
+  row[rowBytes - 1] = END_OF_ROW;
+  return { document: Buffer.alloc(rowBytes * ROWS, row), size: { widthMm, heightMm: (ROWS * widthMm) / (8 * rowBytes) } };
 }
 
 /** Describes the pieces of paper, as "3", "3 copy 1" or "part of 3". A piece with rows of several tickets is a part of each. */
 export function readPaper({ pieces }: ReceiptPrinter): string[] {
   return pieces.flatMap(({ rows }) => {
-    const printedRows = rows.filter((row) => row[1]! >= 128);
+    const printedRows = rows.map((row) => row.subarray(row.findIndex(Boolean))).filter((row) => row[1]! >= 128);
     return [...new Set(printedRows.map((row) => row.readUInt16BE()))].map((mark, _, marks) => {
-      const isWhole = marks.length === 1 && printedRows.filter((row) => row.at(-1) === 0xff).length === ROWS;
+      const isWhole = marks.length === 1 && printedRows.filter((row) => row.includes(END_OF_ROW)).length === ROWS;
       return (isWhole ? '' : 'part of ') + describeTicket({ number: (mark >> 8) - 128, copy: (mark & 0xff) - 128 });
     });
   });
@@ -67,7 +70,7 @@ function describeTicket({ number, copy }: { number: number; copy: number | null 
 const encodedBands = new Map<string, Uint8Array>();
 /** Encodes each band only once, because encoding would take most of the tests' time. */
 function encodeOnce(dots: Uint8Array, width: number): Uint8Array {
-  const key = `${dots[0]} ${dots[1]} ${dots.length} ${width}`;
+  const key = `${width} ${Buffer.from(dots).toString('latin1')}`;
   return encodedBands.get(key) ?? encodedBands.set(key, encodeBand(dots, width)).get(key)!;
 }
 
@@ -83,6 +86,8 @@ export class PrintStation {
   link!: Duplex;
   savedPrinters: readonly ReceiptPrinterSettings[];
   private savedJobs = new Map<string, PrintJob>();
+  /** The emulator at the address of the kiosk's printer, if that is no longer `printer`. */
+  private movedTo: ReceiptPrinter | undefined;
   private readonly falseProofs: PrintJob[] = [];
 
   private constructor(
@@ -92,7 +97,7 @@ export class PrintStation {
   ) {
     const proof = PROOFS[printer.model.answers ?? 'GS ( H'];
     const address = `127.0.0.1:${printer.port}`;
-    const paper = printer.model.dots === 384 ? 'roll58' : 'roll80';
+    const paper = findRoll(printer.model);
     this.savedPrinters = [{ name: NAME, label: 'Till', address, paper, hasDrawer: true, proof, reportsStatus: proof !== 'none' }];
     this.log = new FakeLog(ticketCount);
   }
@@ -112,7 +117,7 @@ export class PrintStation {
     const { savedJobs, log } = this;
     const isAlive = () => savedJobs === this.savedJobs;
     const saveJob = (job: PrintJob) => {
-      if (job.isProven && !readPaper(this.printer).includes(describeTicket(job.tickets[0]!))) this.falseProofs.push(job);
+      if (job.isProven && !readPaper(this.movedTo ?? this.printer).includes(describeTicket(job.tickets[0]!))) this.falseProofs.push(job);
       savedJobs.set(job.id, job);
     };
     const saved = makeSavedQueue([...savedJobs.values()], saveJob, (id) => savedJobs.delete(id));
@@ -150,6 +155,28 @@ export class PrintStation {
 
   get jobs(): readonly PrintJob[] {
     return this.queue.view().jobs;
+  }
+
+  /** Prints a test page, by default one that looks like ticket 9, and advances the clock until the test has ended. */
+  async printTestPage(render: (paper: RollPaper) => Promise<Printout> = async (paper) => drawTicket(9, 0, paper)): Promise<AckKind> {
+    // The wait for the printer's first response does not follow the fake clock by itself.
+    vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => {
+      const controller = new AbortController();
+      setTimeout(() => controller.abort(), ms);
+      return controller.signal;
+    });
+    const result = this.spooler.printTestPage(NAME, render);
+    let hasEnded = false;
+    void Promise.allSettled([result]).then(() => (hasEnded = true));
+    await advanceUntil(() => hasEnded);
+    return result;
+  }
+
+  /** Points the kiosk's printer at another emulator, as a manager would. It is then untested. */
+  async moveTo(printer: ReceiptPrinter): Promise<void> {
+    const { port, model } = printer;
+    this.movedTo = printer;
+    await this.spooler.save(NAME, { label: 'Till', hasDrawer: true, address: `127.0.0.1:${port}`, paper: findRoll(model) });
   }
 
   /** Queues all tickets of the sale for the selected printer. */

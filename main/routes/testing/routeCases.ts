@@ -21,6 +21,7 @@ const RECEIPT_PRINTER_CASES = {
   saveReceiptPrinter: { roles: 'kiosks', validArgument: RECEIPT_PRINTER },
   removeReceiptPrinter: { roles: 'kiosks', validArgument: 'escpos#1' },
   testReceiptPrinter: { roles: 'sell reprint kiosks', validArgument: { name: 'escpos#1', language: 'en' } },
+  judgeTestPage: { roles: 'sell reprint kiosks', validArgument: { name: 'escpos#1', isWhole: true } },
 } as const;
 
 /** A case for each route, with the roles that may call it. A new route without its case does not compile. */

@@ -1,5 +1,5 @@
 import type { WebContents } from 'electron';
-import { DOTS_PER_MM } from '../../../shared/domain/paper';
+import { BITMAP_WIDTH_MAX, toBitmapSize } from '../../../shared/domain/paper';
 import type { DocumentRenderer } from '../../printing';
 import { attachDevTools, type HiddenPage } from './hiddenPage';
 
@@ -36,10 +36,11 @@ interface EvaluateResponse {
  * That function rejects if a page fails or times out twice.
  */
 export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
-  return async (svgs, { widthMm, heightMm }) => {
+  return async (svgs, size) => {
+    const { width, height } = toBitmapSize(size);
     const bitmaps: Buffer[] = [];
     for (const svg of svgs) {
-      const args = JSON.stringify([svg, widthMm * DOTS_PER_MM, Math.round(heightMm * DOTS_PER_MM)]);
+      const args = JSON.stringify([svg, width, height]);
       // Cache the function in the page, so that V8 does not have to optimise it again for each ticket.
       const expression = `(globalThis.rasterize ??= ${RASTERIZE_SCRIPT})(...${args})`;
       const draw = async (contents: WebContents) => {
@@ -66,7 +67,7 @@ export async function encodeBand(dots: Uint8Array, width: number): Promise<Uint8
  * these steps if necessary.
  */
 export function warmUpBitmapRenderer(page: HiddenPage): void {
-  createBitmapRenderer(page)(['<svg xmlns="http://www.w3.org/2000/svg"><text y="20">0</text></svg>'], { widthMm: 72, heightMm: 25 })
-    .then((dots) => encodeBand(dots, 72 * DOTS_PER_MM))
+  createBitmapRenderer(page)(['<svg xmlns="http://www.w3.org/2000/svg"><text y="20">0</text></svg>'], { widthMm: 72, heightMm: 30 })
+    .then((dots) => encodeBand(dots, BITMAP_WIDTH_MAX))
     .catch(() => undefined);
 }

@@ -4,14 +4,17 @@ import { makeSavedQueue } from '../../printing/testing/queue';
 import { type PrintingDeps, setupPrinting } from './printing';
 
 it('jobs that wait for a printer cost the kiosk no views, and follow it offline', async () => {
-  const onlineView = { kiosk: { id: 1 }, connection: 'selling', reserve: null } as KioskView;
+  const onlineView = { kiosk: { id: 1 }, kiosks: [], connection: 'selling', reserve: null } as unknown as KioskView;
   const view = vi.fn(() => onlineView);
   const subscribe = vi.fn<(listener: (view: KioskView) => void) => void>();
   const printers = vi.fn(async () => []);
   const queue = setupPrinting({
     kiosk: { service: { view, subscribe, sale: () => null }, ownsSale: () => false },
     savedQueue: makeSavedQueue([]),
-    drivers: { system: { spooler: { printers } }, receipt: { spooler: { printers: async () => [], subscribe() {} } } },
+    drivers: {
+      system: { spooler: { printers } },
+      receipt: { spooler: { printers: async () => [], subscribe() {}, setForeignPrinters() {} } },
+    },
     log: expect.unreachable,
   } as unknown as PrintingDeps);
   onTestFinished(() => queue.stop());

@@ -6,6 +6,7 @@ import {
   type Driver,
   type Drivers,
   findDriver,
+  listForeignPrinters,
   type PageDeps,
   PrintQueue,
   renderJob,
@@ -77,6 +78,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
   // Resume the queue whenever the view changes. Jobs may be waiting for a majority or for a sale's outcome, and both show up in the view.
   service.subscribe((view) => {
     latestView = view;
+    receipt.spooler.setForeignPrinters(listForeignPrinters(view));
     if (view.connection !== 'starting') setTimeout(() => queue.resume(), RESUME_DELAY_MS);
   });
   return queue;

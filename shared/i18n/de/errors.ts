@@ -424,7 +424,10 @@ export const errors: Catalogue['errors'] = {
   report_under_way: () => 'dieser Bericht wird bereits gedruckt; bitte warten',
   printer_removed: () => 'dieser Drucker wurde entfernt; bitte einen anderen wählen',
   printer_exists: (label) => `der Drucker ${label} hat diese Adresse bereits; bitte diesen Drucker ändern`,
-  printer_not_ready: (label) => `der Drucker ${label} ist nicht bereit; Papier, Deckel und Kabel prüfen`,
+  printer_taken: (kiosk) => `${kiosk} verwendet diesen Drucker bereits; jeder Kiosk braucht einen eigenen`,
+  printer_untested: (label) => `der Drucker ${label} ist nicht getestet; bitte eine Testseite drucken`,
+  printer_not_ready: (label) =>
+    `der Drucker ${label} ist nicht bereit; Papier, Deckel, Kabel und Adresse prüfen und ob ein anderer Kiosk ihn belegt`,
   print_gone: () => 'dieser Druckauftrag ist nicht mehr in der Warteschlange; den Verkauf ansehen',
   print_never_given: () => 'diese Tickets wurden nie an einen Drucker gesendet: bitte drucken',
   print_not_failed: () => 'dieser Druckauftrag ist nicht fehlgeschlagen: eine Wiederholung ist nicht nötig',

@@ -430,7 +430,10 @@ export const errors = {
   report_under_way: () => 'this report is already being printed; wait for it',
   printer_removed: () => 'this printer has been removed; choose another one',
   printer_exists: (label: string) => `the printer ${label} already has this address; edit that one instead`,
-  printer_not_ready: (label: string) => `the printer ${label} is not ready; check its paper, cover and cable`,
+  printer_taken: (kiosk: string) => `${kiosk} already uses this printer; each kiosk needs its own`,
+  printer_untested: (label: string) => `the printer ${label} has not been tested; print a test page`,
+  printer_not_ready: (label: string) =>
+    `the printer ${label} is not ready; check its paper, cover, cable and address, and that no other kiosk uses it`,
   print_gone: () => 'this print job is no longer in the queue; see its sale',
   print_never_given: () => 'these tickets were never sent to a printer: print them',
   print_not_failed: () => 'this print job has not failed: there is nothing to print again',
