@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { parsePrinterAddress } from '../../../shared/api/receiptPrinter';
@@ -233,6 +234,17 @@ describe('a receipt printer behind the print queue', () => {
     expect([readPaper(silent), station.savedPrinters]).toMatchObject([['9', '1'], [{ proof: 'none', reportsStatus: false }]]);
     await station.spooler.judgeTestPage(NAME, false);
     await station.waitForState('untested');
+  });
+
+  it('passes the test page although its name takes seconds to look up', async () => {
+    const other = await startPrinter();
+    const station = await PrintStation.start(1, {}, () => {
+      const socket = new Socket();
+      setTimeout(() => socket.destroyed || socket.connect(other.port, '127.0.0.1'), 3_000);
+      return socket;
+    });
+    await station.moveTo(other);
+    expect(await station.printTestPage()).toBe('id');
   });
 
   it('takes nothing that a Star TSP143 sends for a proof, and issues no ticket on it', async () => {

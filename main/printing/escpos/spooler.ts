@@ -23,7 +23,8 @@ import { openLink } from './link';
 const RECONNECT_INTERVAL_MS = 1_000;
 /** A request to open the drawer is dropped if it can't be sent within this time, because the clerk may have walked away. */
 const PULSE_DEADLINE_MS = 3_000;
-/** How long `printTestPage` waits for a printer's first response. */
+/** How long `printTestPage` waits for the connection, including the lookup of a name, and then for the printer's first response. */
+const CONNECTION_TIMEOUT_MS = 6_000;
 const FIRST_RESPONSE_TIMEOUT_MS = 1_500;
 /** How many page outcomes are kept. The queue fetches each one as soon as it is known. */
 const OUTCOMES_MAX = 100;
@@ -223,6 +224,8 @@ export class ReceiptSpooler implements Spooler {
   }
 
   private async sendTestPage(printer: Printer, printout: Printout): Promise<AckKind> {
+    if (printer.link !== null && printer.connection === null)
+      await once(printer.link, 'ready', { signal: AbortSignal.timeout(CONNECTION_TIMEOUT_MS) }).catch(() => undefined);
     const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);
     while (!signal.aborted && (printer.lastState === 'unreachable' || printer.lastState === 'untold'))
       await once(this.events, 'change', { signal }).catch(() => undefined);
