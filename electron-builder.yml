@@ -73,9 +73,14 @@ win:
 nsis:
   oneClick: false
   perMachine: true
+  include: scripts/dist/resources/firewall.nsh
   # Uninstalling must not delete the sales.
   deleteAppDataOnUninstall: false
 mac:
   target: [dmg]
   icon: release/.made/icons/icon.icns
   category: public.app-category.business
+  # Without these, macOS denies the local network, and the kiosk finds neither the other kiosks nor its printer.
+  extendInfo:
+    NSLocalNetworkUsageDescription: The kiosk connects to the other kiosks and to its receipt printer. / Der Kiosk verbindet sich mit den anderen Kiosken und seinem Bondrucker.
+    NSBonjourServices: [_quorum-kiosk._tcp]

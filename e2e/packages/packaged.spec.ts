@@ -5,8 +5,8 @@ import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { expect, test } from '../harness/cluster';
 import { execOutput, TestProcess } from '../harness/process';
 import { BUILD_TIMEOUT_MS, findRelease, RELEASE_FOLDER, runDist, UNPACKED_FOLDER } from './release';
-import { playStory } from './story';
-import { whyNoUser } from './user';
+import { playStory, sellUnderWayland } from './story';
+import { whyNoUser, whyNoWayland } from './user';
 import { Venue } from './venue';
 
 /** The state of each Electron fuse in the shipped app. If Electron adds a fuse, set it here and in electron-builder.yml. */
@@ -117,6 +117,18 @@ test('from the first start to five kiosks, a theft and a restore, by touches alo
     for (const [id, machine] of venue.machines) await machine.saveEvidence(info.outputPath(`machine-${id}`));
     throw error;
   } finally {
+    await venue.close();
+  }
+});
+
+test('under Wayland, with no X server, the windows appear and a ticket is sold, printed and admitted', async ({ cups }, info) => {
+  const skipReason = whyNoUser() ?? whyNoWayland();
+  test.skip(skipReason !== null, skipReason ?? '');
+  const venue = await Venue.open(await findRelease(/\.tar\.gz$/, await readdir(RELEASE_FOLDER)), [1], cups.socket, 'wayland');
+  try {
+    await sellUnderWayland(venue);
+  } finally {
+    await venue.machines.get(1)?.saveEvidence(info.outputPath('machine-1'));
     await venue.close();
   }
 });

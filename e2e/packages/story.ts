@@ -3,12 +3,14 @@ import path from 'node:path';
 import { type Page, test } from '@playwright/test';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/operator/backupFile';
 import type { TestCupsServer } from '../../main/printing/testing/cups';
+import { PROFILES, ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
 import { expect } from '../harness/cluster';
 import { scan } from '../helpers/boxOffice';
 import { button, goToScreen, resultPanel } from '../helpers/clerk';
 import { createSite, type FlowOptions, joinSite, restoreSite } from '../helpers/firstScreen';
 import { addKiosk, confirmSheetKept, enterManagerPin, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
 import { scanFirstCode } from '../helpers/paper';
+import { addReceiptPrinter } from '../helpers/receiptPrinter';
 import { tap, tapButtons } from '../helpers/touch';
 import type { Venue } from './venue';
 
@@ -42,6 +44,31 @@ async function readLeader(page: Page): Promise<number | null> {
 async function expectAdmitted(page: Page, code: string): Promise<void> {
   await goToScreen(page, 'Gate', tap);
   await expect(await scan(page, code)).toHaveAttribute('data-tone', 'good');
+}
+
+/** Creates a site on one machine under Wayland, sells a ticket on a receipt printer with 512 dots, and admits it. */
+export async function sellUnderWayland(venue: Venue): Promise<void> {
+  const printer = await ReceiptPrinter.start(PROFILES['Epson TM-T88V']);
+  const disconnect = await venue.connectPrinter(1, printer);
+  // The DevTools can work a hidden window too, so ask the compositor what it shows.
+  const expectShown = (title: RegExp) => expect.poll(() => venue.user.listWaylandWindows()).toEqual([expect.stringMatching(title)]);
+  try {
+    const machine = await venue.switchOn(1);
+    await expectShown(/^Quorum Kiosk$/);
+    await createSite(await machine.firstScreen(), { name: 'Arena', manager: MANAGER, event: { name: 'Gala', capacity: 500, price: '12' } });
+    const page = await machine.kiosk();
+    await expectShown(/Kiosk 1/i);
+    await openCounter(page);
+    await addReceiptPrinter(page, printer);
+    await goToScreen(page, 'Sell', tap);
+    await tapButtons(page, '1');
+    await tap(page.locator('.sell-button'));
+    await expect(resultPanel(page)).toContainText('Printed');
+    await expectAdmitted(page, readCodes(printer.pieces[1]!)[0]!);
+  } finally {
+    disconnect();
+    await printer.close();
+  }
 }
 
 /** What a manager does from the first start to a restore, by touches alone. It needs seven machines. No address is ever typed. */

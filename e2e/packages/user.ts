@@ -1,12 +1,19 @@
 import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readdir, readFile, readlink } from 'node:fs/promises';
+import path from 'node:path';
+import { expect } from '@playwright/test';
 import { startDisplay } from '../../scripts/start/display.mjs';
-import { execOutput } from '../harness/process';
+import { execOutput, TestProcess } from '../harness/process';
 
 /** Returns the reason why no user can be created here, or null if one can. */
 export function whyNoUser(): string | null {
   if (process.platform !== 'linux') return 'users are made for tests on Linux only';
   return process.getuid?.() === 0 ? null : 'only root can make a user for the test';
+}
+
+export function whyNoWayland(): string | null {
+  return existsSync('/usr/bin/weston') ? null : 'weston is not installed';
 }
 
 /** A normal user of this machine, created for a test and deleted by it. */
@@ -34,6 +41,27 @@ export class TemporaryUser {
   /** Starts a virtual display as this user, who can't connect to the displays of others. It ends when the user is deleted. */
   async startDisplay(): Promise<string> {
     return (await startDisplay({ size: '1280x800', wrapper: this.wrapCommand('env', []) })).name;
+  }
+
+  /** Starts a Wayland compositor without a screen, and returns the environment of its session. It ends when the user is deleted. */
+  async startWayland(): Promise<Readonly<Record<string, string>>> {
+    const session = this.waylandSession;
+    await execOutput('install', '-d', '-m', '700', '-o', this.name, session.XDG_RUNTIME_DIR);
+    const options = ['--backend=headless-backend.so', '--use-pixman', '--width=1280', '--height=800', '--idle-time=0', '--debug'];
+    const weston = new TestProcess(this.wrapCommand('weston', [...options, `--socket=${session.WAYLAND_DISPLAY}`], session));
+    const isListening = () => existsSync(path.join(session.XDG_RUNTIME_DIR, session.WAYLAND_DISPLAY));
+    await expect.poll(() => isListening() || weston.stderr, { intervals: [100] }).toBe(true);
+    return session;
+  }
+
+  /** Returns the titles of the windows that the Wayland compositor shows. */
+  async listWaylandWindows(): Promise<readonly string[]> {
+    const [program, ...args] = this.wrapCommand('weston-debug', ['scene-graph'], this.waylandSession);
+    return [...(await execOutput(program!, ...args)).matchAll(/top-level window '(.*?)'/g)].map(([, title]) => title!);
+  }
+
+  private get waylandSession() {
+    return { XDG_SESSION_TYPE: 'wayland', XDG_RUNTIME_DIR: path.join(this.home, 'run'), WAYLAND_DISPLAY: 'wayland-1' };
   }
 
   async chown(folder: string): Promise<void> {

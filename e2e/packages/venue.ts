@@ -2,7 +2,9 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import { chromium, type Page } from '@playwright/test';
+import type { ReceiptPrinter } from '../../main/printing/testing/receiptPrinter';
 import { ASSISTANT_URL, PAGE_URL } from '../../main/window/pages';
+import { isFallbackRuntime } from '../../scripts/setup/runtime.mjs';
 import { expect } from '../harness/cluster';
 import { Hosts } from '../harness/hosts';
 import { execOutput, TestProcess } from '../harness/process';
@@ -56,12 +58,12 @@ export class Venue {
   ) {}
 
   /** Installs the program from its tar.gz, for machines with these ids. They print on the CUPS server with the socket `printServer`. */
-  static async open(archive: string, ids: readonly number[], printServer: string): Promise<Venue> {
+  static async open(archive: string, ids: readonly number[], printServer: string, desktop: 'x11' | 'wayland' = 'x11'): Promise<Venue> {
     const hosts = await Hosts.open(ids);
     if (typeof hosts === 'string') throw new Error(hosts);
     const user = await TemporaryUser.create();
     const venue = new Venue(user, hosts, {
-      DISPLAY: await user.startDisplay(),
+      ...(desktop === 'x11' ? { DISPLAY: await user.startDisplay() } : await user.startWayland()),
       CUPS_SERVER: printServer,
       LANGUAGE: 'en',
       TZ: 'America/New_York',
@@ -86,10 +88,20 @@ export class Venue {
     return this.hosts.run(id, `mount -t tmpfs none /media; mkdir ${STICK_MOUNT_POINT}; mount --bind ${this.stick} ${STICK_MOUNT_POINT}`);
   }
 
-  /** Starts the program on a machine. Its only argument opens the DevTools. */
+  /** Lets a machine reach an emulated printer at the printer's own address, 127.0.0.1. Returns a function that undoes it. */
+  async connectPrinter(id: number, printer: ReceiptPrinter): Promise<() => void> {
+    const script = `const server = require('net').createServer().listen(${printer.port}, '127.0.0.1', () => process.send('', server))`;
+    const server = await this.hosts.openSocket<net.Server>(id, `${script}; setInterval(() => {}, 1000)`);
+    server.on('connection', (socket) => printer.attach(socket));
+    return () => void server.close();
+  }
+
+  /** Starts the program on a machine. Its arguments only open the DevTools, and choose Wayland if that is the desktop. */
   async switchOn(id: number): Promise<Machine> {
     const environment = { ...this.environment, HOME: this.home(id), TMPDIR: this.home(id) };
-    const command = this.user.wrapCommand(this.executable, [`--remote-debugging-port=${DEVTOOLS_PORT}`], environment);
+    // Electron chooses Wayland by itself from version 38 on. The fallback runtime is older.
+    const platform = 'WAYLAND_DISPLAY' in environment && isFallbackRuntime() ? ['--ozone-platform=wayland'] : [];
+    const command = this.user.wrapCommand(this.executable, [`--remote-debugging-port=${DEVTOOLS_PORT}`, ...platform], environment);
     const program = new TestProcess([...this.hosts.on(id), ...command], { env: { PATH: process.env.PATH } });
     const announcement = await program.waitForLine(/^DevTools listening on /);
     if (announcement === null) throw new Error(`the program ended on machine ${id}: ${program.stderr}`);

@@ -19,6 +19,8 @@ import type { WindowSpec } from './windowSpec';
 const DEFAULT_SIZE = { width: 1280, height: 800 };
 const MIN_WINDOW_SIZE = { minWidth: 400, minHeight: 480 };
 const MIN_TILE_SIZE = { minWidth: 360, minHeight: 280 };
+/** A window is shown after this time even if its page has not loaded. */
+const SHOW_TIMEOUT_MS = 5_000;
 
 /** A kiosk's window. It opens before the kiosk runs, and stays open if the kiosk can't start. */
 export interface KioskWindow {
@@ -104,7 +106,7 @@ function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: (
   return window;
 }
 
-/** Creates a window for one of the app's pages. The window stays hidden until the first paint, and zooms the page to fit. */
+/** Creates a window for one of the app's pages. The window stays hidden until the page is ready, and zooms the page to fit. */
 export function createAppWindow(options: BrowserWindowConstructorOptions, computeZoom = computeZoomFactor): BrowserWindow {
   const window = new BrowserWindow({
     ...options,
@@ -117,13 +119,21 @@ export function createAppWindow(options: BrowserWindowConstructorOptions, comput
     // A minimised window has no size on Windows.
     if (!window.isDestroyed() && !window.isMinimized()) window.webContents.setZoomFactor(computeZoom(window.getContentBounds()));
   };
-  // Zoom only after the first paint, or `ready-to-show` may never fire (Electron issue 51972). The zoom factor survives a reload.
-  window.once('ready-to-show', () => {
+  let isShown = false;
+  const show = () => {
+    if (isShown || window.isDestroyed()) return;
+    isShown = true;
     window.show();
+    // Zoom only a window that is shown, or it may never be painted (Electron issue 51972).
     updateZoom();
     // Defer the update, because on Linux the content still has its old size while `resize` is being handled.
     window.on('resize', () => setImmediate(updateZoom));
-  });
+  };
+  // On Wayland, `ready-to-show` may not fire until the window is shown (Electron issue 48859), so it must not be the only trigger.
+  window.once('ready-to-show', show);
+  // The zoom factor belongs to the page's origin, so one that was set before the page had loaded is lost.
+  window.webContents.on('did-finish-load', () => (isShown ? updateZoom() : show()));
+  setTimeout(show, SHOW_TIMEOUT_MS).unref();
   return window;
 }
 

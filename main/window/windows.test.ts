@@ -98,6 +98,22 @@ describe("the kiosk's window", () => {
     await expect.poll(() => window.calls).toEqual(['show', 'zoom 2', 'zoom 1']);
   });
 
+  it.each([
+    ['once its page has loaded', 0, ['show', 'zoom']],
+    ['before a page that loads late', 5_000, ['show', 'zoom', 'zoom']],
+  ])('appears without `ready-to-show`, %s', async (_, loadMs, calls) => {
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    await openWindow(WINDOW_SPEC);
+    const window = electronState.windows[0]!;
+    Object.assign(window.webContents, { setZoomFactor: () => window.calls.push('zoom') });
+    vi.advanceTimersByTime(loadMs);
+    window.webContents.emit('did-finish-load');
+    expect(window.calls).toEqual(calls);
+    window.emit('ready-to-show');
+    vi.advanceTimersByTime(5_000);
+    expect(window.calls).toEqual(calls);
+  });
+
   it('answers only its own page: no other window, no frame inside it, no other address', async () => {
     const kioskWindow = await openWindow(WINDOW_SPEC);
     const window = electronState.windows[0]!;

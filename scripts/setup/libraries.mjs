@@ -48,6 +48,9 @@ const WINE_PACKAGES = [
   { name: 'unzip', file: '/usr/bin/unzip' },
 ];
 
+/** A Wayland compositor, which can run without a screen. */
+const WAYLAND_PACKAGES = [{ name: 'weston', file: '/usr/bin/weston' }];
+
 export function hasDisplay() {
   return process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
 }
@@ -125,6 +128,10 @@ export function installFaultTools() {
 
 export function installPrintTools() {
   return installTools(findMissing(PRINT_TOOLS), 'the tests of printing', "Printing can't be tested");
+}
+
+export function installWayland() {
+  return installTools(findMissing(WAYLAND_PACKAGES), 'the tests of Wayland', "Wayland can't be tested");
 }
 
 export function installWine() {

@@ -19,6 +19,7 @@ export class FakeWindow extends EventEmitter {
       isDestroyed: () => this.destroyed,
       isLoadingMainFrame: () => false,
       getOSProcessId: () => 0,
+      setZoomFactor: () => undefined,
     });
     electronState.windows.push(this);
   }
@@ -28,6 +29,7 @@ export class FakeWindow extends EventEmitter {
   }
 
   isDestroyed = () => this.destroyed;
+  getContentBounds = () => ({ width: 1280, height: 738 });
   isMinimized = () => this.minimized;
   restore = () => this.calls.push('restore');
   focus = () => this.calls.push('focus');
