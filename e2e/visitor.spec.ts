@@ -177,7 +177,7 @@ test(
     expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
     await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
     await demoButton(buyPage, 'Plug in').click();
-    await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d.]+ reported/ })).toBeVisible();
+    await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d-]+ reported/ })).toBeVisible();
   },
 );
 

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
-import { Fragment, useRef } from 'react';
+import { useRef } from 'react';
 import type { EventState } from '../../shared/domain/events';
-import { findLineNames, findName, formatOrderLine, groupByEvent } from '../features/orderText';
+import { findLineNames, findName, formatOrderLine, spansSeveralEvents } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -21,7 +21,7 @@ interface CartListProps {
   readonly onClear: () => void;
 }
 
-/** Lists the cart's lines under the names of their events. */
+/** Lists the cart's lines under the name of their event, or each with its own if there are several. */
 export function CartList({ order, events, school, currency, onRemove, onClear }: CartListProps) {
   const { cart, hold } = order;
   const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
@@ -31,15 +31,18 @@ export function CartList({ order, events, school, currency, onRemove, onClear }:
   useEffect(() => {
     panel.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [cart, order.event?.id, order.category?.id]);
+  const hasSeveralEvents = spansSeveralEvents(cart);
+  const renderEventName = ({ event }: Cart[number]) => <EventName name={findName(events, event)} school={school} />;
   const renderLine = (line: Cart[number]) => {
     const { event, category, n, price: quotedPrice } = line;
     const { eventName, categoryName } = findLineNames(line, events);
     const price = findCategory(line, events.filter(canBeSold))?.price ?? null;
     const isSelected = order.event?.id === event && order.category?.id === category;
     return (
-      <li key={category} className="cart-line strip" data-chosen={isSelected}>
+      <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
         <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
           <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
+          {hasSeveralEvents && <span className="cart-event note">{renderEventName(line)}</span>}
           <span className="cart-price bold numeric">
             {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
             {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
@@ -58,14 +61,8 @@ export function CartList({ order, events, school, currency, onRemove, onClear }:
     <section className="cart stack scroll" aria-label={messages.cart.title} data-testid="cart" ref={panel}>
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
       {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
-      {groupByEvent(cart).map((lines) => (
-        <Fragment key={lines[0]!.event}>
-          <p className="cart-event semibold">
-            <EventName name={findName(events, lines[0]!.event)} school={school} />
-          </p>
-          <ul className="cart-lines stack">{lines.map(renderLine)}</ul>
-        </Fragment>
-      ))}
+      {cart[0] !== undefined && !hasSeveralEvents && <p className="cart-event semibold">{renderEventName(cart[0])}</p>}
+      <ul className="cart-lines stack">{cart.map(renderLine)}</ul>
       <Button className="cart-clear" onClick={ignoreDoubleTap(onClear)}>
         {messages.cart.clear}
       </Button>

@@ -76,12 +76,12 @@ export interface EventDate {
 export function formatEventDate(starts: string, timeZone: string, now: Date, allDay?: true): EventDate {
   const at = new Date(starts);
   const formatYear = (date: Date) => dateFormat({ timeZone, year: 'numeric' }).format(date);
-  const weekdayAndTime = allDay
-    ? `${dateFormat({ timeZone, weekday: 'short' }).format(at)} · ${messages.events.tba}`
-    : dateFormat({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
   const formatShortMonth = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
   const formatDay = (date: Date) => dateFormat({ timeZone, day: 'numeric' }).format(date);
   const isToday = [formatDay, formatShortMonth, formatYear].every((part) => part(at) === part(now));
+  const weekdayAndTime = allDay
+    ? `${dateFormat({ timeZone, weekday: 'short' }).format(at)} · ${messages.events.tba}`
+    : dateFormat({ timeZone, ...(!isToday && { weekday: 'short' }), hour: 'numeric', minute: '2-digit' }).format(at);
   return {
     month: isToday ? messages.sales.periods.today : formatShortMonth(at),
     day: formatDay(at),
