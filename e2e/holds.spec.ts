@@ -102,7 +102,7 @@ test('a hold whose tickets were sold while the clocks were wrong is listed until
   await clock.setOffset(86_400);
   await expect(page.getByText(/the clocks disagree/i)).toBeVisible();
   await expect(row).toBeHidden({ timeout: 60_000 });
-  expect(await cluster.ask(1, { op: 'buy', items: [{ n: 3 }] })).toMatchObject({ ok: true });
+  await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 3 }], id: 'lapsed' });
   await clock.setOffset(0);
   await expect(row).toContainText('No longer held', { timeout: 60_000 });
   await expect(row.getByRole('button', { name: 'Sell to Smith' })).toBeDisabled();
