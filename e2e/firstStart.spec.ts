@@ -20,6 +20,7 @@ import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
 import { createManager, goToScreen, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
+import { enterManagerPin } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
 import { readFlowingText, readPrintedTickets, scanFirstCode } from './helpers/paper';
 import { keyboard, tap, tapButtons, typeByTouch } from './helpers/touch';
@@ -122,6 +123,20 @@ async function sellAsManager(page: Page, count: number): Promise<void> {
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'sold');
 }
 
+/** Fills in the dialog for a forgotten PIN. */
+async function resetPin(page: Page, code: string, pin: string): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await tapButtons(page, 'Forgot the PIN?');
+  await typeByTouch(dialog.getByLabel('Reset code'), code);
+  await tapButtons(dialog, 'Continue');
+  for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) {
+    await tap(dialog.getByLabel(label));
+    await tapButtons(dialog, ...pin);
+  }
+  await auditScreen(page, 'forgotten PIN');
+  await tapButtons(dialog, 'Save');
+}
+
 test('a site is created by touch and sells, and its backup is restored by touch with the sheet', async ({ machine }) => {
   const { app, page } = await machine.start();
   await expect(page.getByRole('heading', { name: 'Set up this kiosk' })).toBeVisible({ timeout: START_TIMEOUT_MS });
@@ -165,9 +180,28 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   });
   const [pdf] = (await readdir(machine.home, { recursive: true })).filter((name) => name.endsWith('recovery-sheet-hall.pdf'));
   const sheetText = await readFlowingText(path.join(machine.home, pdf!));
-  for (const text of ['Hall', sheet.fingerprint, sheet.backupCode, 'choose Restore']) expect(sheetText).toContain(text);
+  for (const text of ['Hall', sheet.fingerprint, sheet.backupCode, sheet.resetCode!, 'choose Restore']) expect(sheetText).toContain(text);
   const kioskPage = await waitForKiosk(app);
   expect((await call(kioskPage, 'view')).site).toMatchObject({ id: 'hall', currency: 'AUD', timeZone: 'Europe/Zurich' });
+  await test.step('a forgotten PIN is set with the sheet, and a manager makes the next code', async () => {
+    await resetPin(kioskPage, sheet.backupCode, '8316');
+    await expect(kioskPage.getByRole('alert')).toContainText("not the site's reset code");
+    await tapButtons(kioskPage.getByRole('dialog'), 'Close');
+    await resetPin(kioskPage, sheet.resetCode!, '8316');
+    await tapButtons(kioskPage.getByRole('dialog').filter({ hasText: 'The reset code is used up' }), 'Close');
+    await signIn(kioskPage, MANAGER.name, '8316');
+    await goToScreen(kioskPage, 'Kiosks');
+    await tapButtons(kioskPage, 'Ready for tonight?');
+    await expect(kioskPage.locator('[data-check=managers]')).toContainText('Only Mia can manage clerks, and there is no reset code');
+    await tapButtons(kioskPage, 'Back to the kiosks');
+    await tapButtons(kioskPage.getByRole('region', { name: 'This site' }), 'Backups');
+    await tapButtons(kioskPage, 'Recovery sheet');
+    await enterManagerPin(kioskPage, '8316');
+    await tapButtons(kioskPage, 'New reset code', 'Continue');
+    const code = (await kioskPage.getByTestId('sheet-resetCode').textContent())!;
+    await auditScreen(kioskPage, 'new reset code');
+    expect(await call(kioskPage, 'resetPin', { code, clerk: 'mia', pin: MANAGER.pin })).toBe('everywhere');
+  });
   await sellAsManager(kioskPage, 2);
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
   const installation = { site: 'hall', kiosk: 1, kioskMode: false, startAtLogin: true, language: 'en', printsAtOnce: true };
@@ -260,6 +294,7 @@ test('the test page and the sheet are printed completely, and the kiosk then use
       async onStep(heading) {
         if (heading === 'Printer and counter') await testPrinters();
         if (heading !== 'Recovery sheet') return;
+        await expect(page.locator('[type=submit]')).toHaveText('Print the sheet');
         await tapButtons(page, 'Print the sheet');
         await expect.poll(() => cups.printedPages()).toHaveLength(2);
       },

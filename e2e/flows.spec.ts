@@ -224,15 +224,20 @@ test('a dead kiosk with a default name and an open shift is replaced', async ({ 
   await expect(page.getByText('is still open at kiosk 3')).toBeVisible();
 });
 
-test('a theft without a majority leads on to a recovery, and is then entered in the log', async ({ cluster }) => {
+test('a forgotten PIN and a theft without a majority lead on to a recovery, and are then entered in the log', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
-  await createManager(page, 'Maria', PIN);
+  await createManager(page, 'Maria', '8316');
+  const code = await call(page, 'drawResetCode');
+  await cluster.askUntilOk(1, { op: 'reset-code', code });
   await cluster.killKiosks([2, 3]);
+  expect(await call(page, 'resetPin', { code, clerk: 'maria', pin: PIN })).toBe('here');
+  await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
   await enterAsStolen(page, 3, PIN);
   await expect(page.getByTestId('flow-done')).toContainText('locked out at this kiosk');
   await tapInFlow(page, /Recover$/);
   await confirmRecovery(page, [2], { match: 3 });
   await expect.poll(async () => (await call(page, 'view')).kiosks[2]).toMatchObject({ id: 3, stolen: 'logged' });
+  await expect.poll(async () => (await call(page, 'view')).session).toMatchObject({ state: 'signed_in', hasResetCode: false });
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 

@@ -17,6 +17,8 @@ export interface FlowOptions {
 export interface SheetCodes {
   readonly fingerprint: string;
   readonly backupCode: string;
+  /** Only the sheet of a new site has one. */
+  readonly resetCode: string | undefined;
 }
 
 export interface CreateOptions extends FlowOptions {
@@ -126,9 +128,10 @@ async function confirmSheet(page: Page, { onStep }: FlowOptions): Promise<SheetC
     (await page.getByTestId('sheet-fingerprint').textContent())!,
     (await page.getByTestId('sheet-backupCode').textContent())!,
   ];
+  const [resetCode] = await page.getByTestId('sheet-resetCode').allTextContents();
   await onStep?.('Recovery sheet');
   expect(await finish(page, /^(Later|Start selling)$/)).toBeNull();
-  return { fingerprint, backupCode };
+  return { fingerprint, backupCode, resetCode };
 }
 
 /** Taps a button that starts the kiosk. Returns null once the setup assistant has closed, or else the new error that it shows. */

@@ -41,7 +41,7 @@ export async function enterManagerPin(page: Page, pin: Pin): Promise<void> {
 export async function confirmSheetKept(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog', { name: 'Recovery sheet' });
   await expect(dialog.getByTestId('sheet-backupCode')).toBeVisible();
-  await expect(dialog.getByRole('button', { name: 'Continue' })).toBeDisabled();
+  await expect(dialog.getByRole('button', { name: 'Continue', disabled: false })).toHaveCount(0);
   await expectCleanLayout(page, 'the recovery sheet');
   await tap(dialog.getByRole('checkbox'));
   await tapButtons(dialog, 'Continue');

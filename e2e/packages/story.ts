@@ -4,7 +4,9 @@ import { type Page, test } from '@playwright/test';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/operator/backupFile';
 import type { TestCupsServer } from '../../main/printing/testing/cups';
 import { PROFILES, ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
+import type { ClerkRequest } from '../../shared/commands/clerk';
 import { expect } from '../harness/cluster';
+import { call } from '../helpers/api';
 import { scan } from '../helpers/boxOffice';
 import { button, goToScreen, resultPanel } from '../helpers/clerk';
 import { createSite, type FlowOptions, joinSite, restoreSite } from '../helpers/firstScreen';
@@ -137,6 +139,10 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
   };
 
   await test.step('a stick is chosen for the backups, and five kiosks are ready', async () => {
+    // A site with a single manager is not quite ready.
+    const action: ClerkRequest['action'] = { kind: 'add', target: 'tom', name: 'Tom', permissions: ['clerks'], pin: '8316' };
+    await call(office, 'approve', { request: { op: 'clerk', action, id: 'tom' }, approval: { clerk: 'maria', pin: MANAGER.pin } });
+    await call(office, 'acknowledge', 'tom');
     await venue.plugStickInto(1);
     await goToScreen(office, 'Kiosks', tap);
     await tapButtons(office, 'Backups', 'Choose a place');

@@ -79,7 +79,8 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   'hand-over': { from: ['member'], to: MEMBERS },
   sign: { from: ['member'], to: MEMBERS },
 
-  // A command must also come from the kiosk that it names; see `Peers.listProvedCommands`.
+  // This is the row of every command, including those that set a PIN or a reset code. The kiosk at which one is entered checks the
+  // permission or the code. A command must also come from the kiosk that it names; see `Peers.listProvedCommands`.
   forward: { from: PROPOSERS, to: MEMBERS },
   read: { from: PROPOSERS, to: MEMBERS },
   'read-index': { from: ['member'], to: PROPOSERS },

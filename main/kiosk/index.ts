@@ -24,6 +24,7 @@ import { type BackOffFile, openBackOffFile, PinGuard } from '../requests/pinGuar
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
+import { hashResetCode } from '../site/backupCode';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
 import { type Failure, toFailure } from '../site/load';
 import { buildRecoverySheet } from '../site/recoverySheet';
@@ -226,8 +227,10 @@ class Kiosk implements DriverListener {
     return { kiosk: this.options.kiosk, pid: process.pid, port: this.links.port };
   }
 
-  get recoverySheet() {
-    return buildRecoverySheet(this.files, this.options.kiosk);
+  /** Builds the recovery sheet. @throws AppError if a `resetCode` is given that is not the site's, because it must not be printed */
+  buildRecoverySheet(resetCode: string | null) {
+    if (resetCode !== null && hashResetCode(resetCode) !== this.engine.tickets.resetCodeHash) throw appError('reset_code_wrong');
+    return buildRecoverySheet(this.files, this.options.kiosk, resetCode);
   }
 
   get site() {

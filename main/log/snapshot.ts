@@ -6,6 +6,7 @@ import { holdSchema } from '../../shared/domain/events';
 import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { centsSchema } from '../../shared/domain/payment';
+import { resetCodeHashSchema } from '../../shared/domain/pinHash';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, venueSettingsSchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
@@ -174,6 +175,8 @@ export const snapshotHeaderSchema = z.strictObject({
     )
     .min(1),
   clerks: z.array(clerkRecordSchema),
+  /** Omitted if the site has no reset code. */
+  resetCodeHash: resetCodeHashSchema.optional(),
   openShifts: z.array(openShiftSchema),
   lastShift: rowSchema,
   /** The corrections of floats and payments. Omitted if there are none. */

@@ -301,7 +301,7 @@ describe('a receipt', () => {
 
 it.each(LANGUAGES)('the test page and the recovery sheet fit the paper, with whole codes: %s', (language) => {
   const codes = { fingerprint: 'WWWW-'.repeat(6).slice(0, -1), backupCode: 'WWWWW-'.repeat(4).slice(0, -1) };
-  const sheet = layOutRecoverySheet({ ...codes, site: NAMES[3]!, date: '2026-11-20' }, language);
+  const sheet = layOutRecoverySheet({ ...codes, resetCode: codes.backupCode, site: NAMES[3]!, date: '2026-11-20' }, language);
   expect([sheet, layOutTestPage(language)].flatMap(findFaults)).toEqual([]);
   for (const code of Object.values(codes)) expect(readSlip(sheet).replaceAll('- ', '-')).toContain(code);
 });

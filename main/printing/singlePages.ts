@@ -4,8 +4,8 @@ import type { Language } from '../../shared/i18n/languages';
 import { BOLD, FRAMED_TEXT, frame, gap, paragraph, rule, SLIP_WIDTH, type Slip } from './slip';
 import { createQrCode } from './svg';
 
-/** Lays out the sheet with the site's fingerprint and the code that decrypts its backups. */
-export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: RecoverySheet, language: Language): Slip {
+/** Lays out the sheet with the site's fingerprint, the code that decrypts its backups, and the code that sets a manager's PIN. */
+export function layOutRecoverySheet({ site, fingerprint, backupCode, resetCode, date }: RecoverySheet, language: Language): Slip {
   const texts = CATALOGUES[language].recoverySheet;
   const field = (label: string, ...lines: readonly string[]) => [
     paragraph(label),
@@ -20,8 +20,11 @@ export function layOutRecoverySheet({ site, fingerprint, backupCode, date }: Rec
       ...field(texts.date, date),
       ...field(texts.fingerprint, ...splitCode(fingerprint)),
       ...field(texts.backupCode, ...splitCode(backupCode)),
+      ...(resetCode === null ? [] : field(texts.resetCode, ...splitCode(resetCode))),
       rule('thin'),
-      ...[texts.purpose, texts.keep, texts.thermalPaperWarning].flatMap((advice) => [paragraph(advice), gap(12)]),
+      ...[texts.purpose, resetCode === null ? texts.withoutResetCode : texts.resetPurpose, texts.keep, texts.thermalPaperWarning].flatMap(
+        (advice) => [paragraph(advice), gap(12)],
+      ),
     ],
   };
 }

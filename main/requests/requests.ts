@@ -24,6 +24,7 @@ import { describeError, messageFields, toMessageFields } from '../../shared/i18n
 import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Inviter } from '../pairing/inviter';
 import type { Reports } from '../reports/reports';
+import { hashResetCode } from '../site/backupCode';
 import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
@@ -43,6 +44,7 @@ import { handleTrace } from './handlers/trace';
 import { OldLedgers } from './oldLedgers';
 import { Outbox, resultToResponse, type Submission, Submitter } from './outbox';
 import type { PinGuard } from './pinGuard';
+import { PinReset } from './pinReset';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
 
@@ -69,6 +71,7 @@ interface RequestsDeps extends HandlerDeps {
 export class Requests implements KioskService {
   readonly outbox: Outbox;
   readonly session: ClerkSession;
+  readonly pinReset: PinReset;
   readonly reprinter: Reprinter;
   readonly inviter: Inviter;
   readonly oldLedgers: OldLedgers;
@@ -81,6 +84,8 @@ export class Requests implements KioskService {
   constructor(private readonly deps: RequestsDeps) {
     const { self, files, engine, driver, feed, log } = deps;
     this.outbox = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
+    this.submitter = new Submitter(deps);
+    this.pinReset = new PinReset(deps, this.submitter);
     this.session = new ClerkSession({
       kiosk: self.id,
       isDemo: files.site.demo ?? false,
@@ -88,9 +93,9 @@ export class Requests implements KioskService {
       driver,
       feed,
       pins: deps.pins,
+      pinReset: this.pinReset,
       requests: this,
     });
-    this.submitter = new Submitter(deps);
     this.membership = new MembershipHandler(deps);
     this.oldLedgers = new OldLedgers(deps, this.submitter);
     this.reprinter = new Reprinter(deps);
@@ -260,6 +265,8 @@ export class Requests implements KioskService {
         return this.hold(request, base);
       case 'clerk':
         return this.changeClerk(request, base);
+      case 'reset-code':
+        return { op: 'reset-code', ...base, hash: hashResetCode(request.code) };
       case 'shift':
         return this.changeShift(request, base);
       case 'reprint':

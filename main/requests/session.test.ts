@@ -361,6 +361,7 @@ describe('the guided flows', () => {
         { op: 'write-off', reserve: '3.1', soldUpTo: [], id: 'r4' },
         { op: 'recover', site: 'x', nothingSince: true },
         { op: 'backups', target: '/media/stick' },
+        { op: 'reset-code', code: '7QK2M-0DX9T-ZB41H-RW6NE', id: 'r5' },
       ] satisfies Request[]
     ).map((request) => ['approve', { request }] as const),
     ['rejoin', {}],
@@ -368,7 +369,7 @@ describe('the guided flows', () => {
     ['leaveSite', { erase: true }],
     ['chooseBackupTarget', { target: '/media/stick' }],
     ['recoverySheet', {}],
-    ['printRecoverySheet', {}],
+    ['printRecoverySheet', { resetCode: null }],
   ];
 
   /** Calls the real route of each flow, and returns how many of them have taken effect. */
@@ -383,9 +384,7 @@ describe('the guided flows', () => {
       service: { handle, view: () => ({ memberCount: 0 }) },
       markDataUnusable: takeEffect,
       backups: { chooseTarget: takeEffect },
-      get recoverySheet() {
-        return takeEffect();
-      },
+      buildRecoverySheet: takeEffect,
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
     const getPrintDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
@@ -546,7 +545,9 @@ it('every command is checked for every role, and refused when signed out or lock
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
     ...(['show', 'status', 'trace', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
     // These need a PIN from everybody.
-    ...(['invite', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover'] as const).map((op) => [op, ''] as const),
+    ...(['invite', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover', 'reset-code'] as const).map(
+      (op) => [op, ''] as const,
+    ),
     ['change', 'kiosks', { change: 'leader' }],
     ['cancel', anyClerk, { target: 'own' }],
     ['cancel', 'clerks', { target: 'colleague' }],

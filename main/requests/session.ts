@@ -16,6 +16,7 @@ import type { Engine } from '../engine';
 import type { ViewFeed } from '../status/viewFeed';
 import { refusalFactory } from './handlers/handler';
 import type { PinGuard } from './pinGuard';
+import type { PinReset } from './pinReset';
 
 const DEMO_RETRY_MS = 250;
 /** After this many attempts to pay out more than the drawer holds, further pay-outs in that shift need the `reports` permission. */
@@ -27,6 +28,7 @@ export interface ClerkSessionDeps {
   readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly pins: Pick<PinGuard, 'check'>;
+  readonly pinReset: Pick<PinReset, 'findPendingPin'>;
   readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
   readonly requests: Pick<KioskService, 'handle'> & {
     /** Returns this kiosk's pending command with the given request id, or null if there is none. */
@@ -66,17 +68,17 @@ export class ClerkSession {
   constructor(private readonly deps: ClerkSessionDeps) {}
 
   view(): SessionView {
-    const { isDemo: demo } = this.deps;
     const { signInState } = this;
     const clerks = this.clerks.map(toClerkView);
-    if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
+    const site = { clerks, hasResetCode: this.deps.engine.tickets.resetCodeHash !== null, demo: this.deps.isDemo };
+    if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, ...site };
     const clerk =
       clerks.find(({ id, active }) => active && id === signInState?.clerk && this.getPinHash(id) === signInState.pinHash) ?? null;
     // End the session if the clerk was deactivated or the PIN was changed, so that reactivating the clerk does not resume it.
     if (clerk === null) this.signInState = null;
-    if (signInState === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
+    if (signInState === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, ...site };
     const shift = this.findShift();
-    return { state: signInState.isLocked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), clerks, demo };
+    return { state: signInState.isLocked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), ...site };
   }
 
   /** Signs a clerk in. This also unlocks a locked screen, even if another clerk locked it. */
@@ -255,7 +257,13 @@ export class ClerkSession {
   }
 
   private getPinHash(clerk: string): string | undefined {
-    return this.deps.engine.tickets.clerks.get(clerk)?.pin.key;
+    return this.findClerk(clerk)?.pin.key;
+  }
+
+  /** Returns a clerk with the PIN that is valid at this kiosk. */
+  private findClerk(id: string): Clerk | undefined {
+    const clerk = this.deps.engine.tickets.clerks.get(id);
+    return clerk && { ...clerk, pin: this.deps.pinReset.findPendingPin(id) ?? clerk.pin };
   }
 
   private startSession(clerk: string): void {
@@ -285,7 +293,7 @@ export class ClerkSession {
 
   /** Every PIN that is entered in the window ends up here: to sign in, unlock, approve a request, or prove again who is at the screen. */
   private async checkPin(id: string, pin: string): Promise<SignInResult> {
-    const clerk = this.deps.engine.tickets.clerks.get(id);
+    const clerk = this.findClerk(id);
     if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
     const { isRight, waitMs } = await this.deps.pins.check(clerk, pin);
     // The PIN may have been changed during the check.
@@ -351,6 +359,8 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
     case 'stop':
     case 'exit':
       return false;
+    case 'reset-code':
+      return true;
     case 'backups':
       return request.target !== undefined;
     case 'invite':

@@ -9,13 +9,14 @@ import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared
 import { isMutating, type PageRequest, type Request, requestSchema } from '../../shared/api/requests';
 import type { ProgressListener, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import { type Approval, signInSchema } from '../../shared/api/session';
+import { type Approval, pinResetSchema, signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { CALENDAR_TIMEOUT_MS } from '../../shared/calendar/entry';
 import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
+import { resetCodeSchema } from '../../shared/commands/resetCode';
 import type { Hold } from '../../shared/domain/events';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { seenMarksSchema } from '../../shared/domain/incidents';
@@ -43,6 +44,7 @@ import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeToFolder } from '../reports/exportFiles';
 import { findLedgers } from '../requests/handlers/reserves';
+import { generateResetCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
 import { withTimeout } from '../timeout';
@@ -264,6 +266,8 @@ export function createRunningRoutes(deps: RouteDeps) {
   return {
     /** Signing in also unlocks a locked screen. */
     signIn: route('anyone', signInSchema, (credentials) => session.signIn(credentials.clerk, credentials.pin)),
+    /** Sets a manager's PIN with the recovery sheet's reset code. */
+    resetPin: route('anyone', pinResetSchema, (request) => service.pinReset.run(request)),
     signOut: route('clerk', noArgument, () => session.signOut()),
     lock: route('anyone', noArgument, () => session.lock()),
 
@@ -432,17 +436,23 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     /** Starts a backup. Its outcome appears in the view. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
-    recoverySheet: managerRoute(['clerks'], approvalArgumentSchema, () => kiosk.recoverySheet),
-    printRecoverySheet: managerRoute(['clerks'], approvalArgumentSchema, () => {
-      const { printer, paper } = queue.view().choice;
-      if (printer === null) throw appError('sheet_needs_printer');
-      const { site, language } = getPrintDeps();
-      return printPage(drivers, printer, layOutRecoverySheet(kiosk.recoverySheet, language), {
-        paper,
-        sheet: chooseSheetSize(site),
-        language,
-      });
-    }),
+    recoverySheet: managerRoute(['clerks'], approvalArgumentSchema, () => kiosk.buildRecoverySheet(null)),
+    /** Returns a random code. It means nothing until the `reset-code` command has put its hash into the log. */
+    drawResetCode: route(['clerks'], noArgument, generateResetCode),
+    printRecoverySheet: managerRoute(
+      ['clerks'],
+      approvalArgumentSchema.extend({ resetCode: resetCodeSchema.nullable() }),
+      ({ resetCode }) => {
+        const { printer, paper } = queue.view().choice;
+        if (printer === null) throw appError('sheet_needs_printer');
+        const { site, language } = getPrintDeps();
+        return printPage(drivers, printer, layOutRecoverySheet(kiosk.buildRecoverySheet(resetCode), language), {
+          paper,
+          sheet: chooseSheetSize(site),
+          language,
+        });
+      },
+    ),
 
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */
     setCable: route(['kiosks'], z.enum(['in', 'out']), async (cable) => {

@@ -1,6 +1,7 @@
 import { randomBytes, scrypt } from 'node:crypto';
 import { promisify } from 'node:util';
 import { formatGroupedCode } from '../../shared/domain/codes';
+import { sha256 } from '../hash';
 import { toBase32 } from './base32';
 
 /** The number of characters in a backup code. At 5 bits each, they give 100 bits, which is too many to guess. */
@@ -14,6 +15,14 @@ const SCRYPT_MEMORY_MAX = 512 * 1024 * 1024;
 /** Generates a random backup code, for example `7QK2M-0DX9T-ZB41H-RW6NE`. */
 export function generateBackupCode(): string {
   return formatGroupedCode(toBase32(randomBytes(CODE_LENGTH)).slice(0, CODE_LENGTH), CODE_GROUP_LENGTH);
+}
+
+/** Generates the code that sets a manager's PIN once. It looks like a backup code, but is never saved: only the recovery sheet has it. */
+export const generateResetCode = generateBackupCode;
+
+/** Returns what the log keeps of a reset code, however it was typed. */
+export function hashResetCode(code: string): string {
+  return sha256(`reset code ${normalizeCode(code)}`);
 }
 
 /** Normalizes a typed code: ignores case, spaces and dashes, and reads O as 0, and I and L as 1. */

@@ -9,11 +9,13 @@ import { formatFingerprint } from './keys';
 export function buildRecoverySheet(
   { site, keyring, keys }: { readonly site: SiteFile; readonly keyring: Keyring; readonly keys: { readonly backupCode: string } },
   kiosk: KioskId,
+  resetCode: string | null,
 ): RecoverySheet {
   return {
     site: site.place || site.site,
     fingerprint: formatFingerprint(site.uid, keyring.chain(kiosk).at(-1)!),
     backupCode: keys.backupCode,
+    resetCode,
     date: toDateInput(Date.now(), site.timeZone),
   };
 }

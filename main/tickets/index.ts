@@ -1,4 +1,5 @@
 export { hasUnknownSecret } from './commands/admit';
+export { checkResetCode } from './commands/clerk';
 export type { RecallingCommand } from './commands/recall';
 export { findCancelTarget } from './commands/reversal';
 export { checkTheftReport } from './commands/roster';

@@ -90,6 +90,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { kind: 'change', event: pick('match', 'gala'), ...eventChange },
     random.chance(0.3) ? { kind: 'create', event: event('opera', 5) } : { kind: 'open', event: 'match' },
   );
+  const resetCodeHash = pick('a', 'a', 'b').repeat(64);
   const clerk = { target: pick('ann', 'bob'), permissions: [pick('clerks', 'clerks', 'sell')] };
   const shiftAction = pick(
     { kind: 'open', float: pick(0, 1_000) },
@@ -120,6 +121,8 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { op: 'shift', action: shiftAction },
     pick(
       { op: 'clerk', action: { kind: 'add', ...clerk, name: 'Somebody', pin: PIN } },
+      { op: 'reset-code', hash: resetCodeHash },
+      { op: 'clerk', action: { kind: 'change', target: clerk.target, pin: PIN }, resetCodeHash },
       {
         op: 'clerk',
         action: { kind: 'change', target: clerk.target, ...pick({ permissions: clerk.permissions }, { active: random.chance(0.5) }) },

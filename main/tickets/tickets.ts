@@ -27,7 +27,7 @@ import { Admissions } from './admissions';
 import { admit } from './commands/admit';
 import { buy } from './commands/buy';
 import { change } from './commands/change';
-import { clerk } from './commands/clerk';
+import { clerk, resetCode } from './commands/clerk';
 import { event } from './commands/event';
 import type { CommandHandler, State } from './commands/handler';
 import { hold } from './commands/hold';
@@ -78,6 +78,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   payment,
   print,
   replace,
+  'reset-code': resetCode,
   settle,
   shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
   stolen,
@@ -122,6 +123,7 @@ export type ResolvedItems =
  */
 export class Tickets implements State {
   readonly clerks: Map<string, Clerk>;
+  resetCodeHash: string | null;
   readonly shifts: Shifts;
   readonly sales: Sales;
   readonly reversals: Reversals;
@@ -163,6 +165,7 @@ export class Tickets implements State {
       header.time,
     );
     this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
+    this.resetCodeHash = header.resetCodeHash ?? null;
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
@@ -193,6 +196,7 @@ export class Tickets implements State {
       pools: this.inventory.pools.map((pool) => pool.state()),
       membership: this.membership,
       clerks: [...this.clerks.values()],
+      ...(this.resetCodeHash === null ? {} : { resetCodeHash: this.resetCodeHash }),
       openShifts: this.shifts.openShifts,
       lastShift: this.shifts.lastShiftNumber,
       ...(this.shifts.corrections.length === 0 ? {} : { corrections: [...this.shifts.corrections] }),
@@ -302,7 +306,7 @@ export class Tickets implements State {
     const retired = listRetiredKiosks(this).filter((kiosk) => !voters.some(({ node }) => node === kiosk));
     const epoch = {
       slot,
-      seed: digestForEpoch([this.hash, [...this.clerks.values()]]),
+      seed: digestForEpoch([this.hash, [...this.clerks.values()], this.resetCodeHash]),
       kiosks: this.kiosksDigest,
       barred: [...roster.stolenKiosks, ...retired],
       enrolledCount: roster.enrolledKiosks.length,
@@ -450,7 +454,11 @@ export class Tickets implements State {
   private bootstrap({ events, locality, manager, version }: Bootstrap): void {
     this.version = version;
     this.settings = locality;
-    if (manager !== undefined) this.clerks.set(manager.id, { ...manager, permissions: [...PERMISSIONS], active: true });
+    if (manager !== undefined) {
+      const { resetCodeHash = null, ...record } = manager;
+      this.clerks.set(manager.id, { ...record, permissions: [...PERMISSIONS], active: true });
+      this.resetCodeHash = resetCodeHash;
+    }
     for (const event of events) {
       invariant(this.inventory.get(event.id) === undefined, `event ${event.id} is founded twice`);
       this.inventory.add(new Pool(event));

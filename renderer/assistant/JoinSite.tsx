@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { describeError } from '../../shared/i18n/messages';
 import { useCall } from '../api/queries';
+import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
 import { TextField } from '../ui/fields';
-import { CodeField } from './CodeField';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, useSteps } from './Step';
 

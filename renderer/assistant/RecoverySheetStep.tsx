@@ -1,4 +1,3 @@
-import { FileDown, Printer } from 'lucide-react';
 import type { AssistantState } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
 import { RecoverySheetCard } from '../features/RecoverySheetCard';
@@ -8,32 +7,34 @@ import { Step } from './Step';
 
 /**
  * Shows the recovery sheet, as the last step of creating or restoring a site. There is no Back button, because the site already exists.
- * Printing is optional: the sheet is needed only for backups, and the Backups dialog shows it again before the first backup.
+ * The main button prints the sheet, or saves it if there is no printer. Once either is done, it starts the kiosk.
  */
 export function RecoverySheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
   const [print, save, start] = [useCall('printInitialRecoverySheet'), useCall('saveInitialRecoverySheet'), useCall('startSelling')];
   const texts = messages.recoverySheet;
+  const isKept = print.isSuccess || save.isSuccess;
+  const waysToKeep = [...(choices.printer === null ? [] : [{ label: texts.print, call: print }]), { label: texts.save, call: save }];
+  const leave = { label: isKept ? messages.assistant.finish : messages.common.later, call: start };
+  const main = isKept ? leave : waysToKeep[0]!;
+  const busy = print.isPending || save.isPending || start.isPending || start.isSuccess;
   return (
     <Step
       title={texts.title}
       progress={messages.assistant.siteReady}
-      nextLabel={print.isSuccess || save.isSuccess ? messages.assistant.finish : messages.common.later}
-      busy={start.isPending || start.isSuccess}
+      nextLabel={main.label}
+      busy={busy}
       error={start.error ?? print.error ?? save.error}
-      onNext={() => start.mutate()}
+      onNext={() => main.call.mutate()}
+      actions={[leave, ...waysToKeep]
+        .filter((button) => button !== main)
+        .map(({ label, call }) => (
+          <Button key={label} disabled={busy} onClick={() => call.mutate()}>
+            {label}
+          </Button>
+        ))}
     >
       <p>{messages.assistant.sheetHint}</p>
-      <RecoverySheetCard sheet={sheet} />
-      <div className="form-pair">
-        {choices.printer !== null && (
-          <Button icon={Printer} disabled={print.isPending} onClick={() => print.mutate()}>
-            {texts.print}
-          </Button>
-        )}
-        <Button icon={FileDown} disabled={save.isPending} onClick={() => save.mutate()}>
-          {texts.save}
-        </Button>
-      </div>
+      <RecoverySheetCard sheet={sheet} missingCode={texts.resetCodeElsewhere} />
       <p role="status">{[print.isSuccess ? texts.printed : '', save.isSuccess ? texts.saved(save.data) : ''].join(' ').trim()}</p>
     </Step>
   );

@@ -2,11 +2,11 @@ import { FolderOpen, HardDrive, Usb } from 'lucide-react';
 import { useState } from 'react';
 import type { BackupSummary, FoundBackup } from '../../shared/api/backups';
 import { useCall, useDeviceRoute } from '../api/queries';
+import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Checkbox, TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
-import { CodeField } from './CodeField';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 

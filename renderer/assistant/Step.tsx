@@ -24,6 +24,8 @@ export interface StepProps {
   readonly onNext?: () => void;
   /** The label of the Next button. The default is "Next". */
   readonly nextLabel?: string;
+  /** Other buttons, which are shown before the Next button. */
+  readonly actions?: ReactNode;
   readonly canContinue?: boolean;
   readonly busy?: boolean;
   readonly error?: DisplayError | Error | null;
@@ -46,7 +48,8 @@ export function useSteps<S extends string>(flowTitle: string, steps: readonly S[
 /**
  * One step of the setup assistant. Only the step's content scrolls, so that the error and the buttons stay above the on-screen keyboard.
  */
-export function Step({ title, progress, onBack, onNext, nextLabel, canContinue = true, busy = false, error = null, children }: StepProps) {
+export function Step({ title, progress, onBack, onNext, nextLabel, actions, ...props }: StepProps) {
+  const { canContinue = true, busy = false, error = null, children } = props;
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading, so that screen readers announce the new step and Tab moves to its first field.
   useEffect(() => {
@@ -73,6 +76,7 @@ export function Step({ title, progress, onBack, onNext, nextLabel, canContinue =
               {messages.common.back}
             </Button>
           )}
+          {actions}
           {onNext !== undefined && (
             // Ignore the second tap of a double tap, which would confirm the next step before the user has seen it.
             <Button

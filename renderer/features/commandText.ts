@@ -80,7 +80,12 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatResult: (_result, _site, { change }) => (change === 'in' ? messages.commands.admitted : doneText()),
   },
   event: { formatCommand: ({ action }, site) => describeEventAction(action.action, site), formatResult: doneText },
-  clerk: { formatCommand: ({ action }) => describeClerkAction(action.action), formatResult: doneText },
+  clerk: {
+    formatCommand: ({ action: { action }, byResetCode }) =>
+      byResetCode ? messages.commands.pinReset(action.target) : describeClerkAction(action),
+    formatResult: doneText,
+  },
+  'reset-code': { formatCommand: () => messages.commands.resetCode, formatResult: doneText },
   shift: { formatCommand: ({ action }, site) => describeShiftAction(action.action, site), formatResult: doneText },
   hold: {
     formatCommand: ({ action }, site) => describeHoldAction(action.action, site),

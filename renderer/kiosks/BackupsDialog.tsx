@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { Check, Hourglass, OctagonAlert, Printer, Usb } from 'lucide-react';
+import { Check, Hourglass, OctagonAlert, Usb } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
@@ -7,6 +7,7 @@ import type { Approval } from '../../shared/api/session';
 import { routeQuery, useCall } from '../api/queries';
 import { ManagerPinGuard } from '../features/ApprovalDialog';
 import { RecoverySheetCard } from '../features/RecoverySheetCard';
+import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
@@ -135,26 +136,70 @@ function SheetDialog({ view, approval, onCopyConfirmed, onClose }: SheetDialogPr
   const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), enabled: maySee, staleTime: 'static', gcTime: 0 });
   const print = useCall('printRecoverySheet');
   const lacksPrinter = view.kiosks.find(({ isSelf }) => isSelf)?.report?.printer?.label === null;
+  const [resetCode, setResetCode] = useState<string | null>(null);
+  const [isRenewing, setRenewing] = useState(false);
+  const endRenewal = (code: string | null) => {
+    setRenewing(false);
+    if (code === null) return;
+    setResetCode(code);
+    setKept(false);
+    print.reset();
+  };
+  if (isRenewing) return <NewResetCodeDialog approval={approval} onEnd={endRenewal} />;
+  // The main button prints, until the sheet is kept and there is a next step.
+  const mainButton =
+    onCopyConfirmed !== undefined && (isKept || lacksPrinter || !maySee)
+      ? { confirm: messages.common.continue, disabled: !isKept, onConfirm: onCopyConfirmed }
+      : !lacksPrinter && {
+          confirm: texts.print,
+          disabled: !maySee || print.isPending,
+          onConfirm: () => print.mutate({ approval, resetCode }),
+        };
   return (
     <Dialog title={texts.title} onClose={onClose}>
-      {sheet.data !== undefined && <RecoverySheetCard sheet={sheet.data} />}
-      <p className="hint">
-        {maySee ? texts.purpose : texts.askManager} {texts.keep}
-      </p>
+      {sheet.data !== undefined && (
+        <RecoverySheetCard
+          sheet={{ ...sheet.data, resetCode }}
+          missingCode={view.session.hasResetCode ? texts.resetCodeElsewhere : texts.noResetCode}
+        />
+      )}
+      {resetCode === null ? (
+        <p className="hint">
+          {maySee ? texts.purpose : texts.askManager} {texts.keep}
+        </p>
+      ) : (
+        <p className="dialog-warning">{texts.keepResetCode}</p>
+      )}
       {maySee && lacksPrinter && <p>{texts.copy}</p>}
       {onCopyConfirmed !== undefined && <Checkbox label={texts.kept} checked={isKept} onChecked={setKept} />}
       {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
       <ErrorLine error={sheet.error ?? print.error} />
-      <DialogActions
-        close={messages.common.close}
-        {...(onCopyConfirmed && { confirm: messages.common.continue, disabled: !isKept, onConfirm: onCopyConfirmed })}
-      >
-        {!lacksPrinter && (
-          <Button icon={Printer} disabled={!maySee || print.isPending} onClick={() => print.mutate({ approval })}>
-            {texts.print}
-          </Button>
-        )}
+      <DialogActions close={messages.common.close} {...mainButton}>
+        {maySee && resetCode === null && <Button onClick={() => setRenewing(true)}>{texts.newResetCode}</Button>}
       </DialogActions>
+    </Dialog>
+  );
+}
+
+/** Replaces the site's reset code. `onEnd` receives the new code once the log has its hash, or null if the dialog was closed. */
+function NewResetCodeDialog({ approval, onEnd }: { approval: Approval | null; onEnd: (code: string | null) => void }) {
+  const texts = messages.recoverySheet;
+  const close = () => onEnd(null);
+  const action = useAction(close);
+  const draw = useCall('drawResetCode');
+  const submit = async (code: string) => {
+    if ((await action.run({ op: 'reset-code', code }, approval ?? undefined))?.ok) onEnd(code);
+  };
+  return (
+    <Dialog title={texts.newResetCode} onClose={close}>
+      <p>{texts.newResetCodeText}</p>
+      <ErrorLine error={action.error ?? draw.error} />
+      <DialogActions
+        confirm={messages.common.continue}
+        disabled={draw.isPending || action.busy}
+        onConfirm={() => draw.mutate(undefined, { onSuccess: submit })}
+      />
+      {action.dialog}
     </Dialog>
   );
 }

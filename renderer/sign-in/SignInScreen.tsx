@@ -1,4 +1,4 @@
-import { CircleAlert, CircleX, Lock } from 'lucide-react';
+import { CircleAlert, CircleX, KeyRound, Lock } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { SignInResult } from '../../shared/api/session';
@@ -14,6 +14,7 @@ import { ErrorLine, ErrorText } from '../ui/errors';
 import { Initials } from '../ui/Initials';
 import { StatusLine } from '../ui/layout';
 import { ExitButton } from './ExitButton';
+import { PinResetDialog } from './PinResetDialog';
 
 type Failure = Extract<SignInResult, { ok: false }>;
 
@@ -27,6 +28,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
   const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
   const clerk = activeClerks.find(({ id }) => id === selectedId) ?? null;
   const [hasMissedScan, setMissedScan] = useState(false);
+  const [isResetting, setResetting] = useState(false);
   useIgnoredScan(() => {
     playSound('wrongTicket');
     setMissedScan(true);
@@ -35,6 +37,11 @@ export function SignInScreen({ view }: { view: KioskView }) {
   const select = (id: string) => {
     setSelectedId(id);
     setPin('');
+    reset();
+  };
+  const endReset = () => {
+    setResetting(false);
+    // A new PIN need not wait for the back-off of the old one.
     reset();
   };
   const submit = (event: FormEvent) => {
@@ -67,7 +74,13 @@ export function SignInScreen({ view }: { view: KioskView }) {
             </button>
           ))}
         </div>
-        <ExitButton view={view} className="button sign-in-leave self-start" />
+        <div className="sign-in-actions cluster">
+          <Button icon={KeyRound} onClick={() => setResetting(true)}>
+            {messages.pinReset.open}
+          </Button>
+          <ExitButton view={view} className="button" />
+        </div>
+        {isResetting && <PinResetDialog session={session} selectedId={selectedId} onClose={endReset} />}
       </section>
       <form className="card sign-in-pin stack-wide scroll" onSubmit={submit}>
         <fieldset disabled={clerk === null}>

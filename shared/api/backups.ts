@@ -79,6 +79,8 @@ export interface RecoverySheet {
   readonly site: string;
   readonly fingerprint: string;
   readonly backupCode: string;
+  /** Sets a manager's PIN once. No kiosk keeps it, so it is null except on the sheet for which it was made. */
+  readonly resetCode: string | null;
   /** The date on which the sheet was created, as YYYY-MM-DD in the site's time zone. */
   readonly date: string;
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type ClerkView, clerkIdSchema } from '../domain/clerks';
+import { type ClerkView, clerkIdSchema, pinSchema } from '../domain/clerks';
 import type { ShiftHeader } from '../domain/shifts';
 import type { LocalizedMessage } from '../i18n/messages';
 
@@ -19,11 +19,17 @@ export interface SessionView {
   readonly shift: ShiftHeader | null;
   /** All clerks of the site, including former ones. */
   readonly clerks: readonly ClerkView[];
+  /** True if the log has the hash of a reset code that was not used yet. */
+  readonly hasResetCode: boolean;
   /** True on a demo site, where each window starts with a signed-in clerk and an open shift. */
   readonly demo: boolean;
 }
 
 export const signInSchema = z.strictObject({ clerk: clerkIdSchema, pin: z.string().max(64) });
+
+/** The reset code as it was typed, a manager, and that manager's new PIN. */
+export const pinResetSchema = z.strictObject({ code: z.string().max(100), clerk: clerkIdSchema, pin: pinSchema });
+export type PinResetRequest = z.infer<typeof pinResetSchema>;
 
 export type SignInResult =
   | { readonly ok: true }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinSchema } from '../domain/clerks';
-import { pinHashSchema } from '../domain/pinHash';
+import { pinHashSchema, resetCodeHashSchema } from '../domain/pinHash';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
@@ -43,7 +43,13 @@ const buildActionSchema = <Pin extends z.ZodType>(pin: Pin) =>
 const opSchema = z.literal('clerk');
 /** A request carries the plain PIN. The kiosk hashes it, and only the hash is written to the log. */
 const requestSchema = z.strictObject({ op: opSchema, action: buildActionSchema(pinSchema), ...requestFields });
-const commandSchema = z.strictObject({ op: opSchema, ...commandFields, action: buildActionSchema(pinHashSchema) });
+const commandSchema = z.strictObject({
+  op: opSchema,
+  ...commandFields,
+  action: buildActionSchema(pinHashSchema),
+  /** Set if the recovery sheet's reset code allows this change of a manager's PIN. No request can set it; see `PinReset`. */
+  resetCodeHash: resetCodeHashSchema.optional(),
+});
 
 export type ClerkRequest = z.infer<typeof requestSchema>;
 export type ClerkCommand = z.infer<typeof commandSchema>;
@@ -106,9 +112,13 @@ export const clerk = {
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
   logView: defineLogView({
-    command: ({ op, action }: ClerkCommand) => ({ change: formatClerkAction(action), action: { op, action: withoutPin(action) } }),
+    command: ({ op, action, resetCodeHash }: ClerkCommand) => ({
+      change: formatClerkAction(action),
+      action: { op, action: withoutPin(action) },
+      ...(resetCodeHash === undefined ? {} : { byResetCode: true }),
+    }),
     result: (_: ClerkResult) => ({}),
-    formatCommand: ({ change }) => `clerk ${change}`,
+    formatCommand: ({ change, byResetCode }) => `clerk ${change}${byResetCode ? ', by the reset code' : ''}`,
   }),
 } as const satisfies LoggedDefinition;
 

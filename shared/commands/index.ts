@@ -20,6 +20,7 @@ import { recover } from './recover';
 import { refunds } from './refunds';
 import { replace } from './replace';
 import { reprint } from './reprint';
+import { resetCode } from './resetCode';
 import { settle } from './settle';
 import { shift } from './shift';
 import { shifts } from './shifts';
@@ -46,6 +47,7 @@ export const COMMANDS = [
   verify,
   event,
   clerk,
+  resetCode,
   shift,
   shifts,
   show,

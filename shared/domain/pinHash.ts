@@ -10,3 +10,6 @@ export const pinHashSchema = z.strictObject({
   /** Set if the PIN is too easy to guess for a manager. The hash does not tell, and its clerk may be made a manager later. */
   isTrivial: z.literal(true).optional(),
 });
+
+/** The SHA-256 hash of the recovery sheet's reset code, in hexadecimal. The code has 100 random bits, so it needs no salt or slow hash. */
+export const resetCodeHashSchema = z.string().regex(/^[0-9a-f]{64}$/);

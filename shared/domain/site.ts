@@ -11,7 +11,7 @@ import {
 } from '../constants';
 import { isTimeZone } from './day';
 import { type Enrolment, enrolmentSchema } from './enrolment';
-import { pinHashSchema } from './pinHash';
+import { pinHashSchema, resetCodeHashSchema } from './pinHash';
 
 /** A human-readable id, such as that of a site, event, category or clerk. */
 export const nameIdSchema = z.string().regex(NAME_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
@@ -89,7 +89,13 @@ export function pickVenueSettings({ currency, timeZone, place }: VenueSettings):
 }
 
 /** The first clerk of a site, who has all permissions. */
-export const firstManagerSchema = z.strictObject({ id: nameIdSchema, name: z.string().trim().min(1).max(60), pin: pinHashSchema });
+export const firstManagerSchema = z.strictObject({
+  id: nameIdSchema,
+  name: z.string().trim().min(1).max(60),
+  pin: pinHashSchema,
+  /** The hash of the reset code on the site's first recovery sheet. */
+  resetCodeHash: resetCodeHashSchema.optional(),
+});
 export type FirstManager = z.infer<typeof firstManagerSchema>;
 
 export const siteSchema = z

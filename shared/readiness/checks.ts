@@ -6,6 +6,7 @@ import type { KioskReport } from '../api/kioskReport';
 import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
 import { SECOND_MS } from '../constants';
+import { managesClerks } from '../domain/clerks';
 import { isFailure } from '../domain/faults';
 import type { Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
@@ -15,7 +16,9 @@ import { isCaughtUp, isMember, isOnline } from './members';
 export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
 
 /** The parts of a kiosk's view that the checks need. */
-export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending'>;
+export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending'> & {
+  readonly session: Pick<KioskView['session'], 'clerks' | 'hasResetCode' | 'demo'>;
+};
 
 export interface KioskFacts {
   readonly site: SiteFacts;
@@ -100,6 +103,16 @@ export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { b
   const withOtherDisk = kiosks.filter(({ report }) => !report?.backup?.isOnOwnDisk);
   const isSafe = (findNewestBackup(withOtherDisk, now)?.ageMs ?? BACKUP_STALE_MS) < BACKUP_STALE_MS;
   return isSafe ? goodFinding(what) : warningFinding(what, backup.ownDiskRemedy);
+}
+
+/** Checks that one forgotten PIN can't lock the site's managers out. Returns null for a demo, and for a site without clerks. */
+export function checkManagers({ session }: SiteFacts, { ready: { managers } }: ReadinessTexts): Finding | null {
+  const names = session.clerks.filter(managesClerks).map(({ name }) => name);
+  if (session.demo || names.length === 0) return null;
+  const isSingle = names.length === 1;
+  const what = isSingle ? managers.single(names[0]!) : managers.several(names.length);
+  if (session.hasResetCode) return isSingle ? warningFinding(what, managers.singleRemedy) : goodFinding(what);
+  return warningFinding(managers.noResetCode(what), `${isSingle ? `${managers.singleRemedy} ` : ''}${managers.resetCodeRemedy}`);
 }
 
 /** Returns the member with the newest good backup, and that backup's age, or null if none has reported one. */

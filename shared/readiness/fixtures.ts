@@ -34,5 +34,6 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       ...differences,
     };
   });
-  return { kiosk: { id: 1, name: 'Gate 1' }, kiosks: summaries, notSellingCause: null, reserves: [], pending: [], ...site };
+  const session = { clerks: [], hasResetCode: false, demo: false };
+  return { session, kiosk: { id: 1, name: 'Gate 1' }, kiosks: summaries, notSellingCause: null, reserves: [], pending: [], ...site };
 }

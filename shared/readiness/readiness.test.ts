@@ -124,3 +124,13 @@ it.each<[string, readonly Differences[], string]>([
 ])('judges the backups of the site: %s', (_name, kiosks, state) => {
   expect(assess(kiosks).site).toContainEqual(expect.objectContaining({ name: 'backups', state }));
 });
+
+it.each([
+  [2, true, []],
+  [1, true, ['managers, warning: Only m0 can manage clerks']],
+  [2, false, ['managers, warning: 2 people can manage clerks, and there is no reset code for a forgotten PIN']],
+])('checks a site with %i managers (reset code: %s)', (count, hasResetCode, faults) => {
+  const managers = ['m0', 'm1'].map((id, index) => ({ id, name: id, permissions: ['clerks'] as const, active: index < count }));
+  const clerks = [...managers, { id: 'tom', name: 'Tom', permissions: ['kiosks'] as const, active: true }];
+  expect(listFaults([BACKED_UP, {}, {}], { session: { clerks, hasResetCode, demo: false } })).toEqual(faults);
+});

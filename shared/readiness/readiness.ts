@@ -1,6 +1,6 @@
 import type { KioskSummary } from '../api/service';
 import type { Check, Finding } from '../domain/findings';
-import { type CheckName, checkCanSell, checkSiteBackup, KIOSK_CHECKS, type ReadinessTexts, type SiteFacts } from './checks';
+import { type CheckName, checkCanSell, checkManagers, checkSiteBackup, KIOSK_CHECKS, type ReadinessTexts, type SiteFacts } from './checks';
 import { isMember, isOnline } from './members';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
 
@@ -21,7 +21,7 @@ export interface Readiness {
   /** The worst state of all checks. */
   readonly state: Finding['state'];
   readonly faultCount: number;
-  readonly site: readonly Check<'sales' | 'backups'>[];
+  readonly site: readonly Check<'sales' | 'backups' | 'managers'>[];
   /** The members, and any other kiosks that are connected. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
@@ -30,9 +30,11 @@ export interface Readiness {
 export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTexts): Readiness {
   // The members refuse a kiosk that was removed, so it can't judge them or their backups.
   const isRemoved = site.kiosks.some(({ membership }) => membership === 'removed');
+  const managers = isRemoved ? null : checkManagers(site, texts);
   const siteChecks: Readiness['site'] = [
     { name: 'sales', ...checkCanSell(site, texts) },
     ...(isRemoved ? [] : [{ name: 'backups', ...checkSiteBackup(site, now, texts) } as const]),
+    ...(managers === null ? [] : [{ name: 'managers', ...managers } as const]),
   ];
   const kiosks = site.kiosks
     .filter((kiosk) => (isRemoved ? kiosk.isSelf : isMember(kiosk) || isOnline(kiosk)))

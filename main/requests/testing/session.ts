@@ -30,6 +30,7 @@ export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionD
     requests: { handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null },
     driver: { confirm: async () => true },
     pins: createPinGuard(() => 0),
+    pinReset: { findPendingPin: () => undefined },
     feed: { scheduleUrgentUpdate: () => {} },
     ...overrides,
   });

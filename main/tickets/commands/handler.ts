@@ -32,6 +32,8 @@ export interface State {
    * everywhere, and so that at least one manager always remains.
    */
   readonly clerks: Map<string, Clerk>;
+  /** The hash of the recovery sheet's reset code, or null if the code was used or the site never had one. */
+  resetCodeHash: string | null;
   readonly shifts: Shifts;
   readonly reserves: Reserves;
   readonly roster: Roster;

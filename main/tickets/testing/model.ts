@@ -103,6 +103,7 @@ export class Model {
     }
   >();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
+  private resetCodeHash: string | undefined;
   private readonly shifts = new Map<number | null | undefined, { readonly kiosk: number; open: boolean; float: number; cash: number }>();
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
   /** The tickets that an operator has declared unsold, each as "kiosk event number". The kiosk may still report them as sold. */
@@ -138,6 +139,7 @@ export class Model {
     if (value.kind === 'bootstrap') {
       this.coinCents = value.locality.currency === 'CHF' ? 5 : 1;
       if (value.manager !== undefined) this.clerks.set(value.manager.id, { isManager: true, active: true });
+      this.resetCodeHash = value.manager?.resetCodeHash;
       for (const event of value.events) this.events.set(event.id, new ModelEvent(event));
     }
     if (value.kind === 'batch' || value.kind === 'recovery') {
@@ -218,6 +220,9 @@ export class Model {
         return this.manageEvent(command);
       case 'clerk':
         return this.manageClerk(command);
+      case 'reset-code':
+        this.resetCodeHash = command.hash;
+        return this.succeed({});
       case 'shift':
         return this.manageShift(command);
       case 'enrol':
@@ -539,8 +544,10 @@ export class Model {
   }
 
   /** Adds or changes a clerk. At least one active manager must remain. */
-  private manageClerk({ action }: CommandOf<'clerk'>): ExpectedResult {
+  private manageClerk({ action, resetCodeHash }: CommandOf<'clerk'>): ExpectedResult {
     const before = this.clerks.get(action.target);
+    const isReset = resetCodeHash !== undefined;
+    if (isReset && !(resetCodeHash === this.resetCodeHash && before?.isManager && before.active)) return refuse('not_allowed');
     if (action.kind === 'add' && before !== undefined) return refuse('not_allowed');
     if (action.kind === 'change' && before === undefined) return refuse('unknown_clerk');
     const after = {
@@ -550,6 +557,7 @@ export class Model {
     const others = [...this.clerks.values()].filter((clerk) => clerk !== before);
     if (![after, ...others].some(({ isManager, active }) => isManager && active)) return refuse('not_allowed');
     this.clerks.set(action.target, after);
+    if (isReset) this.resetCodeHash = undefined;
     return this.succeed({ clerk: action.target });
   }
 
@@ -732,7 +740,7 @@ export function fingerprint(command: Command): string {
   if (command.op === 'stolen') return canonicalJson(command.kiosks);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
-  return canonicalJson([...keys, 'secret'].map((key) => fields[key] ?? null));
+  return canonicalJson([...keys, 'secret', 'hash'].map((key) => fields[key] ?? null));
 }
 
 export function listTickets(items: readonly TicketNumbers[]): { event: string; number: number }[] {

@@ -8,6 +8,7 @@ import { bootstrapSchema } from '../../log/values';
 import { isLoopback } from '../../mesh/addresses';
 import { verifyPin } from '../../requests/pins';
 import { ASSISTANT_CASES } from '../../routes/testing/routeCases';
+import { hashResetCode } from '../../site/backupCode';
 import { readInstallation } from '../../site/installation';
 import { loadSite } from '../../site/load';
 import { Tickets } from '../../tickets';
@@ -26,7 +27,7 @@ beforeEach(() => {
   routes = createAssistantRoutes({ drivers: { receipt: { spooler: { settings: [] } } }, log: () => undefined } as unknown as AssistantDeps);
 });
 
-it('a new site has its manager from the first entry of its log, and the PIN is in no file', async () => {
+it('a new site has its manager from the first entry of its log, and neither the PIN nor the reset code is in a file', async () => {
   await routes.createSite.handle(NEW_SITE);
   const loaded = await loadSite(path.join(home, 'arena', 'site.json'));
   if (!loaded.ok) throw new Error(loaded.message);
@@ -38,8 +39,13 @@ it('a new site has its manager from the first entry of its log, and the PIN is i
   ]);
   const { pin } = NEW_SITE.site.manager;
   expect(await verifyPin(pin, tickets.clerks.get('mia')!.pin)).toBe(true);
+  const resetCode = (await routes.setupState.handle()).finished!.sheet.resetCode!;
+  expect(tickets.resetCodeHash).toBe(hashResetCode(resetCode));
   for (const entry of await readdir(home, { recursive: true, withFileTypes: true }))
-    if (entry.isFile()) expect(await readFile(path.join(entry.parentPath, entry.name), 'latin1')).not.toContain(pin);
+    if (entry.isFile())
+      expect(await readFile(path.join(entry.parentPath, entry.name), 'latin1')).not.toMatch(
+        new RegExp(`${pin}|${resetCode.replaceAll('-', '-?')}`),
+      );
 });
 
 it('creates one site, however often it is asked, and a reloaded page gets the same sheet', async () => {

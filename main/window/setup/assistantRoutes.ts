@@ -12,6 +12,7 @@ import { type Drivers, layOutRecoverySheet, layOutTestPage, printPage, renderSli
 import { getPrintFolder, PrintQueueStore } from '../../printing/store';
 import { writeToFolder } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../routes/routes';
+import { generateResetCode } from '../../site/backupCode';
 import type { KioskFiles } from '../../site/create';
 import { appHomeFolder, dataFolder, restoredDataFolder } from '../../site/folders';
 import { type Installation, install } from '../../site/installation';
@@ -53,13 +54,18 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
   /**
    * Installs the files that `makeFiles` returns, and builds the site's recovery sheet. Throws if setup is already in progress or complete.
    */
-  const setUp = async (machineChoices: MachineChoices, makeFiles: () => Promise<KioskFiles>, data?: string) => {
+  const setUp = async (
+    machineChoices: MachineChoices,
+    makeFiles: () => Promise<KioskFiles>,
+    { data, resetCode }: { data?: string; resetCode?: string } = {},
+  ) => {
     if (isSettingUp) throw appError('setup_out_of_order');
     isSettingUp = true;
     try {
       const files = await makeFiles();
       const { site, kiosk, keys } = files;
-      const sheet = buildRecoverySheet({ site, keys, keyring: new Keyring(site.uid, listPinnedEnrolments(site), files.keyring) }, kiosk);
+      const keyring = new Keyring(site.uid, listPinnedEnrolments(site), files.keyring);
+      const sheet = buildRecoverySheet({ site, keys, keyring }, kiosk, resetCode ?? null);
       const { printer, paper, ...installationChoices } = machineChoices;
       const installation = await install(files, installationChoices, { data }).catch((error: NodeJS.ErrnoException) => {
         throw appError('setup_unwritable', appHomeFolder(), error.code ?? error.message);
@@ -95,7 +101,8 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     }),
 
     createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
-      finished = await setUp(choices, () => generateSiteFiles(site));
+      const resetCode = generateResetCode();
+      finished = await setUp(choices, () => generateSiteFiles(site, resetCode), { resetCode });
     }),
     /** Joins a site and starts the kiosk. The recovery sheet is not shown, because the user may not be a manager. */
     joinSite: route(
@@ -137,7 +144,8 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
           await rm(data, { recursive: true, force: true });
           return unwrap(await restoreAsNewSite(backup, { self: await findOwnAddress(), soldUpTo: new Map(soldUpTo), data }));
         };
-        finished = await setUp(choices, restore, data);
+        // The site keeps its reset code. A new one would make a manager of whoever finds an old data folder on this machine.
+        finished = await setUp(choices, restore, { data });
       },
     ),
 

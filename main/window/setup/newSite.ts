@@ -3,7 +3,7 @@ import { type KioskSpec, siteSchema } from '../../../shared/domain/site';
 import { listLocalIpAddresses } from '../../mesh/addresses';
 import { findFreePorts } from '../../pairing/joiner';
 import { hashPin } from '../../requests/pins';
-import { generateBackupCode } from '../../site/backupCode';
+import { generateBackupCode, hashResetCode } from '../../site/backupCode';
 import { generateUid, type KioskFiles, pinKeys } from '../../site/create';
 import { EMPTY_KEYRING } from '../../site/keyring';
 import { enrolRoot, generateKeys } from '../../site/keys';
@@ -21,14 +21,14 @@ export async function findOwnAddress(): Promise<Pick<KioskSpec, 'host' | 'port'>
 }
 
 /** Generates the keys and the site file for a new site with one kiosk and one manager. It writes nothing to disk. */
-export async function generateSiteFiles({ manager, kioskName, ...fields }: NewSite): Promise<KioskFiles> {
+export async function generateSiteFiles({ manager, kioskName, ...fields }: NewSite, resetCode: string): Promise<KioskFiles> {
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const site = siteSchema.parse({
     ...fields,
     uid: generateUid(),
     kiosks: [{ id: FIRST_KIOSK, name: kioskName || `Kiosk ${FIRST_KIOSK}`, ...(await findOwnAddress()) }],
     members: [FIRST_KIOSK],
-    manager: { ...manager, pin: await hashPin(manager.pin) },
+    manager: { ...manager, pin: await hashPin(manager.pin), resetCodeHash: hashResetCode(resetCode) },
   });
   return { site: pinKeys(site, enrolRoot(site.uid, FIRST_KIOSK, keys)), kiosk: FIRST_KIOSK, keys, keyring: EMPTY_KEYRING };
 }

@@ -24,6 +24,18 @@ export const signIn: Catalogue['signIn'] = {
   waitIsOver: 'Sie können es jetzt erneut versuchen.',
 };
 
+export const pinReset: Catalogue['pinReset'] = {
+  open: 'PIN vergessen?',
+  askManager: 'Die Leitung kann Ihnen unter „Mitarbeiter“ eine neue PIN geben.',
+  text: 'Kann sich niemand von der Leitung anmelden, geben Sie den Rücksetzcode vom Notfallblatt ein. Er gilt einmal.',
+  noCode: 'Kann sich niemand von der Leitung anmelden, hilft nur ein Rücksetzcode, aber dieser Kiosk kennt keinen unbenutzten.',
+  code: 'Rücksetzcode',
+  manager: 'Leitung',
+  done: (name) => `${name} kann sich mit der neuen PIN anmelden.`,
+  everywhere: 'Der Rücksetzcode ist verbraucht. Erstellen Sie einen neuen unter Kioske, Sicherungen, Notfallblatt.',
+  here: 'Die Kioske haben keine Mehrheit. Bis dahin gilt die PIN nur an diesem Kiosk, und ein Neustart verwirft sie. Erstellen Sie danach einen neuen Rücksetzcode.',
+};
+
 export const clerkMenu: Catalogue['clerkMenu'] = {
   open: (name) => `${name}: Schicht, Sperren und Abmelden`,
   noShift: 'Keine Schicht offen',

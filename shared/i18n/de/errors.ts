@@ -287,6 +287,9 @@ export const errors: Catalogue['errors'] = {
     'diese PIN ist für die Leitung zu leicht zu erraten; Ziffern ohne Muster wählen, am besten sechs oder mehr: keine Wiederholungen, Folgen, Tastenreihen oder Jahreszahlen',
   trivial_old_pin: (clerk) =>
     `die PIN von ${clerk} ist für die Leitung zu leicht zu erraten; zusammen mit der Berechtigung eine neue PIN vergeben`,
+  reset_code_wrong: () =>
+    'das ist nicht der Rücksetzcode des Standorts: auf Tippfehler prüfen. Ein Code gilt einmal, und nur der neueste gilt',
+  reset_needs_manager: () => 'der Rücksetzcode setzt nur die PIN einer Person, die Mitarbeiter verwalten darf: einen anderen Namen wählen',
   last_manager: (clerk) => `nur ${clerk} gehört noch zur Leitung; zuerst einen weiteren Mitarbeiter dazu ernennen`,
   price_changed: (total, expected, currency) =>
     `die Preise haben sich geändert: die Summe beträgt jetzt ${amount(total, currency)}, nicht ${amount(expected, currency)}; den neuen Betrag nennen und erneut verkaufen`,

@@ -35,7 +35,8 @@ export const assistant: Catalogue['assistant'] = {
   category: 'Normalpreis',
   create: 'Standort anlegen',
   siteReady: 'Der Standort ist bereit',
-  sheetHint: 'Nur mit diesem Blatt öffnen Sie eine Sicherung. Schließen Sie es jetzt ein, oder wenn Sie Sicherungen einrichten.',
+  sheetHint:
+    'Sie brauchen dieses Blatt, um eine Sicherung zu öffnen oder wenn die Leitung die PIN vergisst. Drucken Sie es jetzt, und schließen Sie es ein.',
 
   joinTitle: 'Der Code Ihres Standorts',
   joinHint: 'Den Code zeigt ein laufender Kiosk: „Kioske“, dann „Kiosk hinzufügen“.',
@@ -125,6 +126,17 @@ export const recoverySheet: Catalogue['recoverySheet'] = {
   date: 'Datum',
   fingerprint: 'Fingerabdruck (Kennung des Standorts)',
   backupCode: 'Sicherungscode',
+  resetCode: 'Rücksetzcode (für eine vergessene PIN)',
+  resetPurpose:
+    'Kann sich niemand von der Leitung anmelden, tippen Sie auf „PIN vergessen?“ und geben Sie den Rücksetzcode ein. Er gilt einmal, für jeden, der ihn hat.',
+  withoutResetCode:
+    'Dieses Blatt hat keinen Rücksetzcode. Behalten Sie das Blatt, auf dem er steht, oder erstellen Sie unter Kioske, Sicherungen einen neuen.',
+  resetCodeElsewhere: 'Nur auf dem Blatt, für das er erstellt wurde',
+  noResetCode: 'Keiner',
+  newResetCode: 'Neuer Rücksetzcode',
+  newResetCodeText:
+    'Der Rücksetzcode früherer Blätter gilt dann nicht mehr. Drucken Sie den neuen sofort oder schreiben Sie ihn ab, denn kein Kiosk speichert ihn.',
+  keepResetCode: 'Drucken Sie das Blatt jetzt oder schreiben Sie es ab. Der Rücksetzcode wird nie wieder angezeigt.',
   purpose:
     'Wenn alle Kioske verloren sind, wählen Sie auf einem neuen Gerät „Wiederherstellen“. Geben Sie dort den Sicherungscode ein und vergleichen Sie den Fingerabdruck.',
   askManager: 'Fragen Sie die Leitung nach dem Notfallblatt.',

@@ -174,6 +174,8 @@ export const commands: Catalogue['commands'] = {
   reentry: (allowed) => (allowed ? 'Wiedereinlass erlaubt' : 'kein Wiedereinlass'),
   clerkAdded: (clerk, details) => `Mitarbeiter ${clerk} angelegt: ${details}`,
   clerkChanged: (clerk, details) => `Mitarbeiter ${clerk} geändert: ${details}`,
+  pinReset: (clerk) => `Neue PIN für ${clerk}, mit dem Rücksetzcode des Notfallblatts`,
+  resetCode: 'Neuer Rücksetzcode für das Notfallblatt',
   permissions: (list) => (list === '' ? 'keine Berechtigungen' : `Berechtigungen: ${list}`),
   newPin: 'neue PIN',
   active: (active) => (active ? 'darf sich wieder anmelden' : 'darf sich nicht mehr anmelden'),

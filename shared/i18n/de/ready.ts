@@ -17,6 +17,7 @@ export const ready: Catalogue['ready'] = {
   names: {
     sales: 'Verkauf',
     backups: 'Sicherungen',
+    managers: 'Leitung',
     links: 'Netz',
     version: 'Software',
     clock: 'Uhr',
@@ -29,6 +30,13 @@ export const ready: Catalogue['ready'] = {
     good: (running, members) => `Läuft; Kioske in Betrieb: ${running} von ${members}`,
     stopped: 'Dieser Kiosk kann nicht gemeinsam mit den anderen verkaufen',
     remedy: 'Mehr als die Hälfte der Kioske muss laufen und verbunden sein. Beheben Sie die Störungen unten.',
+  },
+  managers: {
+    several: (n) => `${n} Personen können Mitarbeiter verwalten`,
+    single: (name) => `Nur ${name} kann Mitarbeiter verwalten`,
+    singleRemedy: 'Geben Sie unter „Mitarbeiter“ einer zweiten Person alle Berechtigungen, falls jemand die PIN vergisst oder geht.',
+    noResetCode: (managers) => `${managers}, und es gibt keinen Rücksetzcode für eine vergessene PIN`,
+    resetCodeRemedy: 'Erstellen Sie einen Rücksetzcode unter Kioske, Sicherungen, Notfallblatt.',
   },
   links: {
     good: (kiosks) => `Verbunden mit Kiosk ${kiosks}`,

@@ -290,6 +290,8 @@ export const errors = {
   trivial_pin: () =>
     'this PIN is too easy to guess for a manager; choose digits without a pattern, ideally six or more: no repeats, runs, keypad lines or years',
   trivial_old_pin: (clerk: string) => `the PIN of ${clerk} is too easy to guess for a manager; set a new PIN together with the permission`,
+  reset_code_wrong: () => "this is not the site's reset code: check it for typos. A code works once, and only the newest one works",
+  reset_needs_manager: () => 'the reset code only sets the PIN of somebody who may manage clerks: choose another name',
   last_manager: (clerk: string) => `${clerk} is the last manager; add another one first`,
   price_changed: (total: number, expected: number, currency: string) =>
     `prices have changed: the total is ${formatPlainAmount(total, currency)} now, not ${formatPlainAmount(expected, currency)}; tell the customer and sell again`,

@@ -174,6 +174,8 @@ export const commands = {
   reentry: (allowed: boolean) => (allowed ? 're-entry allowed' : 'no re-entry'),
   clerkAdded: (clerk: string, details: string) => `Clerk ${clerk} added: ${details}`,
   clerkChanged: (clerk: string, details: string) => `Clerk ${clerk} changed: ${details}`,
+  pinReset: (clerk: string) => `New PIN for ${clerk}, by the recovery sheet’s reset code`,
+  resetCode: 'New reset code for the recovery sheet',
   permissions: (list: string) => (list === '' ? 'no permissions' : `permissions: ${list}`),
   newPin: 'new PIN',
   active: (active: boolean) => (active ? 'can sign in again' : 'can no longer sign in'),

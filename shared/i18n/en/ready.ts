@@ -16,6 +16,7 @@ export const ready = {
   names: {
     sales: 'Sales',
     backups: 'Backups',
+    managers: 'Managers',
     links: 'Links',
     version: 'Version',
     clock: 'Clock',
@@ -28,6 +29,13 @@ export const ready = {
     good: (running: number, members: number) => `Selling, with ${running} of ${members} ${members === 1 ? 'kiosk' : 'kiosks'} running`,
     stopped: 'This kiosk can’t sell together with the others',
     remedy: 'More than half of the kiosks must be on and linked. Correct the faults below.',
+  },
+  managers: {
+    several: (n: number) => `${n} people can manage clerks`,
+    single: (name: string) => `Only ${name} can manage clerks`,
+    singleRemedy: 'Give a second person all permissions under Clerks, in case one forgets the PIN or leaves.',
+    noResetCode: (managers: string) => `${managers}, and there is no reset code for a forgotten PIN`,
+    resetCodeRemedy: 'Make a reset code under Kiosks, Backups, Recovery sheet.',
   },
   links: {
     good: (kiosks: string) => `Linked with ${/,/.test(kiosks) ? 'kiosks' : 'kiosk'} ${kiosks}`,

@@ -24,7 +24,7 @@ export function CodeField({ groupLength, onValue, ...props }: CodeFieldProps) {
   return (
     <TextField
       ref={input}
-      className="assistant-code"
+      className="code-field"
       autoCapitalize="characters"
       spellCheck={false}
       maxLength={80}

@@ -1,0 +1,76 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isFinal } from '../../shared/api/responses';
+import type { PinResetRequest } from '../../shared/api/session';
+import type { ClerkCommand } from '../../shared/commands/clerk';
+import type { PinHash } from '../../shared/domain/clerks';
+import { AppError, appError } from '../../shared/i18n/messages';
+import type { Driver } from '../driver/driver';
+import type { Engine } from '../engine';
+import { hashResetCode } from '../site/backupCode';
+import { checkResetCode } from '../tickets';
+import { RETRY_MS, type Submitter } from './outbox';
+import { hashPin } from './pins';
+
+interface PinResetDeps {
+  readonly engine: Pick<Engine, 'tickets'>;
+  readonly driver: Pick<Driver, 'confirm'>;
+  readonly log: (line: string) => void;
+}
+
+/**
+ * Sets a manager's PIN with the reset code from the recovery sheet. One entry in the log sets the PIN and uses the code up.
+ *
+ * A site that has lost its majority can't write that entry, and needs a manager's PIN to recover. So until the log has answered, the new
+ * PIN is valid at this kiosk, in memory only.
+ */
+export class PinReset {
+  private pending: { readonly clerk: string; readonly pin: PinHash; readonly resetCodeHash: string } | null = null;
+
+  constructor(
+    private readonly deps: PinResetDeps,
+    private readonly submitter: Pick<Submitter, 'buildBaseFields' | 'submit'>,
+  ) {}
+
+  /** Returns a clerk's new PIN if it still waits for the log. It ends as soon as this kiosk learns that the code was used or replaced. */
+  findPendingPin(clerk: string): PinHash | undefined {
+    const { pending } = this;
+    return pending?.clerk === clerk && checkResetCode(this.deps.engine.tickets, pending.resetCodeHash, clerk) === null
+      ? pending.pin
+      : undefined;
+  }
+
+  /**
+   * The code has 100 bits, so guessing it needs no back-off.
+   * @returns where the new PIN is valid by now
+   * @throws AppError if the code is wrong or used, the clerk is no manager, or the PIN is trivial
+   */
+  async run({ code, clerk, pin: digits }: PinResetRequest): Promise<'everywhere' | 'here'> {
+    const { engine, driver, log } = this.deps;
+    // Catch up if possible, because the code may be new.
+    const [pin] = await Promise.all([hashPin(digits), driver.confirm()]);
+    const resetCodeHash = hashResetCode(code);
+    const refusal = checkResetCode(engine.tickets, resetCodeHash, clerk);
+    if (refusal !== null) throw new AppError(refusal.said);
+    if (pin.isTrivial) throw appError('trivial_pin');
+    log(`the reset code was entered for clerk ${clerk}`);
+    const base = this.submitter.buildBaseFields({ clerk }, undefined);
+    const command: ClerkCommand = { op: 'clerk', ...base, action: { kind: 'change', target: clerk, pin }, resetCodeHash };
+    const pending = { clerk, pin, resetCodeHash };
+    this.pending = pending;
+    const response = await this.submitter.submit(command);
+    if (!isFinal(response)) {
+      void this.retry(command, pending);
+      return 'here';
+    }
+    this.pending = null;
+    if (!response.ok) throw new AppError(response.said!);
+    return 'everywhere';
+  }
+
+  /** Sends the command until the log has answered, or a later reset has taken its place. */
+  private async retry(command: ClerkCommand, pending: PinReset['pending']): Promise<void> {
+    do await sleep(RETRY_MS, undefined, { ref: false });
+    while (this.pending === pending && !isFinal(await this.submitter.submit(command)));
+    if (this.pending === pending) this.pending = null;
+  }
+}

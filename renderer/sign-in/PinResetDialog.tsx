@@ -1,0 +1,82 @@
+import { CircleCheckBig } from 'lucide-react';
+import { useState } from 'react';
+import type { SessionView } from '../../shared/api/session';
+import { managesClerks } from '../../shared/domain/clerks';
+import { isTrivialPin } from '../../shared/domain/trivialPin';
+import { describeError } from '../../shared/i18n/messages';
+import { useCall } from '../api/queries';
+import { findName } from '../features/orderText';
+import { CodeField } from '../input/CodeField';
+import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
+import { messages } from '../messages';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
+import { SelectField } from '../ui/fields';
+import { StatusLine } from '../ui/layout';
+
+interface PinResetDialogProps {
+  readonly session: SessionView;
+  /** The clerk who is selected on the sign-in screen. */
+  readonly selectedId: string | null;
+  readonly onClose: () => void;
+}
+
+/** Asks for the recovery sheet's reset code, and then for a manager's new PIN. */
+export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogProps) {
+  const texts = messages.pinReset;
+  const managers = session.clerks.filter(managesClerks);
+  const [clerk, setClerk] = useState((managers.find(({ id }) => id === selectedId) ?? managers[0]!).id);
+  const [code, setCode] = useState('');
+  const [pins, setPins] = useState({ pin: '', confirmation: '' });
+  const [step, setStep] = useState<'code' | 'pin'>('code');
+  const { mutate, reset, data: scope, error, isPending } = useCall('resetPin');
+  const { close, continue: next, save } = messages.common;
+
+  if (scope !== undefined)
+    return (
+      <Dialog key="done" title={texts.open} onClose={onClose}>
+        <StatusLine tone="good" icon={CircleCheckBig}>
+          <span>{texts.done(findName(managers, clerk))}</span>
+        </StatusLine>
+        <p>{texts[scope]}</p>
+        <DialogActions close={close} closeButtonKind="primary" />
+      </Dialog>
+    );
+  if (step === 'code') {
+    const goToPin = () => {
+      reset();
+      setStep('pin');
+    };
+    return (
+      <Dialog key="code" title={texts.open} onClose={onClose}>
+        <DialogForm onSubmit={goToPin}>
+          <p>
+            {texts.askManager} {session.hasResetCode ? texts.text : texts.noCode}
+          </p>
+          {session.hasResetCode && <CodeField label={texts.code} groupLength={5} value={code} onValue={setCode} />}
+        </DialogForm>
+        <ErrorLine error={error} />
+        <DialogActions close={close} confirm={session.hasResetCode ? next : undefined} disabled={code === ''} />
+      </Dialog>
+    );
+  }
+  const { pin } = pins;
+  const onError = (failure: Error) => describeError(failure).code === 'reset_code_wrong' && setStep('code');
+  return (
+    <Dialog key="pin" title={texts.open} onClose={onClose}>
+      <DialogForm onSubmit={() => mutate({ code, clerk, pin }, { onError })}>
+        <RepeatedPinFields label={messages.setUp.pin} pins={pins} onChange={setPins}>
+          <SelectField
+            label={texts.manager}
+            value={clerk}
+            options={managers.map(({ id, name }) => ({ value: id, label: name }))}
+            onChange={setClerk}
+          />
+        </RepeatedPinFields>
+        {isTrivialPin(pin) && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
+      </DialogForm>
+      <ErrorLine error={error} />
+      <DialogActions confirm={save} disabled={isPending || !isPinConfirmed(pins) || isTrivialPin(pin)} />
+    </Dialog>
+  );
+}
