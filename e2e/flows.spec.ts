@@ -34,7 +34,7 @@ import {
   tapInFlow,
   tick,
 } from './helpers/flows';
-import { tapButtons } from './helpers/touch';
+import { tapButtons, typeByTouch } from './helpers/touch';
 
 const PIN = '4711';
 
@@ -112,6 +112,23 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(dialog).toBeHidden();
       await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
       await expect(newcomers.enrol(invitation, 'Late')).rejects.toThrow('has no valid code');
+    });
+
+    await test.step('the name and the time zone are corrected, and an event keeps its time of day', async () => {
+      await site.runClient(1, ['site', '--time-zone', 'Europe/Berlin']);
+      await site.runClient(1, ['event', 'change', 'match', '--starts', '2090-01-20T19:00:00+01:00']);
+      await expect.poll(async () => (await call(page, 'view')).events[0]?.starts).toContain('2090');
+      await tapButtons(page, 'Name and time zone');
+      await enterManagerPin(page, PIN);
+      await dialog.getByLabel('Name of the venue').fill('Arena');
+      await tapButtons(dialog, /^Time zone/);
+      await typeByTouch(page.getByLabel('Search'), 'tok');
+      await tapButtons(page, 'Tokyo, Asia');
+      await tapInFlow(page, 'Save');
+      await finishFlow(page, 'Saved for all kiosks');
+      const events = [{ starts: '2090-01-20T19:00:00+09:00' }];
+      expect(await call(page, 'view')).toMatchObject({ site: { place: 'Arena', timeZone: 'Asia/Tokyo' }, events, warnings: [] });
+      expect(await call(page, 'recoverySheet', { approval: { clerk: 'maria', pin: PIN } })).toMatchObject({ site: 'Arena' });
     });
 
     await test.step('the second kiosk joins and dies, and the first recovers and sells', async () => {

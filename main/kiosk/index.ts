@@ -230,7 +230,8 @@ class Kiosk implements DriverListener {
   /** Builds the recovery sheet. @throws AppError if a `resetCode` is given that is not the site's, because it must not be printed */
   buildRecoverySheet(resetCode: string | null) {
     if (resetCode !== null && hashResetCode(resetCode) !== this.engine.tickets.resetCodeHash) throw appError('reset_code_wrong');
-    return buildRecoverySheet(this.files, this.options.kiosk, resetCode);
+    const { site, keyring, keys } = this.files;
+    return buildRecoverySheet({ site: { ...site, ...this.site }, keyring, keys }, this.options.kiosk, resetCode);
   }
 
   get site() {

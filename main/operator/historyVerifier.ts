@@ -7,6 +7,7 @@ import type { Enrolment } from '../../shared/domain/enrolment';
 import { countHeld } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
+import type { VenueSettings } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { formatLogEntry } from '../client/format';
 import { canonicalJson } from '../hash';
@@ -44,6 +45,8 @@ export interface Totals {
 /** What a site's log records about the site itself. A restore uses this to rebuild the site file and the keyring. */
 export interface SiteMetadata {
   readonly bootstrap: Bootstrap;
+  /** As of the last entry. */
+  readonly venueSettings: VenueSettings;
   /** The members of all configurations in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
   readonly enrolments: readonly Enrolment[];
@@ -142,6 +145,7 @@ export class HistoryVerifier {
     if (bootstrap === null) return null;
     return {
       bootstrap,
+      venueSettings: tickets.venueSettings!,
       members: tickets.memberships.flatMap(({ members }) => members),
       enrolments: tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment),
       stolen: tickets.roster.stolenKiosks,

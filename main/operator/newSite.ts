@@ -66,9 +66,9 @@ export async function inspectBackup(
   const isSigned = header !== null && fingerprint !== null;
   const summary: BackupSummary = {
     site: siteIdSchema.safeParse(header?.site ?? oldSite?.site ?? path.basename(oldSiteFolder)).data ?? FALLBACK_SITE,
-    place: metadata.bootstrap.locality.place,
+    place: metadata.venueSettings.place,
     uid,
-    timeZone: metadata.bootstrap.locality.timeZone,
+    timeZone: metadata.venueSettings.timeZone,
     at: header?.at ?? metadata.lastBatchAt,
     fingerprint: isSigned ? fingerprint : null,
     chain: (isSigned ? chain : []).map((id) => ({
@@ -117,8 +117,15 @@ export async function restoreAsNewSite(
   const root = enrolRoot(uid, kiosk, keys);
   const { kiosk: _, ...pin } = root;
   const member = { name: self.name ?? `Kiosk ${kiosk}`, host: self.host, port: self.port, priority: 0 };
-  const { locality, events } = metadata.bootstrap;
-  const site: SiteFile = { site: siteId, uid, ...locality, kiosks: [{ id: kiosk, ...member, keys: pin }], members: [kiosk], events };
+  const { events } = metadata.bootstrap;
+  const site: SiteFile = {
+    site: siteId,
+    uid,
+    ...metadata.venueSettings,
+    kiosks: [{ id: kiosk, ...member, keys: pin }],
+    members: [kiosk],
+    events,
+  };
 
   const folder = dataFolderFor(kiosk);
   const marker = path.join(folder, RESTORE_MARKER_FILE);

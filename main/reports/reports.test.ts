@@ -489,3 +489,14 @@ it('finds a replaced ticket by its old and its new code, says which one it is, a
   const [header, row] = (await createReports(tickets).exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n');
   expect(row!.split(',')[header!.split(',').indexOf('replaced numbers')]).toContain('1');
 });
+
+it('a report follows a corrected time zone', async () => {
+  const tickets = applySales([{ at: 5 * HOUR_MS }, { at: 12 * HOUR_MS }]);
+  const createSiteReports = () => createReports(tickets, { venueSettings: () => tickets.venueSettings! });
+  const reports = createSiteReports();
+  const before = await reports.report({});
+  applyOne(tickets, { op: 'site', timeZone: 'Asia/Kolkata' });
+  const after = await reports.report({});
+  expect(after).toEqual(await createSiteReports().report({}));
+  expect(after.hours).not.toEqual(before.hours);
+});

@@ -61,6 +61,7 @@ export class SalesTotals {
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
+  private timeZone = '';
   /** Caches the results of `findHourStart`, keyed by UTC quarter hour, because time zone lookups are slow. */
   private readonly hourStarts = new Map<number, number>();
   private readonly dayStarts = new Map<number, number>();
@@ -79,7 +80,8 @@ export class SalesTotals {
   private async catchUp(): Promise<void> {
     for (let rowsLeft = ROWS_PER_YIELD; ; rowsLeft -= 1) {
       const tickets = this.deps.tickets();
-      if (tickets !== this.countedState || tickets.sales.corrections !== this.correctionCount) this.reset(tickets);
+      const isCorrected = tickets.sales.corrections !== this.correctionCount || this.deps.venueSettings().timeZone !== this.timeZone;
+      if (tickets !== this.countedState || isCorrected) this.reset(tickets);
       if (this.nextSale < tickets.sales.count) this.countSale(tickets);
       else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
       else if (this.admitted!.nextRow < tickets.admissions.count) this.admitted!.readNext();
@@ -90,7 +92,7 @@ export class SalesTotals {
     }
   }
 
-  /** Starts counting from the beginning. This is needed after a snapshot has replaced the state, or a payment was corrected. */
+  /** Starts counting from the beginning. This is needed after a snapshot has replaced the state, or a payment or the time zone was corrected. */
   private reset(tickets: Tickets): void {
     this.cells = new Map();
     this.accumulator = null;
@@ -99,6 +101,9 @@ export class SalesTotals {
     this.validTickets.clear();
     this.compSales = [];
     this.correctionCount = tickets.sales.corrections;
+    this.timeZone = this.deps.venueSettings().timeZone;
+    this.hourStarts.clear();
+    this.dayStarts.clear();
     this.nextSale = tickets.sales.first;
     this.nextReversal = 0;
   }

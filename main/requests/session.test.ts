@@ -545,7 +545,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
     ...(['show', 'status', 'trace', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
     // These need a PIN from everybody.
-    ...(['invite', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover', 'reset-code'] as const).map(
+    ...(['invite', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover', 'reset-code', 'site'] as const).map(
       (op) => [op, ''] as const,
     ),
     ['change', 'kiosks', { change: 'leader' }],

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { localized, toEnglish } from '../../shared/i18n/messages';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { Tickets } from '../tickets';
-import { checkVenueSettings, Status } from './status';
+import { checkCurrency, Status } from './status';
 
 it('reports that it does not sell if it reaches the leader but is blocked', () => {
   const announce = vi.fn();
@@ -20,11 +20,9 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
   expect(announce).toHaveBeenCalledWith(expect.objectContaining({ isSelling: false }));
 });
 
-it('warns of a site file that differs from the log', () => {
-  expect(checkVenueSettings(VENUE_SETTINGS, null)).toBeNull();
-  expect(checkVenueSettings(VENUE_SETTINGS, { ...VENUE_SETTINGS })).toBeNull();
-  const warning = checkVenueSettings({ ...VENUE_SETTINGS, currency: 'JPY', timeZone: 'Asia/Tokyo' }, VENUE_SETTINGS);
-  expect(toEnglish(warning!)).toBe(
-    "this kiosk's site file says JPY, Asia/Tokyo, but the site uses USD, America/Los_Angeles: replace the file with the site's",
-  );
+it('warns of a site file whose currency differs from the log’s', () => {
+  expect(checkCurrency(VENUE_SETTINGS, null)).toBeNull();
+  expect(checkCurrency(VENUE_SETTINGS, { ...VENUE_SETTINGS, place: 'Corrected', timeZone: 'Asia/Tokyo' })).toBeNull();
+  const warning = checkCurrency({ ...VENUE_SETTINGS, currency: 'JPY', timeZone: 'Asia/Tokyo' }, VENUE_SETTINGS);
+  expect(toEnglish(warning!)).toBe("this kiosk's site file says JPY, but the site uses USD: replace the file with the site's");
 });

@@ -227,7 +227,7 @@ export class Status {
       this.requests.outbox.warning,
       this.findClockWarning(),
       findLostHoldsWarning(engine.tickets),
-      checkVenueSettings(files.site, engine.tickets.venueSettings),
+      checkCurrency(files.site, engine.tickets.venueSettings),
     ].filter((warning) => warning !== null);
   }
 }
@@ -241,12 +241,7 @@ export function describeFault({ kiosk, kind }: Fault): LocalizedMessage {
   return localized('fault', kiosk, kind);
 }
 
-/** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */
-export function checkVenueSettings(file: VenueSettings, log: VenueSettings | null): LocalizedMessage | null {
-  const values = (venueSettings: VenueSettings) => Object.values(pickVenueSettings(venueSettings));
-  const [fileValues, logValues] = [values(file), values(log ?? file)];
-  const differs = fileValues.map((value, index) => value !== logValues[index]);
-  if (!differs.includes(true)) return null;
-  const listDiffering = (fieldValues: readonly string[]) => fieldValues.filter((_, index) => differs[index]).join(', ');
-  return localized('site_file_differs', listDiffering(fileValues), listDiffering(logValues));
+/** Returns a warning if the site file and the log disagree on the currency. The name and the time zone may have been corrected since. */
+export function checkCurrency({ currency }: VenueSettings, log: VenueSettings | null): LocalizedMessage | null {
+  return log === null || log.currency === currency ? null : localized('site_file_differs', currency, log.currency);
 }

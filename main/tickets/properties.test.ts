@@ -122,6 +122,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     pick(
       { op: 'clerk', action: { kind: 'add', ...clerk, name: 'Somebody', pin: PIN } },
       { op: 'reset-code', hash: resetCodeHash },
+      { op: 'site', ...pick({ place: 'Arena' }, { timeZone: 'Asia/Tokyo' }) },
       { op: 'clerk', action: { kind: 'change', target: clerk.target, pin: PIN }, resetCodeHash },
       {
         op: 'clerk',

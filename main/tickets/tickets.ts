@@ -37,6 +37,7 @@ import { replace } from './commands/replace';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, voidSale } from './commands/reversal';
 import { enrol, stolen } from './commands/roster';
+import { site } from './commands/site';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { Inventory, Pool } from './pool';
 import {
@@ -81,6 +82,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   'reset-code': resetCode,
   settle,
   shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
+  site,
   stolen,
   void: voidSale,
   'write-off': writeOff,
@@ -124,6 +126,7 @@ export type ResolvedItems =
 export class Tickets implements State {
   readonly clerks: Map<string, Clerk>;
   resetCodeHash: string | null;
+  venueSettings: VenueSettings | null;
   readonly shifts: Shifts;
   readonly sales: Sales;
   readonly reversals: Reversals;
@@ -144,7 +147,6 @@ export class Tickets implements State {
   private time: number;
   private readonly chain: HashChain;
   private version: number;
-  private settings: VenueSettings | null;
 
   /** Creates an empty state, or restores one from a snapshot. It throws InvariantError if the snapshot is invalid. */
   constructor(snapshot: Snapshot | null = null) {
@@ -158,7 +160,7 @@ export class Tickets implements State {
     this.time = header.time;
     this.chain = new HashChain(header.hash);
     this.version = header.version;
-    this.settings = header.locality;
+    this.venueSettings = header.locality;
     this.membership = [...header.membership];
     this.inventory = new Inventory(
       header.pools.map((state) => Pool.restore(state)),
@@ -170,7 +172,7 @@ export class Tickets implements State {
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
     this.epochs = header.epochs;
-    this.sales = new Sales(this.inventory.pools, () => this.settings!.currency, this.tables.sales, header.replacements);
+    this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.tables.sales, header.replacements);
     this.reversals = new Reversals(this.tables.undone);
     for (const row of this.reversals.listCancelledAfterClose()) {
       const sale = this.sales.read(row);
@@ -192,7 +194,7 @@ export class Tickets implements State {
       time: this.time,
       hash: this.hash,
       version: this.version,
-      locality: this.settings,
+      locality: this.venueSettings,
       pools: this.inventory.pools.map((pool) => pool.state()),
       membership: this.membership,
       clerks: [...this.clerks.values()],
@@ -245,10 +247,6 @@ export class Tickets implements State {
 
   get commandsVersion(): number {
     return this.version;
-  }
-
-  get venueSettings(): VenueSettings | null {
-    return this.settings;
   }
 
   /** The last applied slot. */
@@ -453,7 +451,7 @@ export class Tickets implements State {
 
   private bootstrap({ events, locality, manager, version }: Bootstrap): void {
     this.version = version;
-    this.settings = locality;
+    this.venueSettings = locality;
     if (manager !== undefined) {
       const { resetCodeHash = null, ...record } = manager;
       this.clerks.set(manager.id, { ...record, permissions: [...PERMISSIONS], active: true });

@@ -42,7 +42,7 @@ export function Assistant() {
         />
       </header>
       {SETUP_FLOWS.map((choice) => (
-        <button key={choice.name} type="button" className="assistant-choice flex-row assistant-flow" onClick={() => setFlow(choice)}>
+        <button key={choice.name} type="button" className="large-choice flex-row assistant-flow" onClick={() => setFlow(choice)}>
           <choice.Icon aria-hidden="true" />
           <span>
             <strong>{texts.flows[choice.name].title}</strong>

@@ -7,6 +7,8 @@ import { makeSlug } from '../../shared/domain/slug';
 import { useCall } from '../api/queries';
 import { describeFormError, type FormError, toEventAction, toEventForm } from '../features/eventForm';
 import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/ManagerFields';
+import { SearchableSelect } from '../features/SearchableSelect';
+import { listTimeZones } from '../features/timeZones';
 import { DateField } from '../input/DateField';
 import { DEFAULT_TIME, stepTime } from '../input/keyboard/DateKeys';
 import { messages } from '../messages';
@@ -15,9 +17,8 @@ import { inputError } from '../ui/errors';
 import { NameField, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
 import { MachineStep, useMachineSetup } from './MachineStep';
-import { SearchableSelect } from './SearchableSelect';
 import { type FlowProps, Step, useSteps } from './Step';
-import { guessCurrency, listCurrencies, listTimeZones, makeSiteId } from './siteDefaults';
+import { guessCurrency, listCurrencies, makeSiteId } from './siteDefaults';
 
 const STEPS = ['site', 'manager', 'event', 'machine'] as const;
 

@@ -87,7 +87,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
         <button
           key={backup.path}
           type="button"
-          className="assistant-choice flex-row"
+          className="large-choice flex-row"
           disabled={inspect.isPending}
           onClick={() => select(backup)}
         >

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { matchesSearch } from '../../shared/domain/search';
 import { siteIdSchema } from '../../shared/domain/site';
-import { guessCurrency, listTimeZones, makeSiteId } from './siteDefaults';
+import { listTimeZones } from '../features/timeZones';
+import { guessCurrency, makeSiteId } from './siteDefaults';
 
 it.each([
   ['Théâtre de l’Œuvre', 'theatre-de-l-uvre'],

@@ -36,11 +36,3 @@ export function listCurrencies(chosen: string, locale: string): readonly Option[
   const names = new Intl.DisplayNames(locale, { type: 'currency' });
   return [...new Set([chosen, ...CURRENCIES])].map((value) => ({ value, label: `${names.of(value)} (${value})` }));
 }
-
-/** Lists the time zones, with the chosen one first. Each label starts with the city, as in "Berlin, Europe". */
-export function listTimeZones(chosen: string): readonly Option[] {
-  return [...new Set([chosen, ...Intl.supportedValuesOf('timeZone')])].map((value) => ({
-    value,
-    label: value.replaceAll('_', ' ').split('/').reverse().join(', '),
-  }));
-}

@@ -86,6 +86,11 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatResult: doneText,
   },
   'reset-code': { formatCommand: () => messages.commands.resetCode, formatResult: doneText },
+  site: {
+    formatCommand: ({ place, timeZone }) =>
+      messages.commands.siteChanged(joinParts(place !== undefined && messages.commands.name(place), timeZone ?? false)),
+    formatResult: doneText,
+  },
   shift: { formatCommand: ({ action }, site) => describeShiftAction(action.action, site), formatResult: doneText },
   hold: {
     formatCommand: ({ action }, site) => describeHoldAction(action.action, site),

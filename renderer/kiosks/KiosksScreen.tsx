@@ -1,4 +1,4 @@
-import { ClipboardCheck, DatabaseBackup, Plus } from 'lucide-react';
+import { ClipboardCheck, DatabaseBackup, Pencil, Plus } from 'lucide-react';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
@@ -123,6 +123,11 @@ function SiteActions({ view, onFlowChange, onReady }: Pick<KiosksScreenProps, 'v
       <Button icon={DatabaseBackup} onClick={() => onFlowChange({ kind: 'backups' })}>
         {messages.backups.title}
       </Button>
+      {!isRemoved && (
+        <Button icon={Pencil} onClick={() => onFlowChange({ kind: 'venue' })}>
+          {flows.venue.title}
+        </Button>
+      )}
       {machine !== undefined && <span className="note">{flows.ownAddress(machine.addresses.join(', '))}</span>}
     </section>
   );

@@ -17,7 +17,7 @@ const KIND_PREDICATES = {
   gate: hasOp('admit'),
   printing: hasOp('print', 'confirm', 'replace'),
   shifts: hasOp('shift'),
-  setup: hasOp('event', 'clerk', 'reset-code'),
+  setup: hasOp('event', 'clerk', 'reset-code', 'site'),
   kiosks: (entry) => !['batch', 'no-op'].includes(entry.kind) || hasOp('change', 'enrol', 'stolen', 'lend', 'settle', 'write-off')(entry),
 } satisfies Record<string, EntryPredicate>;
 

@@ -25,6 +25,7 @@ import { settle } from './settle';
 import { shift } from './shift';
 import { shifts } from './shifts';
 import { show } from './show';
+import { site } from './site';
 import { status } from './status';
 import { stolen } from './stolen';
 import { trace } from './trace';
@@ -48,6 +49,7 @@ export const COMMANDS = [
   event,
   clerk,
   resetCode,
+  site,
   shift,
   shifts,
   show,

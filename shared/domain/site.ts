@@ -75,12 +75,14 @@ const kioskSpecSchema = z.strictObject({
 });
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
 
-/** The settings that all kiosks of a site share. They are stored in the first entry of the log. */
+export const PLACE_LENGTH_MAX = 120;
+
+/** The settings that all kiosks of a site share. They are in the first entry of the log, and the `site` command corrects them. */
 export const venueSettingsSchema = z.strictObject({
   currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
   timeZone: z.string().refine(isTimeZone, 'is not a time zone that this machine knows'),
   /** The name of the venue. */
-  place: z.string().max(120),
+  place: z.string().max(PLACE_LENGTH_MAX),
 });
 export type VenueSettings = Readonly<z.infer<typeof venueSettingsSchema>>;
 

@@ -41,6 +41,7 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   await run(`clerk disable ${ann}`);
   await run(`clerk enable ${ann}`);
   await send({ op: 'reset-code', code: '7QK2M-0DX9T-ZB41H-RW6NE' });
+  await run(`site --time-zone America/Los_Angeles --name Hall ${dayName}`);
 
   const timeOptions = '--starts 2090-11-28T19:00:00-08:00 --ends 2090-11-28T22:00:00-08:00 --sales-end 2090-11-28T20:00:00-08:00';
   await run(

@@ -18,7 +18,7 @@ import type { Shifts } from '../shifts';
 /** The tables that commands read and change. */
 export interface State {
   /** The site's currency, time zone and place. It is null only before slot 1 is applied, so command handlers can rely on it. */
-  readonly venueSettings: VenueSettings | null;
+  venueSettings: VenueSettings | null;
   /** The log's time, in ms since 1970. It goes back if a wrong clock is corrected. */
   readonly now: number;
   /** The last applied slot, or the one that is being applied. */

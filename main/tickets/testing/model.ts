@@ -220,6 +220,8 @@ export class Model {
         return this.manageEvent(command);
       case 'clerk':
         return this.manageClerk(command);
+      case 'site':
+        return this.succeed({});
       case 'reset-code':
         this.resetCodeHash = command.hash;
         return this.succeed({});
@@ -740,7 +742,7 @@ export function fingerprint(command: Command): string {
   if (command.op === 'stolen') return canonicalJson(command.kiosks);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
-  return canonicalJson([...keys, 'secret', 'hash'].map((key) => fields[key] ?? null));
+  return canonicalJson([...keys, 'secret', 'hash', 'place', 'timeZone'].map((key) => fields[key] ?? null));
 }
 
 export function listTickets(items: readonly TicketNumbers[]): { event: string; number: number }[] {

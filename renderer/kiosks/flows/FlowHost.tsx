@@ -14,6 +14,7 @@ import { RecoverFlow } from './RecoverFlow';
 import { LeaveFlow, RejoinFlow } from './RestartFlows';
 import { RetireFlow, WriteOffFlow } from './RetireFlow';
 import { StolenFlow } from './StolenFlow';
+import { VenueFlow } from './VenueFlow';
 
 type PinProtectedFlow = Exclude<Flow, { kind: 'backups' }>;
 
@@ -56,6 +57,8 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
       return <RejoinFlow />;
     case 'leave':
       return <LeaveFlow />;
+    case 'venue':
+      return <VenueFlow />;
     case 'writeOff':
       return <WriteOffFlow id={flow.reserve} />;
     case 'stolen':
@@ -102,6 +105,7 @@ function getFlowTitle(flow: PinProtectedFlow, view: KioskView): string {
     case 'add':
     case 'recover':
     case 'rejoin':
+    case 'venue':
       return messages.flows[flow.kind].title;
     case 'leave':
       return messages.flows.leave.open;

@@ -11,7 +11,7 @@ import type { JoinProgress } from '../useMembershipChange';
  * possible, a flow derives its current step from the `KioskView`, so that it can be closed and resumed, even at another kiosk.
  */
 export type Flow =
-  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' }
+  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' | 'venue' }
   | { readonly kind: 'menu' | 'replace' | 'stolen' | 'address'; readonly kiosk: KioskId }
   | { readonly kind: 'retire'; readonly kiosk: KioskId; readonly isStolen?: true }
   | { readonly kind: 'writeOff'; readonly reserve: string }
@@ -52,7 +52,7 @@ export function findRemedyFlow(view: KioskView): Flow | null {
 export function getFlowButtonLabel({ kind }: Flow): string {
   if (kind === 'recover') return messages.flows.recover.offer;
   if (kind === 'backups') return messages.backups.title;
-  return kind === 'add' || kind === 'menu' ? messages.common.open : messages.flows[kind].open;
+  return kind === 'add' || kind === 'menu' || kind === 'venue' ? messages.common.open : messages.flows[kind].open;
 }
 
 /** Reports whether this kiosk is a healthy member that can't reach a majority. Only such a kiosk can recover the site. */

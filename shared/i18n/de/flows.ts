@@ -16,6 +16,13 @@ export const flows: Catalogue['flows'] = {
   unreported: (n) =>
     `Verkäufe ohne Netz, die nur dieser Kiosk kennt: ${n}. Verbinden Sie ihn zuerst mit den anderen, bis er sie gemeldet hat.`,
 
+  venue: {
+    title: 'Name und Zeitzone',
+    keepTimes: (n) =>
+      `Uhrzeit ${n === 1 ? 'der kommenden Veranstaltung' : `von ${n} kommenden Veranstaltungen`} behalten: 19:00 bleibt 19:00`,
+    done: 'Für alle Kioske gespeichert. Schon gedruckte Tickets bleiben gültig.',
+  },
+
   add: {
     title: 'Einen Kiosk aufnehmen',
     enter: 'Am neuen Rechner „Standort beitreten“ wählen und diesen Code eingeben.',

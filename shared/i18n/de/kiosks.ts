@@ -25,7 +25,7 @@ export const assistant: Catalogue['assistant'] = {
   siteName: 'Name des Veranstaltungsorts',
   currency: 'Währung',
   timeZone: 'Zeitzone',
-  siteHint: 'Der Name steht auf den Tickets. Keine der Angaben lässt sich später ändern.',
+  siteHint: 'Der Name steht auf den Tickets. Die Währung lässt sich später nicht ändern.',
   managerTitle: 'Die Leitung',
   managerHint: 'Mit dieser PIN melden Sie sich an.',
   eventTitle: 'Die erste Veranstaltung',

@@ -176,6 +176,7 @@ export const commands: Catalogue['commands'] = {
   clerkChanged: (clerk, details) => `Mitarbeiter ${clerk} geändert: ${details}`,
   pinReset: (clerk) => `Neue PIN für ${clerk}, mit dem Rücksetzcode des Notfallblatts`,
   resetCode: 'Neuer Rücksetzcode für das Notfallblatt',
+  siteChanged: (details) => `Standort geändert: ${details}`,
   permissions: (list) => (list === '' ? 'keine Berechtigungen' : `Berechtigungen: ${list}`),
   newPin: 'neue PIN',
   active: (active) => (active ? 'darf sich wieder anmelden' : 'darf sich nicht mehr anmelden'),

@@ -16,6 +16,12 @@ export const flows = {
   unreported: (n: number) =>
     `Offline sales that only this kiosk knows: ${n}. Connect it to the others first, and wait until it has reported them.`,
 
+  venue: {
+    title: 'Name and time zone',
+    keepTimes: (n: number) => `Keep the time of day of ${n === 1 ? 'the coming event' : `${n} coming events`}: 19:00 stays 19:00`,
+    done: 'Saved for all kiosks. Tickets that are already printed stay valid.',
+  },
+
   add: {
     title: 'Add a kiosk',
     enter: 'On the new machine, choose “Join a site” and enter this code.',

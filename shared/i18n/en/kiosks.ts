@@ -18,7 +18,7 @@ export const assistant = {
   siteName: 'Name of the venue',
   currency: 'Currency',
   timeZone: 'Time zone',
-  siteHint: 'The name goes on the tickets. None of these can be changed later.',
+  siteHint: 'The name goes on the tickets. The currency can’t be changed later.',
   managerTitle: 'The first manager',
   managerHint: 'You sign in with this PIN.',
   eventTitle: 'The first event',

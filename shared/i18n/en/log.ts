@@ -176,6 +176,7 @@ export const commands = {
   clerkChanged: (clerk: string, details: string) => `Clerk ${clerk} changed: ${details}`,
   pinReset: (clerk: string) => `New PIN for ${clerk}, by the recovery sheet’s reset code`,
   resetCode: 'New reset code for the recovery sheet',
+  siteChanged: (details: string) => `Site changed: ${details}`,
   permissions: (list: string) => (list === '' ? 'no permissions' : `permissions: ${list}`),
   newPin: 'new PIN',
   active: (active: boolean) => (active ? 'can sign in again' : 'can no longer sign in'),

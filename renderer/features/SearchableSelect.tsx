@@ -16,7 +16,7 @@ export function SearchableSelect({ label, value, options, onChange }: ChoiceProp
   };
   return (
     <>
-      <button type="button" className="assistant-choice flex-row" onClick={() => setSearch('')}>
+      <button type="button" className="large-choice flex-row" onClick={() => setSearch('')}>
         <span>
           <span className="label">{label}</span>
           <span>{options.find((option) => option.value === value)?.label}</span>
@@ -25,8 +25,9 @@ export function SearchableSelect({ label, value, options, onChange }: ChoiceProp
       </button>
       {search !== null && (
         <Dialog title={label} onClose={() => setSearch(null)}>
-          <TextField label={messages.assistant.search} value={search} onValue={setSearch} />
-          <div className="options scroll">
+          {/* The field belongs to no form, so that Enter does not submit the one around the picker. */}
+          <TextField form="none" label={messages.assistant.search} value={search} onValue={setSearch} />
+          <div className="options search-results scroll">
             {matches.map((option) => (
               <ToggleButton key={option.value} pressed={option.value === value} onClick={() => choose(option.value)}>
                 {option.label}
