@@ -20,6 +20,7 @@ import {
   confirmRecovery,
   confirmRejoin,
   confirmRetirement,
+  confirmWriteOff,
   enterAsStolen,
   enterManagerPin,
   finishFlow,
@@ -71,7 +72,7 @@ class Newcomers {
   }
 
   /** Opens a kiosk's window, and signs in. `restarted` resolves when the program exits in order to restart. */
-  async open(id: number) {
+  async open(id: number, signsIn = true) {
     const home = this.home(id);
     const app = await launchApp(['--installed'], { env: { TMPDIR: home, QUORUM_HOME: home, XDG_CONFIG_HOME: home } });
     const child = app.process();
@@ -83,7 +84,7 @@ class Newcomers {
         app.exit = app.exit.bind(app, 42);
       };
     });
-    await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
+    if (signsIn) await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
     return { page, restarted: once(child, 'exit').then(([status]) => status === 42) };
   }
 
@@ -169,17 +170,16 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(page.getByText('Kiosk 3 holds 5 tickets')).toBeVisible();
       await site.kill(3);
       await openFlow(page, 3, 'Replace', PIN);
+      await expect(dialog).toContainText(/Retire the old kiosk first.*may still be selling from its reserve/);
+      await expect(button(dialog, 'Retire')).toBeDisabled();
+      await expect(card(3).locator('.chip')).toHaveClass('chip');
+      await confirmRetirement(page, { isOff: true });
+      await openFlow(page, 3, 'Replace', PIN);
       await expect(dialog).toContainText('takes the name “South”');
       await newcomers.enrol(await readInvitation(page), 'Some other name');
       await expect(dialog).toContainText('Kiosk 4 (South) has used the code');
-      await tapInFlow(page, 'Close');
-      await expect(card(3)).toContainText('Kiosk 4 replaces it');
       await newcomers.start(4);
-      await openFlow(page, 3, 'Replace', PIN);
-      await expect(button(dialog, 'Retire')).toBeDisabled();
-      await expect(dialog).toContainText('may still be selling from its reserve');
-      await expect(card(3).locator('.chip')).toHaveClass('chip');
-      await confirmRetirement(page, { isOff: true, soldUpTo: { Match: 0 } });
+      await confirmWriteOff(page, { Match: 0 });
       await expect(page.getByText('Kiosk 3 holds')).toBeHidden();
       await expect(card(3)).toContainText(/Retired.*Add again/);
     });
@@ -222,19 +222,33 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
   }
 });
 
-test('a dead kiosk with a default name and an open shift is replaced', async ({ cluster }) => {
+test('a dead kiosk with a default name and an open shift is replaced, and the site sells on when the new one dies too', async ({
+  cluster,
+}) => {
   const { page } = await cluster.openSite(1);
   await createManager(page, 'Maria', PIN);
   await cluster.askUntilOk(3, { op: 'shift', clerk: 'maria', action: { kind: 'open', float: 500 } });
   await cluster.kill(3);
   const newcomers = new Newcomers(cluster);
   const dialog = await openFlow(page, 3, 'Replace', PIN);
-  const id = await newcomers.enrol(await readInvitation(page), null);
-  await expect(dialog).toContainText(new RegExp(`Kiosk ${id} has used the code.*retire kiosk 3 afterwards`));
-  await newcomers.start(id);
   await expect(dialog).toContainText('Kiosk 3 does not answer, but its keys still work.');
   await tick(page, 'We have the machine');
   await tapInFlow(page, 'Retire');
+  await tapInFlow(page, 'Add the new machine');
+  const id = await newcomers.enrol(await readInvitation(page), null);
+  await expect(dialog).toContainText(`Kiosk ${id} has used the code`);
+  try {
+    // The new machine finds nobody at first.
+    for (const kiosk of [1, 2]) cluster.signal(kiosk, 'SIGSTOP');
+    const newcomer = await newcomers.open(id, false);
+    await expect(newcomer.page.getByTestId('majority-bar')).toContainText('Joining');
+    await expect(newcomer.page.locator('.notices')).toContainText('is joining the site');
+    for (const kiosk of [1, 2]) cluster.signal(kiosk, 'SIGCONT');
+    await expect(page.getByTestId(`kiosk-${id}`)).toHaveAttribute('data-membership', 'member');
+  } finally {
+    await newcomers.close();
+  }
+  await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'after' });
   await expect(dialog).toContainText(/is still open at kiosk 3.*wipe or destroy its disk/);
   await finishFlow(page, 'Kiosk 3 is retired');
   await tapButtons(page, 'Ready for tonight?');

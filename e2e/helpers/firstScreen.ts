@@ -30,6 +30,7 @@ export interface CreateOptions extends FlowOptions {
 
 export async function createSite(page: Page, { name, manager, event, ...options }: CreateOptions): Promise<SheetCodes> {
   await tapButtons(page, /^Create a site/);
+  await expect(page.getByLabel('Name of the venue')).toBeVisible();
   if (name !== undefined) await typeByTouch(page.getByLabel('Name of the venue'), name);
   await confirmStep(page, options);
   await typeByTouch(page.getByLabel('Name'), manager.name);

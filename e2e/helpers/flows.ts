@@ -113,11 +113,15 @@ export async function retireKiosk(page: Page, kiosk: number, pin: Pin, options: 
   await confirmRetirement(page, options);
 }
 
-/** Completes the open "Retire" dialog, which is also the second half of the "Replace" flow. */
+/** Completes the open "Retire" dialog, which is also one half of the "Replace" flow. */
 export async function confirmRetirement(page: Page, { isOff = false, soldUpTo }: RetireOptions): Promise<void> {
   if (isOff) await tick(page, 'We have the machine');
   await tapInFlow(page, 'Retire');
-  if (soldUpTo === undefined) return finishFlow(page, 'is retired');
+  await (soldUpTo === undefined ? finishFlow(page, 'is retired') : confirmWriteOff(page, soldUpTo));
+}
+
+/** Writes off the reserve of a kiosk that the open dialog has retired. */
+export async function confirmWriteOff(page: Page, soldUpTo: TicketNumbers): Promise<void> {
   await tapInFlow(page, 'Write off');
   await enterNumbers(page, soldUpTo);
   await tick(page, 'can never sell again');

@@ -116,6 +116,18 @@ export async function searchKiosks(signal: AbortSignal, onFound: (address: Addre
   await socket.close();
 }
 
+/** Returns the IP address of another machine that runs a kiosk of any site, or null if none answers within 3 seconds. It may be forged. */
+export async function findOtherMachine(): Promise<string | null> {
+  const search = new AbortController();
+  let found: string | null = null;
+  await searchKiosks(search.signal, ({ host }) => {
+    if (isLoopback(host) || listLocalIpAddresses().includes(host)) return;
+    found = host;
+    search.abort();
+  });
+  return found;
+}
+
 const closedPort = new MessageChannel().port1;
 closedPort.close();
 

@@ -23,6 +23,8 @@ import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
 /** The grace period after startup during which the screen shows "starting" instead of reporting missing links. */
 const STARTUP_GRACE_MS = 1_000;
+/** The same for a kiosk that is joining, which has yet to find the others and load the log. */
+const JOIN_GRACE_MS = MINUTE_MS;
 /** The kiosk shows a warning if a write to any file other than the journal takes this long. */
 const WRITE_STALLED_MS = 5_000;
 /** How long a link must be down before the kiosk shows a warning. */
@@ -67,6 +69,7 @@ export class Status {
   private mode: 'online' | 'offline' | 'waiting' = 'waiting';
   /** Until this time the screen shows "starting" instead of a lost connection. It is set to 0 as soon as the kiosk can sell. */
   private startingUntil = Number.POSITIVE_INFINITY;
+  private joinGraceUntil = Number.POSITIVE_INFINITY;
   private printer: PrinterSummary | null = null;
   private failure: Failure | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
@@ -78,6 +81,7 @@ export class Status {
 
   onOpen(): void {
     this.startingUntil = Math.min(this.startingUntil, this.deps.driver.now() + STARTUP_GRACE_MS);
+    this.joinGraceUntil = this.deps.driver.now() + JOIN_GRACE_MS;
   }
 
   /**
@@ -155,6 +159,7 @@ export class Status {
     const cluster = buildClusterView({
       replica: driver.view(),
       isStarting: driver.now() < this.startingUntil,
+      isInJoinGrace: driver.now() < this.joinGraceUntil,
       self,
       addresses: links.addresses,
       keyring: files.keyring,

@@ -106,12 +106,29 @@ describe('the list of kiosks', () => {
       msSinceHeard: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
       isStarting: false,
+      isInJoinGrace: true,
       reportedRemovedFrom: null,
       isReportedStolen: false,
       linkError: null,
       ...overrides,
     });
   }
+
+  it('has a new machine as joining, which reports missing links only after a while', () => {
+    const withoutLog = { role: 'founding', canPropose: false, bootstrap: { kind: 'no_sales' }, members: [], connectedPeers: [], peers: [] };
+    const enrolments = [fakeEnrolment(2, 'two', null).enrolment, fakeEnrolment(1, 'one', 2).enrolment];
+    const keyring = new Keyring('uid', [], { enrolments, stolen: [], lost: [] });
+    const lost = { connection: 'cut_off', notSellingCause: { kind: 'no_sales' } };
+    expect(view({ keyring }, withoutLog)).toMatchObject({
+      isJoining: true,
+      connection: 'starting',
+      notSellingCause: { kind: 'connecting' },
+    });
+    expect(view({ keyring, isInJoinGrace: false }, withoutLog)).toMatchObject(lost);
+    expect(view({ keyring, reportedRemovedFrom: 7 }, withoutLog)).toMatchObject({ isJoining: false, connection: 'cut_off' });
+    expect(view({}, withoutLog)).toMatchObject({ ...lost, isJoining: false });
+    expect(view({ keyring }).isJoining).toBe(false);
+  });
 
   it('says who enrolled a kiosk, and whether it is joining or stolen', () => {
     const { roster } = new Tickets();

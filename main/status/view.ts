@@ -26,6 +26,8 @@ export interface ViewSources {
   readonly problem: LocalizedMessage | null;
   /** True if the kiosk has just started and has not been able to sell yet. */
   readonly isStarting: boolean;
+  /** True for a minute after the start, in which a kiosk that is joining reports no missing links. */
+  readonly isInJoinGrace: boolean;
   /** The slot at which this kiosk was removed, according to its peers. */
   readonly reportedRemovedFrom: number | null;
   /** True if a peer or the log has said that this kiosk was marked as stolen. */
@@ -38,8 +40,11 @@ export interface ViewSources {
 export function buildClusterView(sources: ViewSources) {
   const { replica, self, problem } = sources;
   const reached = listReachableMembers(replica, self.id);
-  const connection = classifyConnection(sources, reached);
-  const notSellingCause = connection === 'selling' ? null : explainNotSelling(sources, reached);
+  const isJoining = isJoiningSite(sources);
+  const isPatient = isJoining && sources.isInJoinGrace && sources.linkError === null;
+  const connection = classifyConnection({ ...sources, isStarting: sources.isStarting || isPatient }, reached);
+  const cause = connection === 'selling' ? null : explainNotSelling(sources, reached);
+  const notSellingCause: NotSelling | null = isPatient && cause?.kind === 'no_sales' ? { kind: 'connecting' } : cause;
   return {
     kiosk: { id: self.id, name: self.name },
     connection,
@@ -63,6 +68,7 @@ export function buildClusterView(sources: ViewSources) {
       target: command.op === 'cancel' ? command.target : null,
     })),
     hasLostData: replica.lostData,
+    isJoining,
     generation: replica.generation,
     problem: problem === null ? null : toEnglish(problem),
   } satisfies Partial<KioskView>;
@@ -78,6 +84,14 @@ function knowsItIsStolen({ replica, isReportedStolen }: ExclusionSources): boole
 /** Reports whether this kiosk knows, from its log or from a peer, that it was retired or stolen. Its log may still list it as a member. */
 function isExcluded(sources: ExclusionSources): boolean {
   return sources.replica.role === 'removed' || sources.reportedRemovedFrom !== null || knowsItIsStolen(sources);
+}
+
+/** Until the log shows this kiosk's enrolment, the keyring tells: only a machine that has joined with a code has its own enrolment there. */
+function isJoiningSite(sources: ViewSources): boolean {
+  const { replica, roster, keyring, self } = sources;
+  if ((replica.role !== 'founding' && replica.role !== 'learner') || replica.lostData || isExcluded(sources)) return false;
+  if (roster.get(self.id) !== undefined) return roster.isJoining(self.id) || replica.members.some(({ node }) => node === self.id);
+  return keyring.serialize().enrolments.some(({ kiosk, by }) => kiosk === self.id && by !== null);
 }
 
 /** Returns what is wrong with each member. A member that is silent because it has failed has said why in its last report. */

@@ -26,7 +26,10 @@ export function Assistant() {
   if (state === undefined) return <ErrorLine error={error} />;
   const { template, finished } = state;
   if (finished !== null) return <RecoverySheetStep {...finished} />;
-  if (flow !== null) return <flow.Flow template={template} onBack={() => setFlow(null)} onDone={() => void refetch()} />;
+  if (flow !== null)
+    return (
+      <flow.Flow template={template} onBack={() => setFlow(null)} onJoin={() => setFlow(SETUP_FLOWS[1])} onDone={() => void refetch()} />
+    );
   return (
     <main className="assistant stack-wide">
       <header className="assistant-head cluster">

@@ -1,10 +1,12 @@
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { toDateInput } from '../../shared/domain/day';
 import type { EventSpec } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
-import { useCall } from '../api/queries';
+import { describeError } from '../../shared/i18n/messages';
+import { routeQuery, useCall } from '../api/queries';
 import { describeFormError, type FormError, toEventAction, toEventForm } from '../features/eventForm';
 import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/ManagerFields';
 import { SearchableSelect } from '../features/SearchableSelect';
@@ -22,8 +24,8 @@ import { guessCurrency, listCurrencies, makeSiteId } from './siteDefaults';
 
 const STEPS = ['site', 'manager', 'event', 'machine'] as const;
 
-/** Asks for everything that a new site needs. Nothing is saved until the last step. */
-export function CreateSite({ template, onBack, onDone }: FlowProps) {
+/** Asks for everything that a new site needs. Nothing is saved until the last step. It looks for other kiosks first, and again at the end. */
+export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.create.title, STEPS, onBack);
   const [venueSettings, setVenueSettings] = useState(() => {
@@ -38,6 +40,8 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
   const [events, setEvents] = useState<EventSpec[]>([]);
   const machine = useMachineSetup(template, venueSettings);
   const create = useCall('createSite');
+  const search = useQuery({ ...routeQuery('findOtherMachine'), staleTime: 'static', gcTime: 0 });
+  const [isSeparate, setIsSeparate] = useState(false);
   const { place, currency, timeZone } = venueSettings;
   // Use the template's events only if its currency is the chosen one. In any other currency their prices would be wrong.
   const templateEvents = template?.currency === currency ? template.events : [];
@@ -67,9 +71,38 @@ export function CreateSite({ template, onBack, onDone }: FlowProps) {
       manager: { id: makeSlug(manager.name, [OPERATOR], 'manager'), name: manager.name.trim(), pin: manager.pin },
       events,
     };
-    create.mutate({ site, choices: machine.choices }, { onSuccess: onDone });
+    create.mutate({ site, choices: machine.choices, isSeparate }, { onSuccess: onDone });
   };
 
+  const progress = texts.flows.create.title;
+  if (search.isPending)
+    return (
+      <Step key="search" title={progress} progress="" onBack={onBack}>
+        <p role="status">{texts.looking}</p>
+      </Step>
+    );
+  const refusal = create.error && describeError(create.error);
+  const otherHost = refusal?.code === 'site_exists' ? String(refusal.values[0]) : search.data;
+  if (otherHost && !isSeparate) {
+    const separate = () => {
+      setIsSeparate(true);
+      create.reset();
+    };
+    return (
+      <Step
+        key="found"
+        title={texts.found.title}
+        progress={progress}
+        onBack={onBack}
+        actions={<Button onClick={separate}>{texts.found.separate}</Button>}
+        nextLabel={texts.flows.join.title}
+        onNext={onJoin}
+      >
+        <p>{texts.found.text(otherHost)}</p>
+        <p className="dialog-warning">{texts.found.advice}</p>
+      </Step>
+    );
+  }
   switch (step) {
     case 'site':
       return (

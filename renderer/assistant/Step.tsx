@@ -11,6 +11,8 @@ export interface FlowProps {
   readonly template: SiteTemplate | null;
   /** Goes back to the menu of flows. */
   readonly onBack: () => void;
+  /** Switches to the flow for joining a site. */
+  readonly onJoin: () => void;
   /** Called once the site has been created or restored, to show its recovery sheet. */
   readonly onDone: () => void;
 }

@@ -12,6 +12,7 @@ function reachesMajority({ reachableMemberCount, memberCount }: KioskView): bool
 export function nameConnection(view: KioskView): string {
   const status = sellingStatus(view);
   const cause = view.notSellingCause?.kind;
+  if (view.isJoining && (status === 'starting' || status === 'waiting')) return messages.majority.joining;
   if (
     status === 'waiting' &&
     showsProtocol(view) &&

@@ -60,6 +60,15 @@ export function listStateNotices(
     const codeField = view.notSellingCause?.kind === 'problem' ? { code: view.notSellingCause.said.code } : {};
     return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField, ...remedy }];
   }
+  if (view.isJoining && view.connection !== 'cut_off')
+    return [
+      {
+        id: 'learner',
+        kind: 'note',
+        title: messages.state.joining,
+        text: isStarting && view.notSellingCause?.kind !== 'fetching' ? null : reason,
+      },
+    ];
   if (view.role === 'founding' && !isStarting)
     return [{ id: 'founding', kind: 'waiting', title: messages.state.bootstrapping, text: reason, ...remedy }];
   if (view.role === 'removed') {

@@ -170,7 +170,7 @@ function SheetDialog({ view, approval, onCopyConfirmed, onClose }: SheetDialogPr
       ) : (
         <p className="dialog-warning">{texts.keepResetCode}</p>
       )}
-      {maySee && lacksPrinter && <p>{texts.copy}</p>}
+      {maySee && lacksPrinter && resetCode === null && <p>{texts.copy}</p>}
       {onCopyConfirmed !== undefined && <Checkbox label={texts.kept} checked={isKept} onChecked={setKept} />}
       {print.isSuccess && <StatusLine tone="good">{texts.printed}</StatusLine>}
       <ErrorLine error={sheet.error ?? print.error} />

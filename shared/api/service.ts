@@ -117,6 +117,8 @@ export interface KioskView {
   readonly pending: readonly PendingRequestView[];
   /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
   readonly hasLostData: boolean;
+  /** True if this kiosk has joined with a code, and is not a member yet. */
+  readonly isJoining: boolean;
   readonly generation: number;
   /** A description of the fault that has stopped this kiosk, or null if there is none. */
   readonly problem: string | null;

@@ -102,8 +102,10 @@ export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase
   ...RECEIPT_PRINTER_CASES,
   listPrintersForSetup: { validArgument: undefined },
   testPrint: { validArgument: { ...choices, sheet: 'a4' } },
+  findOtherMachine: { validArgument: undefined },
   createSite: {
     validArgument: {
+      isSeparate: false,
       site: {
         site: 'arena',
         place: 'Arena',

@@ -19,12 +19,31 @@ import { findOwnAddress } from './newSite';
 const NEW_SITE = ASSISTANT_CASES.createSite.validArgument;
 const OUT_OF_ORDER = { said: { code: 'setup_out_of_order' } };
 
+/** The host that answers a search, and whether this machine announces a site. */
+const network = vi.hoisted(() => ({ host: null as string | null, isAnnouncing: false }));
+vi.mock('../../mesh/discovery', () => ({
+  findOtherMachine: async () => network.host,
+  Discovery: class {
+    constructor() {
+      network.isAnnouncing = true;
+    }
+    close() {
+      network.isAnnouncing = false;
+    }
+  },
+}));
+
 let home: string;
 let routes: ReturnType<typeof createAssistantRoutes>;
 beforeEach(() => {
   home = tempPath();
+  network.host = null;
   vi.stubEnv('QUORUM_HOME', home);
-  routes = createAssistantRoutes({ drivers: { receipt: { spooler: { settings: [] } } }, log: () => undefined } as unknown as AssistantDeps);
+  routes = createAssistantRoutes({
+    drivers: { receipt: { spooler: { settings: [] } } },
+    onFinish() {},
+    log() {},
+  } as unknown as AssistantDeps);
 });
 
 it('a new site has its manager from the first entry of its log, and neither the PIN nor the reset code is in a file', async () => {
@@ -57,6 +76,16 @@ it('creates one site, however often it is asked, and a reloaded page gets the sa
   expect(finished?.sheet).toMatchObject({ site: 'Arena', fingerprint: expect.stringMatching(/^(\w{4}-){5}\w{4}$/) });
   await expect(routes.createSite.handle(NEW_SITE)).rejects.toMatchObject(OUT_OF_ORDER);
   expect((await routes.setupState.handle()).finished).toEqual(finished);
+});
+
+it('creates a second site on a network only on purpose, and announces it until its kiosk starts', async () => {
+  network.host = '10.0.0.7';
+  await expect(routes.createSite.handle(NEW_SITE)).rejects.toMatchObject({ said: { code: 'site_exists', values: ['10.0.0.7'] } });
+  expect([await readInstallation(), network.isAnnouncing]).toEqual([{ ok: true, value: null }, false]);
+  await routes.createSite.handle({ ...NEW_SITE, isSeparate: true });
+  expect(network.isAnnouncing).toBe(true);
+  routes.startSelling.handle();
+  expect(network.isAnnouncing).toBe(false);
 });
 
 it('stays on the first screen if the disk refuses, and can try again', async () => {

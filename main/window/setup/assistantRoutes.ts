@@ -5,6 +5,7 @@ import { MAX_CAPACITY } from '../../../shared/constants';
 import { chooseSheetSize, SHEET_FORMATS, type SheetFormat } from '../../../shared/domain/paper';
 import { listPinnedEnrolments, nameIdSchema } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
+import { Discovery, findOtherMachine } from '../../mesh/discovery';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
 import { joinSite } from '../../pairing/joiner';
@@ -43,10 +44,16 @@ const noArgumentSchema = z.void();
 export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
+  /** Announces a new site until its kiosk runs, which may be long after, so that a second machine does not create another. */
+  let announcer: Discovery | null = null;
   let finished:
     | (NonNullable<AssistantState['finished']> & { readonly installation: Installation; readonly sheetSize: SheetFormat })
     | null = null;
 
+  const stopAnnouncing = () => {
+    void announcer?.close();
+    announcer = null;
+  };
   const requireFinished = () => {
     if (finished === null) throw appError('setup_out_of_order');
     return finished;
@@ -77,6 +84,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
       return { installation, sheet, sheetSize: chooseSheetSize(site), choices: machineChoices };
     } catch (error) {
+      stopAnnouncing();
       isSettingUp = false;
       throw error;
     }
@@ -100,10 +108,24 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       if (printer !== null) await printPage(drivers, printer, layOutTestPage(language), { paper, sheet, language });
     }),
 
-    createSite: route('anyone', z.strictObject({ site: newSiteSchema, choices }), async ({ site, choices }) => {
-      const resetCode = generateResetCode();
-      finished = await setUp(choices, () => generateSiteFiles(site, resetCode), { resetCode });
-    }),
+    findOtherMachine: route('anyone', noArgumentSchema, findOtherMachine),
+    /** Refuses if another kiosk is on the network, unless the user wants a separate site. */
+    createSite: route(
+      'anyone',
+      z.strictObject({ site: newSiteSchema, choices, isSeparate: z.boolean() }),
+      async ({ site, choices, isSeparate }) => {
+        const resetCode = generateResetCode();
+        const create = async () => {
+          const files = await generateSiteFiles(site, resetCode);
+          // Announce before looking, so that two machines that do this at the same moment find each other.
+          announcer = new Discovery({ uid: files.site.uid, self: files.site.kiosks[0]!, onFound: () => undefined, log });
+          const host = isSeparate ? null : await findOtherMachine();
+          if (host !== null) throw appError('site_exists', host);
+          return files;
+        };
+        finished = await setUp(choices, create, { resetCode });
+      },
+    ),
     /** Joins a site and starts the kiosk. The recovery sheet is not shown, because the user may not be a manager. */
     joinSite: route(
       'anyone',
@@ -162,7 +184,11 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       const { document } = await renderSlips([slip], { paper: 'sheet', sheet: sheetSize, language }, drivers.renderPdf);
       return writeToFolder(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
-    startSelling: route('anyone', noArgumentSchema, () => onFinish(requireFinished().installation)),
+    startSelling: route('anyone', noArgumentSchema, () => {
+      const { installation } = requireFinished();
+      stopAnnouncing();
+      onFinish(installation);
+    }),
   };
 }
 

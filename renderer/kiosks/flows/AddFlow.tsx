@@ -14,7 +14,7 @@ import { type DisplayError, refusalError } from '../../ui/errors';
 import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
-import { describeKiosk, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
+import { describeKiosk, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor, isDeadMember } from './flow';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
@@ -25,7 +25,7 @@ export function AddFlow({ old }: { old?: KioskSummary }) {
   return <Invitation key={attempt} old={old} onNewCode={() => setAttempt(attempt + 1)} />;
 }
 
-/** Replaces a kiosk: a new machine joins, and then the old kiosk is retired. */
+/** Replaces a kiosk. One that works is retired after the new machine has joined, and a dead one before; see `isDeadMember`. */
 export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   const { view } = useFlow();
   const [earlierKiosks] = useState(view.kiosks);
@@ -34,6 +34,13 @@ export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   // Remember that the successor has joined, because it may briefly show as joining again while the old kiosk is being retired.
   const [hasJoined, setHasJoined] = useState(false);
   const [isInviting, setIsInviting] = useState(successor === undefined);
+  const [isRetiringFirst, setIsRetiringFirst] = useState(false);
+  // If the old kiosk dies while the code is shown, this step withdraws the code.
+  if (!isRetiringFirst && successor === undefined && isDeadMember(kiosk)) setIsRetiringFirst(true);
+  if (isRetiringFirst) {
+    const next = { label: messages.flows.replace.addNew, run: () => setIsRetiringFirst(false) };
+    return <RetireFlow kiosk={kiosk} intro={messages.flows.replace.retireFirst} next={next} />;
+  }
   if (!hasJoined && successor?.membership === 'member') setHasJoined(true);
   if (hasJoined)
     return <RetireFlow kiosk={kiosk} intro={successor && isMember(kiosk) ? messages.flows.replace.joined(successor.id) : null} />;
@@ -86,11 +93,14 @@ const sendInOrder: typeof send = (...request) => {
 
 function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
+  const { view } = useFlow();
   // `expiresAt` is based on this machine's clock, so convert the site's time to that clock.
-  const now = useNow(SECOND_MS) + useFlow().view.clockOffMs;
+  const now = useNow(SECOND_MS) + view.clockOffMs;
+  const dead = view.kiosks.find(isDeadMember);
   const seconds = Math.max(0, Math.floor((expiresAt - now) / SECOND_MS));
   return (
     <>
+      <Warning text={dead ? add.deadMember(describeKiosk(dead)) : null} />
       <p>{add.enter}</p>
       <p className="flow-code cluster" data-testid="invitation-code">
         {code.split('-').map((group, index) => (
@@ -127,7 +137,7 @@ function JoiningKiosk({ id, name, old, onNewCode }: { id: number; name: string; 
             <JoinSteps progress={progress} />
           </StatusLine>
           <p>
-            {add.joiningText} {old && messages.flows.replace.retireLater(old.id)}
+            {add.joiningText} {old && isMember(old) && messages.flows.replace.retireLater(old.id)}
           </p>
         </>
       )}

@@ -6,10 +6,11 @@ import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { BackupsDialog } from '../BackupsDialog';
+import { useIsRetired } from '../useMembershipChange';
 import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
 import { FlowContext, FlowDialog, type FlowScreen, useFlow } from './FlowDialog';
-import { describeKiosk, type Flow } from './flow';
+import { describeKiosk, type Flow, findSuccessor } from './flow';
 import { RecoverFlow } from './RecoverFlow';
 import { LeaveFlow, RejoinFlow } from './RestartFlows';
 import { RetireFlow, WriteOffFlow } from './RetireFlow';
@@ -78,9 +79,11 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
 function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
   const { view, onFlowChange } = useFlow();
   const isInstalled = useRoute('machine').data?.isInstalled === true;
+  const isRetired = useIsRetired();
   const { id, isSelf, stolen } = kiosk;
   const choices = [
-    ['replace', isMember(kiosk) && !stolen],
+    // A retired kiosk may be one whose replacement was interrupted.
+    ['replace', !stolen && (isMember(kiosk) || (isRetired(kiosk) && findSuccessor(view, kiosk) === undefined))],
     ['retire', isMember(kiosk) && !stolen],
     ['stolen', !isSelf],
     ['address', !isSelf && isMember(kiosk) && !stolen],

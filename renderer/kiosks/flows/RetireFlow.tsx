@@ -21,10 +21,12 @@ interface RetireFlowProps {
   readonly intro?: string | null;
   /** If true, the flow continues by marking the retired kiosk as stolen. */
   readonly isStolen?: boolean;
+  /** The step that follows the retirement. */
+  readonly next?: { readonly label: string; readonly run: () => void };
 }
 
 /** Removes a kiosk from the site's members. If the kiosk could not return its reserve of tickets, the flow then offers a write-off. */
-export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlowProps) {
+export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: RetireFlowProps) {
   const { view, approval, onFlowChange } = useFlow();
   const { retire, writeOff } = messages.flows;
   const change = useMembershipChange(true);
@@ -34,6 +36,12 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false }: RetireFlow
     return (
       <FlowDialog isDone>
         <ChangeStatus change={change} />
+      </FlowDialog>
+    );
+  if (!isMember(kiosk) && next !== undefined)
+    return (
+      <FlowDialog isDone action={next}>
+        <Success text={retire.done(name)} />
       </FlowDialog>
     );
   if (!isMember(kiosk) && isStolen)

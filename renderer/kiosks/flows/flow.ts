@@ -74,6 +74,14 @@ export function findMemberWithLongerLog({ kiosks }: KioskView): KioskSummary | u
   return ahead.toSorted((a, b) => b.commitIndex! - a.commitIndex!)[0];
 }
 
+/**
+ * Reports whether a member gives no votes. It should be retired before a kiosk is added: of three members with one dead, two are a
+ * majority, but adding a fourth first raises that to three, so that the new machine must not fail.
+ */
+export function isDeadMember(kiosk: KioskSummary): boolean {
+  return isMember(kiosk) && (!isOnline(kiosk) || kiosk.membership === 'lost');
+}
+
 /** Returns the replacement for `old`: the newest kiosk that has joined later under the same name. */
 export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSummary | undefined {
   return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.isJoining));

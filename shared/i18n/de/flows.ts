@@ -28,6 +28,8 @@ export const flows: Catalogue['flows'] = {
     enter: 'Am neuen Rechner „Standort beitreten“ wählen und diesen Code eingeben.',
     address: 'Er muss in diesem Netz sein. Falls er nach einer Adresse fragt:',
     timeLeft: (time) => `Gilt einmal, noch ${time} Min. Lassen Sie diesen Dialog offen.`,
+    deadMember: (kiosk) =>
+      `${kiosk} ist außer Betrieb. Reparieren Sie ihn zuerst oder legen Sie ihn still, sonst ruht der Verkauf vielleicht, falls der neue Rechner ausfällt.`,
     expired: 'Dieser Code gilt nicht mehr. Lassen Sie sich einen neuen geben.',
     failed:
       'Ein Rechner hat den Code benutzt, aber der Standort konnte das nicht bestätigen. Prüfen Sie, ob die anderen Kioske laufen, und nehmen Sie einen neuen Code.',
@@ -41,7 +43,9 @@ export const flows: Catalogue['flows'] = {
 
   replace: {
     open: 'Ersetzen',
-    hint: 'Ein neuer Rechner tritt an seine Stelle. Danach wird der alte stillgelegt.',
+    hint: 'Ein neuer Rechner tritt an seine Stelle, und der alte wird stillgelegt.',
+    retireFirst: 'Legen Sie zuerst den alten Kiosk still. Sonst ruht der Verkauf, falls der neue Rechner beim Beitritt ausfällt.',
+    addNew: 'Neuen Rechner aufnehmen',
     title: (id) => `Kiosk ${id} ersetzen`,
     takesName: (name) => `Der neue Rechner übernimmt den Namen „${name}“, gleich welcher Name dort eingegeben wird.`,
     retireLater: (id) => `Wenn Sie ihn schließen, legen Sie danach Kiosk ${id} still: auf seiner Karte „Mehr“, dann „Stilllegen“ wählen.`,

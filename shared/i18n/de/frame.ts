@@ -60,6 +60,7 @@ export const nav: Catalogue['nav'] = {
 export const majority: Catalogue['majority'] = {
   starting: 'Wartet auf andere',
   connecting: 'verbindet sich mit den anderen Kiosken',
+  joining: 'Tritt bei',
   selling: 'Verkauf läuft',
   waiting: 'Wartet auf andere',
   waitingFor: { electing: 'Wählt Hauptkiosk', stalled: 'Wartet auf Antwort', fetching: 'Holt auf' },
@@ -81,6 +82,7 @@ export const state: Catalogue['state'] = {
   cantStart: 'Dieser Kiosk kann nicht starten und versucht es weiter',
   problem: 'Dieser Kiosk wurde gestoppt',
   bootstrapping: 'Der Standort ist noch nicht eröffnet',
+  joining: 'Dieser Kiosk tritt dem Standort bei',
   learner: 'Dieser Kiosk gehört noch nicht zum Standort',
   removed: 'Dieser Kiosk wurde vom Standort entfernt',
   stolen: 'Dieser Kiosk ist als gestohlen gesperrt',

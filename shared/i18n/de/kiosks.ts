@@ -21,6 +21,15 @@ export const assistant: Catalogue['assistant'] = {
   progress: (flow, step, steps) => `${flow} · Schritt ${step} von ${steps}`,
   search: 'Suchen',
 
+  looking: 'Kioske in diesem Netz werden gesucht …',
+  found: {
+    title: 'Es gibt schon einen Kiosk',
+    text: (host) => `Das Gerät unter ${host} ist ein Kiosk oder wird gerade als Kiosk eingerichtet.`,
+    advice:
+      'Verkauft es für denselben Ort, treten Sie seinem Standort bei. Zwei Standorte wissen nichts voneinander und würden dieselben Tickets verkaufen.',
+    separate: 'Eigenen Standort anlegen',
+  },
+
   siteTitle: 'Ihr Standort',
   siteName: 'Name des Veranstaltungsorts',
   currency: 'Währung',

@@ -565,6 +565,7 @@ export const errors = {
 
   // Errors during the first-time setup of a machine.
   not_installed: () => 'this kiosk was started by its number, so it has no first screen to go back to: stop it instead',
+  site_exists: (host: string) => `the machine at ${host} is already a kiosk, or is being set up as one: join its site`,
   setup_out_of_order: () => 'this step is not possible now: wait a moment, or close the program and open it again',
   setup_unwritable: (folder: string, code: string) =>
     `this machine was not set up, because nothing can be saved in ${folder} (${code}): make room on its disk, and try again`,

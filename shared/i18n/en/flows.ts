@@ -27,6 +27,7 @@ export const flows = {
     enter: 'On the new machine, choose “Join a site” and enter this code.',
     address: 'It must be on this network. If it asks for an address:',
     timeLeft: (time: string) => `Works once, for ${time} min. Keep this dialog open.`,
+    deadMember: (kiosk: string) => `${kiosk} is out of service. Repair or retire it first, or sales may stop if the new machine fails.`,
     expired: 'This code is no longer valid. Get a new one.',
     failed: 'A machine used the code, but the site could not confirm it. Check that the other kiosks are running, and get a new code.',
     newCode: 'New code',
@@ -39,7 +40,9 @@ export const flows = {
 
   replace: {
     open: 'Replace',
-    hint: 'A new machine takes its place. Then the old one is retired.',
+    hint: 'A new machine takes its place, and the old one is retired.',
+    retireFirst: 'Retire the old kiosk first. Otherwise sales would stop if the new machine failed while it joins.',
+    addNew: 'Add the new machine',
     title: (id: number) => `Replace kiosk ${id}`,
     takesName: (name: string) => `The new machine takes the name “${name}”, whichever name is entered there.`,
     retireLater: (id: number) => `If you close it, retire kiosk ${id} afterwards: choose More on its card, then Retire.`,

@@ -59,6 +59,7 @@ export const nav = {
 export const majority = {
   starting: 'Waiting for others',
   connecting: 'connecting to the other kiosks',
+  joining: 'Joining',
   selling: 'Selling',
   waiting: 'Waiting for others',
   waitingFor: { electing: 'Electing a leader', stalled: 'Waiting for answers', fetching: 'Catching up' },
@@ -80,6 +81,7 @@ export const state = {
   cantStart: "This kiosk can't start; it keeps trying",
   problem: 'This kiosk has stopped',
   bootstrapping: 'The site is not open yet',
+  joining: 'This kiosk is joining the site',
   learner: 'This kiosk is not part of the site yet',
   removed: 'This kiosk was removed from the site',
   stolen: 'This kiosk is locked out as stolen',

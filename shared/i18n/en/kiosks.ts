@@ -14,6 +14,14 @@ export const assistant = {
   progress: (flow: string, step: number, steps: number) => `${flow} · Step ${step} of ${steps}`,
   search: 'Search',
 
+  looking: 'Looking for kiosks on this network …',
+  found: {
+    title: 'There is a kiosk already',
+    text: (host: string) => `The machine at ${host} is a kiosk, or is being set up as one.`,
+    advice: 'If it sells for the same venue, join its site. Two sites know nothing of each other, and would sell the same tickets.',
+    separate: 'Create a separate site',
+  },
+
   siteTitle: 'Your site',
   siteName: 'Name of the venue',
   currency: 'Currency',
