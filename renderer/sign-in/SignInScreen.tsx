@@ -80,7 +80,6 @@ export function SignInScreen({ view }: { view: KioskView }) {
           </Button>
           <ExitButton view={view} className="button" />
         </div>
-        {isResetting && <PinResetDialog session={session} selectedId={selectedId} onClose={endReset} />}
       </section>
       <form className="card sign-in-pin stack-wide scroll" onSubmit={submit}>
         <fieldset disabled={clerk === null}>
@@ -99,6 +98,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
           <ErrorLine error={error} />
         </fieldset>
       </form>
+      {isResetting && <PinResetDialog session={session} selectedId={selectedId} onClose={endReset} />}
     </div>
   );
 }
