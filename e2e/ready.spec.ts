@@ -52,7 +52,9 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
     await expect(site).toContainText('2 of 3 kiosks running');
     const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
-    expect(stdout).toMatch(/\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*switching off: Keep it on.*kiosk 3/);
+    expect(stdout).toMatch(
+      /\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*managers: Only Maria.*\n.*second person.*\n.*switching off: Keep it on.*kiosk 3/,
+    );
 
     await saveSettings(page, { language: 'de', theme: 'dark' });
     await page.reload();

@@ -149,7 +149,7 @@ export class SplitBrainGuard {
     const localLog = this.buildLocalLog(now);
     const { disputedBy, diskDelayMs, lacksTime, members } = replica.view(now);
     const { isOnline } = this.deps.progress;
-    const { timeZone } = this.deps.tickets().venueSettings ?? config.venueSettings;
+    const formatClock = () => formatClockTime(config.clock(), (this.deps.tickets().venueSettings ?? config.venueSettings).timeZone);
     this.evaluatedAt = now;
     if (isOnline) this.onlineAt = now;
     const otherLogReason = this.findSavedSuspensionReason(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
@@ -159,7 +159,7 @@ export class SplitBrainGuard {
       // If the members' states differ and neither side has a majority, nobody knows whose is right, so even offline sales stop.
       this.raiseFence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??
       this.blocker ??
-      (lacksTime ? localized('not_valid_now', kiosk, formatClockTime(config.clock(), timeZone)) : null) ??
+      (lacksTime ? localized('not_valid_now', kiosk, formatClock()) : null) ??
       (diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null) ??
       (now - this.onlineAt > OTHER_LOG_TTL_MS ? newerLogReason : null);
     if (otherLogReason !== null) this.sellingSince = null;

@@ -1,7 +1,7 @@
 import { CircleCheckBig } from 'lucide-react';
 import { useState } from 'react';
+import { managesClerks } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
-import { managesClerks } from '../../shared/domain/clerks';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { describeError } from '../../shared/i18n/messages';
 import { useCall } from '../api/queries';

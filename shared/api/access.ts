@@ -17,6 +17,11 @@ export function hasManagerPermission({ permissions = [] }: { readonly permission
   return MANAGER_PERMISSIONS.some((permission) => permissions.includes(permission));
 }
 
+/** Reports whether a clerk can sign in and manage clerks, and so can get any permission. A site with clerks always has such a clerk. */
+export function managesClerks({ active, permissions }: ClerkView): boolean {
+  return active && permissions.includes('clerks');
+}
+
 export const SALES_ACCESS: Access = ['sell', 'void', 'reprint', 'reports'];
 /** Who may see tickets and use the printer. Previews and PDFs are restricted too, because they carry a valid ticket code. */
 export const PRINT_ACCESS: Access = ['sell', 'reprint'];

@@ -33,8 +33,3 @@ export const clerkRecordSchema = z.strictObject({
 export type Clerk = Readonly<z.infer<typeof clerkRecordSchema>>;
 
 export type ClerkView = Omit<Clerk, 'pin'>;
-
-/** Reports whether a clerk can sign in and manage clerks, and so can get any permission. A site with clerks always has such a clerk. */
-export function managesClerks({ active, permissions }: ClerkView): boolean {
-  return active && permissions.includes('clerks');
-}

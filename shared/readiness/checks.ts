@@ -1,12 +1,12 @@
 // The checks that the "Ready for tonight?" screen and the `doctor` command share. They measure nothing themselves, and only evaluate the
 // facts that they are given.
 
+import { managesClerks } from '../api/access';
 import { BACKUP_STALE_MS } from '../api/backups';
 import type { KioskReport } from '../api/kioskReport';
 import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
 import { SECOND_MS } from '../constants';
-import { managesClerks } from '../domain/clerks';
 import { isFailure } from '../domain/faults';
 import type { Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';

@@ -1,7 +1,7 @@
-import { hasManagerPermission } from '../../../shared/api/access';
+import { hasManagerPermission, managesClerks } from '../../../shared/api/access';
 import type { ClerkCommand } from '../../../shared/commands/clerk';
 import type { ResetCodeCommand } from '../../../shared/commands/resetCode';
-import { type Clerk, MAX_CLERKS, managesClerks } from '../../../shared/domain/clerks';
+import { type Clerk, MAX_CLERKS } from '../../../shared/domain/clerks';
 import { type Refused, refuse } from '../refusals';
 import type { CommandHandler, State } from './handler';
 
