@@ -66,14 +66,14 @@ export function SignInScreen({ view }: { view: KioskView }) {
             </p>
           </div>
         )}
-        <div className="sign-in-list scroll">
+        <section className="sign-in-list scroll">
           {activeClerks.map(({ id, name }) => (
             <button key={id} type="button" className="clerk-button flex-row" aria-pressed={id === selectedId} onClick={() => select(id)}>
               {id === lockedClerk?.id ? <Lock /> : <Initials name={name} />}
               <span>{name}</span>
             </button>
           ))}
-        </div>
+        </section>
         <div className="sign-in-actions cluster">
           <Button icon={KeyRound} onClick={() => setResetting(true)}>
             {messages.pinReset.open}
