@@ -1,10 +1,11 @@
 import type { ElectronApplication, Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { HOUR_MS } from '../shared/constants';
+import { CODE_HEAD_LENGTH } from '../shared/domain/codes';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, test } from './harness/cluster';
 import { call, execute, executeOk } from './helpers/api';
-import { enterPin, goToScreen, lockScreen, openKioskWithShift, press, resize, scanBarcode } from './helpers/clerk';
+import { enterPin, goToScreen, lockScreen, openKioskWithShift, press, resize, scanBarcode, scanWithGermanLayout } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { middayArgs } from './helpers/timeZone';
 
@@ -20,11 +21,14 @@ const CATEGORIES = ['Adult', 'UCSB Student', 'Youth (12 and under)', 'Senior / M
 
 const inHours = (hours: number) => new Date((Math.floor(Date.now() / HOUR_MS) + hours) * HOUR_MS).toISOString();
 
-/** Creates a game and sells two tickets. Returns their codes. */
+/** Creates a game and sells and prints two tickets. Returns their codes. */
 async function sellGame(page: Page, id: string, name: string, times: { starts: string; salesEnd?: string }) {
   await executeOk(page, { op: 'event', action: { kind: 'create', event: { id, name, capacity: 800, categories: CATEGORIES, ...times } } });
   const { sale } = (await execute(page, { op: 'buy', items: [{ event: id, n: 2 }], payment: { kind: 'card' } })) as BuyResponse;
-  return (await call(page, 'tickets', sale)).map(({ code }) => code) as [string, string];
+  const codes = (await call(page, 'tickets', sale)).map(({ code }) => code);
+  await call(page, 'print', { sale, printer: null, paper: 'roll80' });
+  await expect.poll(async () => (await call(page, 'sale', sale))!.items[0]!.confirmed).toEqual([true, true]);
+  return codes as [string, string];
 }
 
 async function auditSizes(app: ElectronApplication, page: Page, name: string): Promise<void> {
@@ -72,6 +76,9 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   });
   await scanBarcode(page, noon[0]);
   await expect(verdict).toContainText('Already used');
+  // The gate decides at the head of a printed code, so the rest does not matter.
+  await scanWithGermanLayout(page, noon[1].slice(0, CODE_HEAD_LENGTH).padEnd(noon[1].length, '0'));
+  await expect(verdict).toContainText(/Checked in.*No\. 2/);
   await page.reload();
 
   await lockScreen(page, 'Maria');

@@ -18,7 +18,7 @@ function sortKeys(value: unknown): unknown {
   return sorted;
 }
 
-/** Returns the SHA-256 hash of a string or of bytes in hexadecimal. */
-export function sha256(data: string | Uint8Array): string {
-  return hash('sha256', data);
+/** Returns the SHA-256 hash of a string or of bytes as text. */
+export function sha256(data: string | Uint8Array, encoding: 'hex' | 'base64url' = 'hex'): string {
+  return hash('sha256', data, encoding);
 }

@@ -1,16 +1,19 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { AdmitCommand, AdmitRequest } from '../../shared/commands/admit';
-import type { TicketCode } from '../../shared/domain/codes';
+import type { PrintCommand } from '../../shared/commands/print';
+import { CODE_HEAD_LENGTH, type TicketCode } from '../../shared/domain/codes';
 import { member } from '../paxos/fixtures';
 import { searchSales } from '../reports/search';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
+import type { SiteFiles } from '../site/siteFiles';
 import { signTicketCode } from '../site/ticketCode';
-import { Ledger, Tickets } from '../tickets';
+import { digestCode, Ledger, Tickets } from '../tickets';
 import { batch, buy, fakeEnrolment, recovery } from '../tickets/fixtures';
 import { RESERVE_ID, TestBoxOffice } from '../tickets/testing/office';
-import { readCode } from './codes';
+import { addCodeDigests, readCode } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify } from './handlers/admit';
 import type { CommandBase, HandlerDeps } from './handlers/handler';
 
@@ -21,6 +24,15 @@ const PINS = [enrolRoot(uid, 1, KEYS.get(1)!), ...[2, 3, 4].map(enrol)];
 
 function sign(ticket: TicketCode, kiosk: number): string {
   return signTicketCode(ticket, { uid, kiosk, key: KEYS.get(kiosk)!.signing });
+}
+
+const toHead = (code: string) => code.slice(0, CODE_HEAD_LENGTH);
+
+/** Returns the command with which a kiosk claims a ticket for printing, if it believes that the ticket has this secret. */
+function buildClaim({ sale, event, number, secret }: TicketCode, kiosk: number, requestId: string): PrintCommand {
+  const base = { requestId, kiosk, incarnation: `incarnation${kiosk}`, clerk: 'ann', issued: 0, at: 0 };
+  const files = { site: { uid }, keys: KEYS.get(kiosk) } as SiteFiles;
+  return addCodeDigests({ op: 'print', ...base, sale, tickets: [{ event, number }] }, files, { ticketSecret: () => secret });
 }
 
 /**
@@ -40,9 +52,7 @@ function runSite(change: (office: TestBoxOffice) => unknown) {
     return print(ticket, kiosk);
   };
   const print = (ticket: TicketCode, kiosk: number) => {
-    const { sale, event, number } = ticket;
-    const claim = { op: 'print', kiosk, incarnation: `incarnation${kiosk}`, sale, tickets: [{ event, number }] };
-    expect(office.execute(claim)).toMatchObject({ ok: true });
+    expect(office.execute(buildClaim(ticket, kiosk, `claim${office.tickets.applied}`))).toMatchObject({ ok: true });
     return ticket;
   };
   const replace = (ticket: TicketCode, kiosk: number) => {
@@ -79,7 +89,7 @@ type Kind = keyof Site['tickets'];
 /** A gate that is `behind` has not applied the change, but reaches the log. */
 const MODES = ['online', 'offline', 'behind'] as const;
 
-function openGate({ before, after }: Site, mode: (typeof MODES)[number], saved: Partial<SavedKeyring> = {}) {
+function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (typeof MODES)[number], saved: Partial<SavedKeyring> = {}) {
   const log = new Tickets(after);
   const tickets = mode === 'behind' ? new Tickets(before) : log;
   const ledger = new Ledger(() => tickets, []);
@@ -102,6 +112,7 @@ function openGate({ before, after }: Site, mode: (typeof MODES)[number], saved: 
   };
   let count = 0;
   return {
+    ledger,
     /** Returns "admitted", or the code or the reason of the refusal. */
     async scan(code: string) {
       const base = { requestId: `scan${count++}`, kiosk: 2, clerk: 'ann', issued: tickets.applied, at: 0 };
@@ -186,6 +197,14 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (_, { 
     if (mode === 'offline' || (mode === 'online' && !isTrusted)) expect(verified.sort()).toEqual(admitted);
   });
 
+  it.each(MODES)('gets the same verdict for a head if it has printed that code, and otherwise none, at a gate that is %s', async (mode) => {
+    const printed: readonly Kind[] = signer === 1 ? [...PRINTED, 'a replaced code'] : [];
+    for (const [kind, code] of codes) {
+      const verdict = printed.includes(kind) ? await openGate(site, mode).scan(code) : 'code_unreadable';
+      expect(await openGate(site, mode).scan(toHead(code)), kind).toBe(verdict);
+    }
+  });
+
   it('selects no other ticket for a refund or a reprint', async () => {
     const allowed: readonly Kind[] = [
       ...valid,
@@ -255,4 +274,112 @@ it('raises an alarm for what a gate has admitted offline before it heard of the 
   log.apply(log.applied + 1, batch({ op: 'admit', action: 'in', ...report, ...tickets['a later sale'], signer: 1 }));
   expect(log.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid' } }]);
   expect(log.sale(tickets['a later sale'].sale)).toMatchObject({ items: [{ states: ['good'] }] });
+});
+
+describe('the head of a code', () => {
+  const FIRST: TicketCode = { sale: '4.1', event: 'match', number: 11, secret: 7 };
+  const SECOND: TicketCode = { ...FIRST, number: 12 };
+  const openGateOf = ({ tickets }: TestBoxOffice, mode: 'online' | 'offline' = 'online') =>
+    openGate({ before: tickets.snapshot(), after: tickets.snapshot() }, mode);
+  const scanHead = (office: TestBoxOffice, ticket: TicketCode, signer = 1) => openGateOf(office).scan(toHead(sign(ticket, signer)));
+
+  function sellTwo() {
+    const office = new TestBoxOffice();
+    office.execute({ ...buy('sale', '2 match'), secret: 7 });
+    return office;
+  }
+
+  it('is good for its own ticket alone, and at each kiosk that has printed it', async () => {
+    const office = sellTwo();
+    for (const kiosk of [1, 2]) office.execute(buildClaim(FIRST, kiosk, `claim${kiosk}`));
+    expect(await scanHead(office, SECOND)).toBe('code_unreadable');
+    office.execute(buildClaim(SECOND, 1, 'second'));
+    const gate = openGateOf(office);
+    const verdicts = [];
+    for (const code of [sign(FIRST, 2), sign(FIRST, 1), sign(SECOND, 1)]) verdicts.push(await gate.scan(toHead(code)));
+    expect(verdicts).toEqual(['admitted', 'used_before', 'admitted']);
+  });
+
+  it('has the same digest in every release, because logs outlive the program', () => {
+    expect(digestCode('QK3'.padEnd(CODE_HEAD_LENGTH, '7'), { ticket: FIRST, signer: 1 })).toBe('9GdRTJlqQURjufMv9xHr4N');
+  });
+
+  it('is stored once, however often the ticket is printed', () => {
+    const office = sellTwo();
+    for (const id of ['original', 'copy']) office.execute(buildClaim(FIRST, 1, id));
+    expect(office.tickets.snapshot().parts.find(({ kind }) => kind === 'digests')!.bytes).toHaveLength(31);
+  });
+
+  it('stays the old code if its claim reaches the log after a replacement', async () => {
+    const office = sellTwo();
+    office.execute({ op: 'replace', sale: FIRST.sale, seed: '0'.repeat(32) });
+    office.execute(buildClaim(FIRST, 1, 'late'));
+    expect(await scanHead(office, FIRST)).toBe('ticket_replaced');
+  });
+
+  it('opens nothing if its digest is filed under another ticket or kiosk', async () => {
+    for (const change of [{ tickets: [{ event: 'match', number: SECOND.number }] }, { kiosk: 2 }]) {
+      const office = sellTwo();
+      expect(office.execute({ ...buildClaim(FIRST, 1, 'claim'), ...change })).toMatchObject({ ok: true });
+      expect(await scanHead(office, FIRST)).toBe('code_unreadable');
+    }
+  });
+
+  it("is not believed from a lost kiosk's ledger, where anybody with its disk could have put it", async () => {
+    const head = 'QK3'.padEnd(CODE_HEAD_LENGTH, '7');
+    const planted = { ...buildClaim(FIRST, 2, 'report'), offline: 'claim', digests: [digestCode(head, { ticket: FIRST, signer: 2 })] };
+    const scanAfter = (command: PrintCommand) => {
+      const office = sellTwo();
+      office.execute(command);
+      return openGateOf(office).scan(head);
+    };
+    expect([await scanAfter(planted), await scanAfter({ ...planted, importedBy: 1 })]).toEqual(['admitted', 'code_unreadable']);
+  });
+
+  it('is refused like the whole code if the gate lacks the key of its signer', async () => {
+    const office = sellTwo();
+    office.execute(buildClaim(FIRST, 99, 'claim'));
+    expect(await scanHead(office, FIRST, 99)).toBe('signer_unknown');
+  });
+
+  it('is known at once to the kiosk that sold it offline, and to the others when it is reported', async () => {
+    const office = new TestBoxOffice();
+    const sale = office.sellOffline('offline', '2 match');
+    const ticket = { sale: sale.sale, event: 'match', number: 2, secret: 7 };
+    const claim = office.ledger.planCommand(buildClaim(ticket, 1, 'claim'), 0, []);
+    if ('ok' in claim) throw new Error(claim.message);
+    office.ledger.add(claim);
+    const ownGate = openGateOf(office, 'offline');
+    for (const record of [{ t: 'sale', sale } as const, claim]) ownGate.ledger.add(record);
+    expect(await ownGate.scan(toHead(sign(ticket, 1)))).toBe('admitted');
+    expect(await scanHead(office, ticket)).toBe('code_unreadable');
+    office.settle();
+    office.execute(office.ledger.listReportableCommands(1)[0]!);
+    expect(await scanHead(office, ticket)).toBe('admitted');
+  });
+
+  it('never yields another ticket, however codes are cut, garbled or joined', () => {
+    const office = sellTwo();
+    for (const ticket of [FIRST, SECOND]) office.execute(buildClaim(ticket, 1, `claim${ticket.number}`));
+    const keyring = new Keyring(uid, PINS);
+    const [code, other] = [sign(FIRST, 1), sign(SECOND, 1)];
+    const position = fc.oneof(fc.nat(CODE_HEAD_LENGTH), fc.nat(code.length));
+    const texts = fc.oneof(
+      position.map((end) => code.slice(0, end)),
+      fc
+        .tuple(position, fc.nat(2), fc.stringMatching(/^[\dA-HJKMNP-TV-Z]{0,2}$/))
+        .map(([at, n, more]) => code.slice(0, at) + more + code.slice(at + n)),
+      fc.tuple(position, position).map(([end, start]) => code.slice(0, end) + other.slice(start)),
+      position.map((at) => code.slice(0, at) + other.slice(at)),
+    );
+    fc.assert(
+      fc.property(texts, fc.boolean(), (whole, isEarly) => {
+        const text = isEarly ? toHead(whole) : whole;
+        const result = readCode(text, keyring, office.tickets, office.ledger);
+        const expected = [code, other].findIndex((genuine) => [genuine, toHead(genuine)].includes(text));
+        expect(result.ok ? result.number : undefined).toBe([FIRST, SECOND][expected]?.number);
+      }),
+      { numRuns: 1_000 },
+    );
+  });
 });

@@ -1,18 +1,20 @@
 import type { KioskId } from '../../shared/ballot';
-import type { CodeCheckResult, TicketCode } from '../../shared/domain/codes';
+import type { PrintCommand } from '../../shared/commands/print';
+import { CODE_HEAD_LENGTH, type CodeCheckResult, type TicketCode } from '../../shared/domain/codes';
 import { invariant } from '../../shared/invariant';
 import type { Engine } from '../engine';
 import type { Keyring } from '../site/keyring';
 import type { SiteFiles } from '../site/siteFiles';
 import { signTicketCode, verifyCode } from '../site/ticketCode';
-import { checkSigner, findSignerStanding, type Tickets } from '../tickets';
+import { checkSigner, digestCode, findSignerStanding, type Ledger, type Tickets } from '../tickets';
 
 /**
  * Checks a scanned code's signature, and that its signer may have issued it. Whether the ticket is valid is left to the log, or to the
  * ledger of an offline gate.
+ * @param ledger if it is given, the head of a code that was claimed for printing counts as that whole code
  */
-export function readCode(text: string, keyring: Keyring, tickets: Tickets): CodeCheckResult {
-  const result = verifyCode(text, keyring);
+export function readCode(text: string, keyring: Keyring, tickets: Tickets, ledger?: Ledger): CodeCheckResult {
+  const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null);
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
   // The keyring may know of a theft, a restore or a retirement that is not in the log.
@@ -33,4 +35,16 @@ export function signCode(
   const secret = engine.ticketSecret(ticket);
   invariant(secret !== null, `there is no sale ${ticket.sale} to print a ticket of`);
   return signTicketCode({ ...ticket, secret }, { uid: files.site.uid, kiosk, key: files.keys.signing });
+}
+
+/** Adds to a claim the digests of the codes that its kiosk will print. It adds none for a receipt, or if the sale is unknown here. */
+export function addCodeDigests(claim: PrintCommand, files: SiteFiles, engine: Pick<Engine, 'ticketSecret'>): PrintCommand {
+  const { sale, kiosk: signer } = claim;
+  const digests = claim.tickets.flatMap(({ event, number }) => {
+    const ticket = { sale, event, number };
+    const secret = engine.ticketSecret(ticket);
+    if (secret === null) return [];
+    return digestCode(signCode(ticket, signer, files, engine).slice(0, CODE_HEAD_LENGTH), { ticket: { ...ticket, secret }, signer });
+  });
+  return digests.length === 0 ? claim : { ...claim, digests };
 }

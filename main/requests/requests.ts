@@ -25,10 +25,12 @@ import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Inviter } from '../pairing/inviter';
 import type { Reports } from '../reports/reports';
 import { hashResetCode } from '../site/backupCode';
+import { measureCode } from '../site/ticketCode';
 import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
+import { addCodeDigests } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { createInviter, handleInvite } from './handlers/invite';
@@ -206,6 +208,12 @@ export class Requests implements KioskService {
   /** Looks up tickets by their printed numbers, and reports for each whether this gate would admit it. */
   gateTickets(query: GateQuery): Promise<readonly GateTicket[]> {
     return listGateTickets(query, this.deps);
+  }
+
+  /** Returns the length of the code that begins with `head`, or null if the gate can't tell from the head which code it is. */
+  codeLength(head: string): number | null {
+    const code = this.deps.engine.escrow.ledger.findCode(head);
+    return code && measureCode(code);
   }
 
   /** Executes a request that does not change the log. `approver` is the manager who authorized it, if any. */
@@ -389,7 +397,7 @@ export class Requests implements KioskService {
     // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
     if (isBeingCancelled && tickets.findKnownResult(command) === null)
       return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
-    return command;
+    return addCodeDigests(command, this.deps.files, this.deps.engine);
   }
 
   /** Voids a sale or some of its tickets. The refund is booked to this kiosk's open shift. */

@@ -17,6 +17,7 @@ import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { resetCodeSchema } from '../../shared/commands/resetCode';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
 import type { Hold } from '../../shared/domain/events';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { seenMarksSchema } from '../../shared/domain/incidents';
@@ -341,6 +342,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     gateTickets: route(['admit'], gateQuerySchema, (query) => service.gateTickets(query)),
+    codeLength: route(['admit'], z.string().length(CODE_HEAD_LENGTH), (head) => service.codeLength(head)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
     /** Of the `limit` shifts numbered below `before`, returns those that the clerk may see, newest first. */

@@ -5,7 +5,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { encode } from 'uqr';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { TicketCode } from '../../shared/domain/codes';
+import { CODE_HEAD_LENGTH, type TicketCode } from '../../shared/domain/codes';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
 import { fromBase32, toBase32 } from './base32';
@@ -13,7 +13,7 @@ import { readKeys, writeKeyring } from './keyFiles';
 import { Keyring } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
 import { loadSite, siteFilePath } from './load';
-import { signTicketCode, type TicketSigner, verifyCode } from './ticketCode';
+import { measureCode, signTicketCode, type TicketSigner, verifyCode } from './ticketCode';
 
 function newKey(uid: string, kiosk = 1): TicketSigner {
   return { uid, kiosk, key: generateKeys().signing };
@@ -63,6 +63,7 @@ describe('the code of a ticket', () => {
           const ticket = { event, number, sale: `${slot}.${index}`, secret };
           const code = signTicketCode(ticket, KEY);
           expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket, signer: 1 });
+          expect(measureCode({ ticket, signer: 1 })).toBe(code.length);
           expect(verifyCode(` ${code.toLowerCase()}\n`, KEYRING)).toEqual({ ok: true, ticket, signer: 1 });
         },
       ),
@@ -72,9 +73,22 @@ describe('the code of a ticket', () => {
 
   it('never changes, because printed tickets outlive the program', () => {
     const code =
-      'QK317VDXBDYXW0T20YJ141K4C1J6RPK2C9D68W2TXB3DHGN0Q9V92241X5GDYH3SJJN89YPFJSMB5Y34V663SY1BA62PQH4KQEMK86DNA0P69YNCCE3GRNNB71BQZBWZ8W40VXQA2Y9JGPKG6E41G';
+      'QK317V50Q9V92241X5GDYH3SJJN89YPFJSMB5Y34V663SY1BA62PQH4KQEMK86DNA0P69YNCCE3GRNNB71BQZBWZ8W40VXQA2Y9JGPKG6E41KFAVFQF06GG7MG90CS30CHP5MRK2B9J70PQARVCC4';
     expect(signTicketCode(TICKET, KEY)).toBe(code);
     expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1 });
+  });
+
+  it('has a head in which every character after the site depends on the private key and on all that the code says', () => {
+    const vary = (sign: (n: number) => string) => {
+      const heads = Array.from({ length: 20 }, (_, n) => sign(n + 1).slice(0, CODE_HEAD_LENGTH));
+      return [...heads[0]!].filter((_, index) => new Set(heads.map((head) => head[index])).size > 4).length;
+    };
+    const changes = [
+      () => signTicketCode(TICKET, newKey(KEY.uid)),
+      (number: number) => signTicketCode({ ...TICKET, number }, KEY),
+      (secret: number) => signTicketCode({ ...TICKET, secret }, KEY),
+    ];
+    expect(changes.map(vary)).toEqual([22, 22, 22]);
   });
 
   it('is small enough for 40 mm at 203 dpi: at least six dots a module, five for the longest event', () => {
@@ -101,9 +115,9 @@ describe('the code of a ticket', () => {
     const bytes = Buffer.from(fromBase32(signTicketCode(TICKET, KEY).slice(3))!);
     const signPayload = (payload: Buffer) => {
       const message = Buffer.concat([Buffer.from(`quorum-kiosk ticket 3\0${KEY.uid}\0`), payload]);
-      return `QK3${toBase32(Buffer.concat([payload, sign(null, message, KEY.key)]))}`;
+      return `QK3${toBase32(Buffer.concat([payload.subarray(0, 2), sign(null, message, KEY.key), payload.subarray(2)]))}`;
     };
-    const payload = bytes.subarray(0, -64);
+    const payload = Buffer.concat([bytes.subarray(0, 2), bytes.subarray(2 + 64)]);
     expect(verifyCode(signPayload(payload), KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1 });
     for (const extraBytes of [[0], [1], [0x80], [1, 2, 3]])
       expect(verifyCode(signPayload(Buffer.concat([payload, Buffer.from(extraBytes)])), KEYRING)).toMatchObject({

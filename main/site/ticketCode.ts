@@ -1,6 +1,6 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
-import { CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
+import { CODE_HEAD_LENGTH, CODE_PREFIX, type SignedTicket, type TicketCode } from '../../shared/domain/codes';
 import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
@@ -14,12 +14,6 @@ export interface TicketSigner {
   readonly uid: string;
   readonly kiosk: KioskId;
   readonly key: KeyObject;
-}
-
-interface SignedTicket {
-  readonly ticket: TicketCode;
-  /** The kiosk that signed the code. */
-  readonly signer: KioskId;
 }
 
 export type CodeVerification =
@@ -59,35 +53,52 @@ const VARINT_BASE = 128;
 /**
  * Returns the text in a ticket's QR code: site, signer, event, number, sale and the sale's secret, signed with Ed25519. It has about 150
  * characters, which gives a QR code of 41 by 41 modules at error correction level M.
+ *
+ * The signature comes right after the site's hash, so that the code's head is a secret. Ed25519 is deterministic: a kiosk always gives a
+ * ticket the same code.
  */
 export function signTicketCode(ticket: TicketCode, { uid, kiosk, key }: TicketSigner): string {
   const payload = pack(ticket, uid, kiosk);
-  return CODE_PREFIX + toBase32(Buffer.concat([payload, sign(null, buildSignedMessage(uid, payload), key)]));
+  const signature = sign(null, buildSignedMessage(uid, payload), key);
+  return CODE_PREFIX + toBase32(Buffer.concat([payload.subarray(0, SITE_HASH_BYTES), signature, payload.subarray(SITE_HASH_BYTES)]));
+}
+
+/** Returns the number of characters in a code. */
+export function measureCode({ ticket, signer }: SignedTicket): number {
+  return CODE_PREFIX.length + toBase32(Buffer.alloc(pack(ticket, '', signer).length + SIGNATURE_BYTES)).length;
 }
 
 /**
  * Checks a code's signature, which needs neither the network nor the log. Only pinned keys count, because any kiosk's key can vouch for
  * another. The caller must still check whether the signer is retired or stolen. Only the log knows whether the ticket was
  * refunded or used.
+ * @param findByHead is asked if `code` is only a head. It returns what the whole code says, or null if it has no proof of that
  */
-export function verifyCode(code: string, keyring: Keyring): CodeVerification {
+export function verifyCode(code: string, keyring: Keyring, findByHead?: (head: string) => SignedTicket | null): CodeVerification {
   const { uid } = keyring;
   const text = code.trim().toUpperCase();
+  const findEnrolment = (signer: KioskId) => keyring.listPinned().find(({ kiosk }) => kiosk === signer);
   const unreadable: CodeVerification = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
   if (!text.startsWith(CODE_PREFIX) || text.length > CODE_LENGTH_MAX) return unreadable;
+  const known = text.length === CODE_HEAD_LENGTH ? findByHead?.(text) : null;
+  if (known) return findEnrolment(known.signer) === undefined ? refuseSigner(known.signer) : { ok: true, ...known };
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));
   if (bytes === null || bytes.length <= HEADER_BYTES + SIGNATURE_BYTES) return unreadable;
-  const payload = Buffer.from(bytes.subarray(0, -SIGNATURE_BYTES));
+  const signature = bytes.subarray(SITE_HASH_BYTES, SITE_HASH_BYTES + SIGNATURE_BYTES);
+  const payload = Buffer.concat([bytes.subarray(0, SITE_HASH_BYTES), bytes.subarray(SITE_HASH_BYTES + SIGNATURE_BYTES)]);
   const contents = unpack(payload);
   if (contents === null) return unreadable;
   if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
-  const { signer } = contents;
-  const enrolment = keyring.listPinned().find(({ kiosk }) => kiosk === signer);
-  if (enrolment === undefined) return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
-  if (!isSignedBy(enrolment.signing, buildSignedMessage(uid, payload), bytes.subarray(-SIGNATURE_BYTES)))
+  const enrolment = findEnrolment(contents.signer);
+  if (enrolment === undefined) return refuseSigner(contents.signer);
+  if (!isSignedBy(enrolment.signing, buildSignedMessage(uid, payload), signature))
     return { ok: false, reason: 'forged', ...messageFields('code_forged') };
   return { ok: true, ...contents };
+}
+
+function refuseSigner(signer: KioskId): CodeVerification {
+  return { ok: false, reason: 'unknown_signer', ...messageFields('signer_unknown', signer) };
 }
 
 function buildSignedMessage(uid: string, payload: Uint8Array): Buffer {

@@ -1,3 +1,4 @@
+export { digestCode } from './codeDigests';
 export { hasUnknownSecret } from './commands/admit';
 export { checkResetCode } from './commands/clerk';
 export type { RecallingCommand } from './commands/recall';

@@ -1,4 +1,5 @@
 import type { SaleView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
@@ -6,16 +7,18 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { usesDrawer } from '../../shared/domain/clerks';
+import type { SignedTicket } from '../../shared/domain/codes';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
+import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
 import { checkOfflineScan, findIdCheckCategory, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
 import { deriveReserveId, formatOfflineSaleId, listEventNumbers, parseSaleSlot } from './reserves';
-import { formatSaleId, type Sale, toBuyResult, toSaleView } from './sales';
+import { findTicketIndex, formatSaleId, listSecrets, type Sale, selectTickets, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { commandFingerprint, type Tickets } from './tickets';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
@@ -38,6 +41,8 @@ export class Ledger {
   private readonly byRequest = new Map<RequestId, string>();
   /** The offline commands other than sales, by the id of the client's request. */
   private readonly commands = new Map<RequestId, CommandRecord>();
+  /** The codes that this kiosk has claimed for printing offline, by the keys of their digests. */
+  private readonly claimedCodes = new Map<string, { digest: string; signer: KioskId; sale: string; event: string; number: number }>();
   /** The most recent command that opened a shift offline. */
   private lastOpening: ShiftCommand | null = null;
   /** For each reserve, the number of sales made from it, and the highest ticket number sold for each event. */
@@ -276,6 +281,28 @@ export class Ledger {
     return item === undefined ? result : { ...result, check: findIdCheckCategory(item) };
   }
 
+  /** Returns what the code with this head says, or null if neither the applied log nor this ledger has a claim to print such a code. */
+  findCode(head: string): SignedTicket | null {
+    const { codeDigests, sales } = this.state();
+    const key = deriveDigestKey(head);
+    const claims = codeDigests.list(key).map((claim) => ({ ...claim, sale: sales.read(claim.sale) }));
+    const offlineClaim = this.claimedCodes.get(key);
+    const offlineSale = offlineClaim && this.findSale(offlineClaim.sale);
+    if (offlineSale)
+      claims.push({
+        ...offlineClaim,
+        sale: offlineSale,
+        ticketIndex: findTicketIndex(offlineSale, offlineClaim.event, offlineClaim.number),
+      });
+    for (const { digest, signer, sale, ticketIndex } of claims)
+      for (const { event, tickets } of toSoldItems(selectTickets(sale, [ticketIndex])))
+        for (const secret of listSecrets(sale, ticketIndex)) {
+          const code = { ticket: { sale: formatSaleId(sale), event, number: tickets[0]!, secret }, signer };
+          if (digestCode(head, code) === digest) return code;
+        }
+    return null;
+  }
+
   /** Returns the result of a request that the ledger has already executed, or null if the request id is unknown. */
   findKnownResult(command: Command): CommandResult | null {
     const record = this.commands.get(command.requestId);
@@ -346,6 +373,9 @@ export class Ledger {
     this.commands.set(command.offline!, record);
     this.commandsToReport.set(subject, [...(this.commandsToReport.get(subject) ?? []), command]);
     if (command.op === 'shift') this.lastOpening = command;
+    if (command.op === 'print')
+      for (const [index, digest] of (command.digests ?? []).entries())
+        this.claimedCodes.set(toDigestKey(digest), { digest, signer: command.kiosk, sale: command.sale, ...command.tickets[index]! });
   }
 
   private listUnreported(subject: string): readonly OfflineCommand[] {

@@ -24,6 +24,7 @@ import {
 } from '../log/snapshot';
 import { type Bootstrap, type ConfigurationEntry, commandsIn, type Member, type Value } from '../log/values';
 import { Admissions } from './admissions';
+import { CodeDigests } from './codeDigests';
 import { admit } from './commands/admit';
 import { buy } from './commands/buy';
 import { change } from './commands/change';
@@ -131,6 +132,7 @@ export class Tickets implements State {
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
+  readonly codeDigests: CodeDigests;
   readonly inventory: Inventory;
   readonly reserves: Reserves;
   readonly roster: Roster;
@@ -179,6 +181,7 @@ export class Tickets implements State {
       this.shifts.subtractSale(sale.shift, toTransaction(sale, header.locality!.currency));
     }
     this.admissions = new Admissions(this.tables.admissions);
+    this.codeDigests = new CodeDigests(this.tables.digests);
     this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, this.tables.lasting);
     this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, this.tables.refusals);
   }

@@ -5,6 +5,7 @@ import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
 import { send } from '../api/call';
 import { getSiteTime } from '../api/clock';
 import { routeQuery } from '../api/queries';
@@ -112,7 +113,9 @@ export function GateScreen({ view }: { view: KioskView }) {
   };
   const isRepeat = ({ code }: TicketInput) => {
     const last = lastPassage.current;
-    return code !== undefined && last?.code === code && last.action === mode && performance.now() - last.at < REPEAT_WINDOW_MS;
+    // The first reading may have been the whole code, and the second only its head.
+    const isSameCode = code !== undefined && last?.code?.slice(0, CODE_HEAD_LENGTH) === code.slice(0, CODE_HEAD_LENGTH);
+    return isSameCode && last?.action === mode && performance.now() - last.at < REPEAT_WINDOW_MS;
   };
   /** Shows the last result again. It plays no sound, which could be taken for a second guest's. */
   const showRepeat = () => {
@@ -137,6 +140,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   };
   useScan((code) => scan({ code }), {
     numbersOnly: true,
+    takesHeads: true,
     onScanningChange(isNowReading) {
       setReading(isNowReading);
       if (isNowReading) resetInput(null);

@@ -1,5 +1,8 @@
+import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
 import { type ExpectedInput, INITIAL_TYPING_STATE, type ScannedText, ScanReader, type TypingState, trackTyping } from './scanner';
+import { ScanQueue } from './scanQueue';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
 const US_LAYOUT = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
@@ -7,6 +10,7 @@ const LAYOUTS = {
   US: US_LAYOUT,
   German: 'QWERTZUIOPASDFGHJKLYXCVBNM1234567890',
   French: 'AZERTYUIOPQSDFGHJKLWXCVBN?&é"\'(-è_çà',
+  Hungarian: 'QWERTZUIOPASDFGHJKLYXCVBNM123456789ö',
   'Turkish Q': 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890',
   'Turkish F': 'FGĞIODRNHPUİEAÜTKMLJÖVCÇZS1234567890',
 } as const;
@@ -90,7 +94,7 @@ describe('the reader', () => {
   /** Presses the keys, and waits. Returns what was read, and the keys that got through to the page. */
   function type(keys: readonly string[], pace: readonly number[], expected: ExpectedInput = 'anything', layout?: string) {
     const readings: ScannedText[] = [];
-    const reader = new ScanReader({ onBurst() {}, onStart() {}, onEnd: (more) => readings.push(...more) });
+    const reader = new ScanReader({ onBurst() {}, onStart() {}, onHead() {}, onEnd: (more) => readings.push(...more) });
     const passed = keys.filter((key, index) => {
       vi.advanceTimersByTime(pace[index % pace.length]!);
       if (/^[A-Z]$/.test(key)) reader.read(toEvent('Shift'), expected);
@@ -155,6 +159,109 @@ describe('the reader', () => {
   ] as const)('leaves a person alone who types %s', (_, text, pauseMs, expected) => {
     const keys = [...text, 'Tab', 'Enter'];
     expect(type(keys, [pauseMs], expected)).toMatchObject({ codes: [], passed: keys.join(' ') });
+  });
+
+  describe('at a gate', () => {
+    const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
+    const makeCode = (site: string, step: number) =>
+      `QK3${site}${Array.from({ length: 138 }, (_, index) => ALPHABET[(step * index + (index >> 5)) % 32]).join('')}`;
+    const KNOWN = [3, 5, 7].map((step) => makeCode('A7Y', step));
+    const UNKNOWN = [9, 11].map((step) => makeCode('A7Y', step));
+    const toHead = (code: string) => code.slice(0, CODE_HEAD_LENGTH);
+
+    /**
+     * Presses the keys at a gate that knows the codes in KNOWN. Returns what it was given, each with the number of keys until then.
+     * @param answerMs how long the kiosk takes to look a head up
+     */
+    async function scanAtGate(events: readonly Omit<ReturnType<typeof toEvent>, 'timeStamp'>[], answerMs = 0) {
+      const taken: { texts: string[]; keys: number }[] = [];
+      let [keys, isReading] = [0, false];
+      const queue = new ScanQueue({
+        onScanningChange(isNowReading) {
+          isReading = isNowReading;
+        },
+        async takeHead(head) {
+          if (answerMs > 0) await new Promise((resolve) => setTimeout(resolve, answerMs));
+          const code = KNOWN.find((known) => toHead(known) === head);
+          if (code !== undefined) taken.push({ texts: [head], keys });
+          return code?.length ?? null;
+        },
+        takeScan: async ({ usLayout, localLayout }) => void taken.push({ texts: [usLayout, localLayout], keys }),
+      });
+      const reader = new ScanReader({
+        onBurst() {},
+        onStart: () => queue.start(),
+        onHead: (head) => queue.addHead(head),
+        onEnd: (readings) => queue.end(readings),
+      });
+      const wasReading: boolean[] = [];
+      for (const event of events) {
+        keys += 1;
+        reader.read({ ...event, timeStamp: Date.now() }, 'numbers');
+        // Let the queue run. Advancing the timers asynchronously would take much longer.
+        for (let turn = 0; turn < 20; turn += 1) await Promise.resolve();
+        vi.advanceTimersByTime(10);
+        wasReading.push(isReading);
+      }
+      await vi.runAllTimersAsync();
+      expect(isReading).toBe(false);
+      return { taken, wasReading };
+    }
+    const press = (...parts: readonly (string | readonly string[])[]) => parts.flatMap((keys) => [...keys].map((key) => toEvent(key)));
+
+    it.each(Object.entries(LAYOUTS))('takes a known code after its head, and any other at its end: %s', async (_, layout) => {
+      const [known, unknown] = [KNOWN[0]!, UNKNOWN[0]!];
+      const keys = [...known, 'Enter', ...unknown, 'Enter'];
+      // A scanner that is set to the machine's layout presses whichever key has the character.
+      const findKey = (key: string) => (key.length === 1 ? toEvent(US_LAYOUT[layout.indexOf(key)] ?? ';').code : key);
+      for (const events of [keys.map((key) => toEvent(key, layout)), keys.map((key) => ({ key, code: findKey(key) }))])
+        expect((await scanAtGate(events)).taken).toEqual([
+          { texts: [toHead(known)], keys: CODE_HEAD_LENGTH },
+          { texts: expect.arrayContaining([unknown]), keys: keys.length },
+        ]);
+    });
+
+    it("shows a verdict while the rest of its code arrives, but not during the next guest's", async () => {
+      const { wasReading } = await scanAtGate(press(KNOWN[0]!, UNKNOWN[0]!));
+      expect(wasReading.map(Number).join('')).toMatch(/^0{2}1{25}0{122}1{139}$/);
+    });
+
+    it.each([BARCODE, makeCode('B00', 3)])('answers %s if it follows a known code at once', async (other) => {
+      const { taken } = await scanAtGate(press(KNOWN[0]!, other));
+      expect(taken.map(({ texts }) => texts[0])).toEqual([toHead(KNOWN[0]!), other]);
+    });
+
+    it('takes each ticket that was shown at most once and in order, however codes are cut, garbled or joined', async () => {
+      const position = fc.oneof(fc.integer({ min: 6, max: 40 }), fc.integer({ min: 6, max: 143 }));
+      const shown = fc.constantFrom(...KNOWN, ...UNKNOWN).chain((code) =>
+        fc.record({
+          code: fc.constant(code),
+          text: fc.oneof(
+            fc.constant(code),
+            position.map((end) => code.slice(0, end)),
+            fc
+              .tuple(position, fc.nat(1), fc.constantFrom('', 'U', '?'))
+              .map(([at, n, more]) => code.slice(0, at) + more + code.slice(at + n)),
+          ),
+          ending: fc.constantFrom(...ENDINGS, [], [], [...']Q1']),
+        }),
+      );
+      const property = fc.asyncProperty(
+        fc.array(shown, { minLength: 1, maxLength: 4 }),
+        fc.constantFrom(0, 50, 3_000),
+        async (scans, answerMs) => {
+          const { taken } = await scanAtGate(press(...scans.flatMap(({ text, ending }) => [text, ending])), answerMs);
+          const admitted = taken.flatMap(({ texts }) =>
+            [...KNOWN, ...UNKNOWN].filter((code) => texts[0] === (KNOWN.includes(code) ? toHead(code) : code)),
+          );
+          const isEnough = ({ code, text }: (typeof scans)[number]) =>
+            KNOWN.includes(code) ? text.startsWith(toHead(code)) : text === code;
+          expect(admitted).toEqual(scans.filter(isEnough).map(({ code }) => code));
+          expect(taken).toHaveLength(scans.length);
+        },
+      );
+      await fc.assert(property, { numRuns: 200 });
+    });
   });
 
   it('gives Enter back to the person soon after a scan', () => {

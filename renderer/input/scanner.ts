@@ -1,5 +1,5 @@
 import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { CODE_PREFIX } from '../../shared/domain/codes';
+import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../../shared/domain/codes';
 
 /** A pause this long ends a burst of key presses. Only a person pauses this long: a scanner sends a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
@@ -13,7 +13,7 @@ const FAST_PAUSE_MS = 35;
  */
 const SLOW_PAUSE_MS = 130;
 /** The minimum and the typical number of digits in a product barcode. */
-const BARCODE_LENGTH = { min: 6, usual: 12 };
+export const BARCODE_LENGTH = { min: 6, usual: 12 };
 /**
  * If a scanner sends no final key such as Enter, the scan ends after this much silence. The timeout is generous, because a wireless link or
  * a busy machine may stall.
@@ -73,12 +73,14 @@ export interface ScannedText {
 /** The kind of input that the focused element expects from a person. The more restricted the input, the sooner a scan can be recognised. */
 export type ExpectedInput = 'numbers' | 'date' | 'anything';
 
-interface ScanListener {
+export interface ScanListener {
   /** Called on the first character of a burst of keys, before it is known whether a person or a scanner is typing. */
   onBurst(): void;
-  /** Called when the burst is recognised as a scan. */
+  /** Called when the burst is recognised as a scan, and whenever another ticket of the site follows with no terminator before it. */
   onStart(): void;
-  /** Called when the scan ends. There are several readings if the scanner sent several codes with no terminator between them. */
+  /** Called at most once between `onStart` and `onEnd`, as soon as the head of the scan's first code has arrived. */
+  onHead(head: ScannedText): void;
+  /** Called when the scan ends. There are several readings if only other characters separate its codes. */
   onEnd(readings: readonly ScannedText[]): void;
 }
 
@@ -88,6 +90,7 @@ export class ScanReader {
   isReading = false;
   /** The characters of the current burst, and when each arrived. */
   private burst = { usLayout: '', localLayout: '', times: [] as number[] };
+  private hasHead = false;
   /** Used to swallow extra terminator keys after a scan. Up to `keysLeft` of them are ignored until the time `until`. */
   private trailingKeys = { until: 0, keysLeft: 0 };
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -130,10 +133,23 @@ export class ScanReader {
       this.isReading = true;
       this.listener.onStart();
     }
+    if (endsWithNextCode(burst.usLayout) || endsWithNextCode(burst.localLayout)) {
+      this.report(sliceText(burst, 0, -SITE_PREFIX_LENGTH));
+      this.burst = { ...sliceText(burst, -SITE_PREFIX_LENGTH), times: burst.times.slice(-SITE_PREFIX_LENGTH) };
+      this.listener.onStart();
+    }
+    if (!this.hasHead) this.reportHead();
     // Use a shorter timeout if a fast scanner has already sent enough characters for a whole code, so that the guest is not kept waiting.
     const quietMs = this.isFasterThan(CODE_LENGTH_MIN, FAST_PAUSE_MS) ? HUMAN_PAUSE_MS : SCAN_TIMEOUT_MS;
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.finish(at + quietMs), quietMs);
+  }
+
+  private reportHead(): void {
+    const [code] = listReadings(this.burst);
+    if (code === undefined || Math.max(code.usLayout.length, code.localLayout.length) < CODE_HEAD_LENGTH) return;
+    this.hasHead = true;
+    this.listener.onHead(sliceText(code, 0, CODE_HEAD_LENGTH));
   }
 
   private isScan(expected: ExpectedInput): boolean {
@@ -154,16 +170,18 @@ export class ScanReader {
   }
 
   private finish(at: number): void {
-    const [usLayout, localLayout] = [extractTicketCodes(this.burst.usLayout), extractTicketCodes(this.burst.localLayout)];
-    const readings = (usLayout.length >= localLayout.length ? usLayout : localLayout).map((code, index) => ({
-      usLayout: usLayout[index] ?? code,
-      localLayout: localLayout[index] ?? code,
-    }));
-    const text = this.burst.localLayout.slice(0, CODE_LENGTH_MAX);
+    const { burst } = this;
     clearTimeout(this.timer);
     this.clear();
     this.isReading = false;
     this.trailingKeys = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
+    this.report(burst);
+  }
+
+  private report(scan: ScannedText): void {
+    const readings = listReadings(scan);
+    const text = scan.localLayout.slice(0, CODE_LENGTH_MAX);
+    this.hasHead = false;
     this.listener.onEnd(readings.length > 0 ? readings : [{ usLayout: text, localLayout: text }]);
   }
 
@@ -184,9 +202,28 @@ function isTerminator(key: Key): boolean {
 
 /** Extracts the ticket codes from scanned text. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */
 function extractTicketCodes(text: string): string[] {
-  // Split back-to-back codes wherever their first `SITE_PREFIX_LENGTH` characters recur. Splitting at `CODE_PREFIX` alone would not work,
-  // because about one code in a hundred also contains it by chance.
-  return (text.toUpperCase().match(CODE_PATTERN) ?? []).flatMap((run) =>
-    run.length < SITE_PREFIX_LENGTH ? run : run.split(new RegExp(`(?=${run.slice(0, SITE_PREFIX_LENGTH)})`)),
-  );
+  return text.toUpperCase().match(CODE_PATTERN) ?? [];
+}
+
+/**
+ * Reports whether a text ends with the start of a second code, which is where the first `SITE_PREFIX_LENGTH` characters recur. Looking for
+ * `CODE_PREFIX` alone would not work, because about one code in a hundred also contains it by chance.
+ */
+function endsWithNextCode(text: string): boolean {
+  const [code = ''] = extractTicketCodes(text.slice(0, -SITE_PREFIX_LENGTH));
+  return code.length >= SITE_PREFIX_LENGTH && text.toUpperCase().endsWith(code.slice(0, SITE_PREFIX_LENGTH));
+}
+
+/** Pairs the codes in the two layouts. The layout with the longest code says how many there are, because a wrong one breaks codes apart. */
+function listReadings(text: ScannedText): ScannedText[] {
+  const [usLayout, localLayout] = [extractTicketCodes(text.usLayout), extractTicketCodes(text.localLayout)];
+  const measure = (codes: readonly string[]) => Math.max(0, ...codes.map(({ length }) => length));
+  return (measure(usLayout) >= measure(localLayout) ? usLayout : localLayout).map((code, index) => ({
+    usLayout: usLayout[index] ?? code,
+    localLayout: localLayout[index] ?? code,
+  }));
+}
+
+export function sliceText({ usLayout, localLayout }: ScannedText, start: number, end?: number): ScannedText {
+  return { usLayout: usLayout.slice(start, end), localLayout: localLayout.slice(start, end) };
 }

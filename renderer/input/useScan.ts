@@ -1,14 +1,17 @@
 import type { RefObject } from 'react';
-import { send } from '../api/call';
+import { call, send } from '../api/call';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { type ExpectedInput, INITIAL_TYPING_STATE, type ScannedText, ScanReader, trackTyping } from './scanner';
+import { ScanQueue } from './scanQueue';
 import { writeField } from './writeField';
 
 interface ScanOptions {
   /** True if only ticket and sale numbers are typed by hand on this screen. This allows even a short or slow scan to be recognised. */
   readonly numbersOnly?: boolean;
-  /** Called when a scan has been recognised, and again when it is over. */
+  /** True if `onCode` should get only the head of a code that the kiosk knows, without waiting for the rest, which is swallowed. */
+  readonly takesHeads?: boolean;
+  /** Called when a scan has been recognised, and again when it has been delivered. */
   readonly onScanningChange?: (isReading: boolean) => void;
 }
 
@@ -51,7 +54,12 @@ export function useIgnoredScan(onIgnored: (isBlockedByDialog: boolean) => void):
 
 /** The field with the focus, and its text before the current burst of keys. */
 let fieldSnapshot: { readonly element: Element; readonly value: string | null } | null = null;
-let deliveries = Promise.resolve();
+
+const queue = new ScanQueue({
+  onScanningChange: (isReading) => screen?.onScanningChange?.(isReading),
+  takeHead,
+  takeScan: dispatchScan,
+});
 
 const reader = new ScanReader({
   onBurst() {
@@ -61,14 +69,11 @@ const reader = new ScanReader({
   onStart() {
     // The first characters have already reached the field, so restore its value.
     if (fieldSnapshot !== null && fieldSnapshot.value !== null) writeField(fieldSnapshot.element, fieldSnapshot.value);
-    screen?.onScanningChange?.(true);
+    fieldSnapshot = null;
+    queue.start();
   },
-  onEnd(readings) {
-    deliveries = deliveries.then(async () => {
-      for (const reading of readings) await dispatchScan(reading);
-      screen?.onScanningChange?.(reader.isReading);
-    });
-  },
+  onHead: (head) => queue.addHead(head),
+  onEnd: (readings) => queue.end(readings),
 });
 
 /** Reports whether a scanner is typing right now. */
@@ -103,6 +108,16 @@ export function interceptScans(): void {
 function getExpectedInput(element: Element | null): ExpectedInput {
   if (element instanceof HTMLInputElement && element.type.startsWith('date')) return 'date';
   return screen?.numbersOnly && !isDialogOpen() ? 'numbers' : 'anything';
+}
+
+async function takeHead(head: string): Promise<number | null> {
+  const findHandler = () => (screen?.takesHeads && !isDialogOpen() ? screen.onCode : null);
+  // If the kiosk refuses to answer, the whole code is delivered as usual, and the clerk is told why.
+  const length = findHandler() && (await call('codeLength', head).catch(() => null));
+  const handler = findHandler();
+  if (length === null || handler === null) return null;
+  handler(head);
+  return length;
 }
 
 async function dispatchScan({ usLayout, localLayout }: ScannedText): Promise<void> {

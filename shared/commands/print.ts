@@ -4,11 +4,21 @@ import { formatPrintKinds } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceiptRefinement } from './fields';
 
+export const CODE_DIGEST_LENGTH = 22;
+
+/** The digest of each ticket's code as this kiosk prints it, in the order of the tickets; see `main/tickets/codeDigests.ts`. */
+const digestsSchema = z.array(
+  z
+    .string()
+    .length(CODE_DIGEST_LENGTH)
+    .regex(/^[\w-]+$/),
+);
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...printTargetFields };
 const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceiptRefinement);
 const commandSchema = z
-  .strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields })
-  .refine(...ticketsOrReceiptRefinement);
+  .strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields, digests: digestsSchema.optional() })
+  .refine(...ticketsOrReceiptRefinement)
+  .refine(({ tickets, digests = tickets }) => digests.length === tickets.length, 'give one digest for each ticket');
 
 export type PrintRequest = z.infer<typeof requestSchema>;
 export type PrintCommand = z.infer<typeof commandSchema>;

@@ -3,6 +3,11 @@ import type { LocalizedMessage } from '../i18n/messages';
 
 /** The prefix of every ticket code. Like the rest of the code, it consists only of capital letters and digits. */
 export const CODE_PREFIX = 'QK3';
+/**
+ * The length of a code's head, from which a gate recognises a ticket that was claimed for printing. After the prefix and the site, it holds
+ * 109 bits of the signature. Whoever has the digests of a million heads needs 2^89 tries to find one of them.
+ */
+export const CODE_HEAD_LENGTH = 28;
 
 export interface TicketCode {
   readonly event: string;
@@ -10,6 +15,13 @@ export interface TicketCode {
   readonly sale: string;
   /** Must match the sale's secret for the code to be valid. If the ticket was replaced, it must match the latest replacement's secret. */
   readonly secret: number;
+}
+
+/** All that a code says. */
+export interface SignedTicket {
+  readonly ticket: TicketCode;
+  /** The kiosk that signed the code. */
+  readonly signer: KioskId;
 }
 
 /** The result of checking a ticket code's format and signature. A ticket that was looked up by its numbers has no `signer`. */

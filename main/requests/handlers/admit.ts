@@ -67,7 +67,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
   const { code = '', ticket } = request;
   return ticket === undefined
-    ? readCode(code, deps.files.keyring, deps.engine.tickets)
+    ? readCode(code, deps.files.keyring, deps.engine.tickets, deps.engine.escrow.ledger)
     : resolveTicketNumber(ticket, readTicketLookupDeps(request, deps));
 }
 

@@ -58,6 +58,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   leaveSite: { roles: 'clerk', validArgument: { erase: false, approval } },
   sale: { roles: SALES_ROLES, validArgument: '2.1' },
   search: { roles: SALES_ROLES, validArgument: { event: 'match', from: 0, kiosk: 1, limit: 20 }, optional: ['event', 'from', 'kiosk'] },
+  codeLength: { roles: 'admit', validArgument: 'QK3'.padEnd(28, '7') },
   gateTickets: { roles: 'admit', validArgument: { ticket: { number: 1 }, action: 'in', gate: 'match' }, optional: ['gate'] },
   refunds: { roles: SALES_ROLES, validArgument: undefined },
   report: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },

@@ -7,6 +7,7 @@ import type { VenueSettings } from '../../../shared/domain/site';
 import type { EpochRecord, MembershipEntry } from '../../log/snapshot';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
+import type { CodeDigests } from '../codeDigests';
 import type { Inventory } from '../pool';
 import type { Reserves } from '../reserves';
 import type { StoredResult } from '../resultTable';
@@ -26,6 +27,7 @@ export interface State {
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
+  readonly codeDigests: CodeDigests;
   readonly inventory: Inventory;
   /**
    * The clerks by id. PINs are checked at the kiosk where they are typed. The list is replicated so that a disabled clerk is refused

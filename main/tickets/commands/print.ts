@@ -6,7 +6,7 @@ import { findTicketIndex, listReplacements, type PrintClaimTable } from '../sale
 import type { CommandHandler, State } from './handler';
 
 /** The part of the state that printing uses. The ledger supplies its own implementation for printing offline. */
-export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintClaimTable };
+export type PrintState = Pick<State, 'findOwner'> & Partial<Pick<State, 'codeDigests'>> & { readonly sales: PrintClaimTable };
 
 /**
  * Claims tickets or a receipt for printing. Every claim is counted, whether or not printing succeeds, and only the first claim gives an
@@ -16,7 +16,8 @@ export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintClaim
 export const print = {
   fingerprint: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],
 
-  apply(state: PrintState, { sale: id, receipt, tickets, incarnation, offline, issued }, slot): CommandResult {
+  apply(state: PrintState, command, slot): CommandResult {
+    const { sale: id, receipt, tickets, incarnation, offline, issued } = command;
     const { sales } = state;
     const sale = sales.find(id);
     if (sale === null) return refuseUnknownSale('print', id);
@@ -25,6 +26,10 @@ export const print = {
     const ticketIndexes = tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (ticketIndexes.includes(-1)) return refuseUnknownSale('print', id);
     if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refuseRefunded('print', sale);
+    // A digest stands in for a signature, and whoever had the lost kiosk's disk could have written one into its ledger.
+    const digests = command.importedBy === undefined ? (command.digests ?? []) : [];
+    for (const [index, digest] of digests.entries())
+      state.codeDigests?.add({ digest, sale: sale.row, ticketIndex: ticketIndexes[index]!, signer: command.kiosk });
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== incarnation)
       for (const ticketIndex of ticketIndexes) if (sale.claims[ticketIndex] === 0) sales.claim(sale, ticketIndex);
