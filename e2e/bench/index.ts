@@ -8,6 +8,7 @@ import { measureEvening, measureFailover, measureLatency } from './compare';
 import { checkDurability } from './durability';
 import { measureFlapping } from './flapping';
 import { FLOOD_PARTS } from './flood';
+import { measureGate } from './gate';
 import { GRAY_PARTS } from './gray';
 import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
@@ -24,6 +25,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
     start: withBaseline(measureStart),
     click: withBaseline(measureTaps),
     printer: measureFirstByte,
+    gate: measureGate,
     memory: measureMemory,
     frames: measureFrames,
     scroll: measureScrolling,

@@ -25,6 +25,7 @@ Benches and their parts:
   window      start     the start of a kiosk next to an empty window, --rounds times
               click     from a tap to the result and to the printed tickets, for ten sales per round
               printer   from a tap to the first byte at a receipt printer, next to the PDF, for five sales each per round
+              gate      from a scanner's first key to the verdict at 5, 10 and 20 ms a key, for --rounds tickets each
               memory    before and after --count sales
               frames    dropped frames on each screen while others sell
               scroll    scrolling a log with --count entries
@@ -64,7 +65,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
       createIntegerParser('--seconds', 1, 30),
       3,
     )
-    .option('--rounds <n>', 'how often outage, start, click and printer repeat', createIntegerParser('--rounds', 1, 1_000), 20)
+    .option('--rounds <n>', 'how often outage, start, click, printer and gate repeat', createIntegerParser('--rounds', 1, 1_000), 20)
     .option(
       '--count <n>',
       'the number of sales (default: 100000 for window, 1000000 for growth)',

@@ -17,7 +17,7 @@ const POLL_MS = 200;
  * not attach to the print page, so it adds little work to the measured processes.
  */
 export class Page {
-  private readonly responses = new EventEmitter();
+  private readonly responses = new EventEmitter().setMaxListeners(0);
   private lastId = 0;
   private sessionId: string | undefined;
 

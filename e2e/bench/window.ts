@@ -25,7 +25,7 @@ const FRAME_MS = 1_000 / 60;
  * Starts a site, but leaves the kiosk to be measured stopped. That kiosk is started and stopped twice beforehand, because Chromium needs
  * two starts to fill its caches.
  */
-async function prepareSite(folder: string, kioskCount = 3, checkout = ROOT): Promise<Site> {
+export async function prepareSite(folder: string, kioskCount = 3, checkout = ROOT): Promise<Site> {
   const site = await Site.create(folder, kioskCount, checkout);
   for (const kiosks of [site.nodes, [KIOSK]]) {
     await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
