@@ -3,6 +3,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
 import { unwrap } from '../cli/command';
 import { forgeBackup } from '../operator/testing/forge';
 import { highWaterMarkFolder } from '../site/folders';
@@ -59,6 +60,8 @@ describe('a reserve', () => {
     await start(3);
     const retries = await Promise.all([2, 2, 1].map((n) => site.buy(3, 'first', { n })));
     expect(retries).toMatchObject([offlineSale, offlineSale, { reason: 'id_reused' }]);
+    const head = codes[0]!.slice(0, CODE_HEAD_LENGTH);
+    expect(await site.runTextCommand(3, `verify ${head} --event match`)).toMatch(/^good/);
     expect(await site.ask(3, claim)).toMatchObject({ copies: [1] });
     expect(await site.buy(3, 'many', { n: 9 })).toMatchObject({ reason: 'no_majority', remaining: 8 });
     expect(await site.runTextCommand(3, 'status')).toContain('cut off: 8 of match left here');
@@ -74,6 +77,7 @@ describe('a reserve', () => {
     // The two claims are reported after the sale.
     const listClaims = async () => (await site.log(2)).flatMap(({ commands }) => commands.filter(({ op }) => op === 'print'));
     await expect.poll(listClaims).toHaveLength(2);
+    await expect.poll(() => admit(head)).toMatchObject({ reason: 'already_used' });
     expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
     expect(await site.runTextCommand(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
     await site.kill(2, 'SIGTERM');
