@@ -101,7 +101,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await goToScreen(page, 'Events');
   await checkLayout('events');
   await page.getByRole('button', { name: 'UCSB v UCLA ändern' }).click();
-  await expect(page.getByRole('textbox', { name: 'Preis der Kategorie 1' })).toHaveValue('12,500');
+  await expect(page.getByRole('textbox', { name: 'Betrag von Preis 1' })).toHaveValue('12,500');
   await page.getByLabel('Tickets insgesamt').fill('1');
   await page.getByRole('button', { name: 'Speichern' }).click();
   await expect(page.getByRole('dialog').getByRole('alert')).toBeInViewport({ ratio: 0.9 });

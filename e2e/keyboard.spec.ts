@@ -107,8 +107,8 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.activate('New event');
   await keys.expectFocus('Name');
   await keys.type('Gala');
-  await keys.fill('Name of category 1', 'Everybody');
-  await keys.fill('Price of category 1', '20');
+  await keys.fill('Name of price 1', 'Everybody');
+  await keys.fill('Amount of price 1', '20');
   await submit();
   await keys.expectFocus('New event');
   await keys.activate('Stop sales for Gala');

@@ -446,10 +446,10 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(dialog.getByRole('alert')).toContainText('Kiosk 1 · code below_sold');
   await dialog.getByLabel('Total tickets').fill('8');
-  await dialog.getByLabel('Price of category 1').fill('7,50');
-  await dialog.getByRole('button', { name: 'Add a category' }).click();
-  await dialog.getByLabel('Name of category 2').fill('Child');
-  await dialog.getByLabel('Price of category 2').fill('0');
+  await dialog.getByLabel('Amount of price 1').fill('7,50');
+  await dialog.getByRole('button', { name: 'Add a price' }).click();
+  await dialog.getByLabel('Name of price 2').fill('Child');
+  await dialog.getByLabel('Amount of price 2').fill('0');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByTestId('toast')).toContainText('final was saved');
   await expect(page.getByTestId('event-final')).toContainText(/6 sold.*of 8 left/);
@@ -458,8 +458,8 @@ test('events are created, changed and closed, but never reduced below the sold t
   await expect(page.getByTestId('event-match')).toHaveAttribute('data-open', 'false');
   await page.getByRole('button', { name: 'New event' }).click();
   await dialog.getByLabel('Name', { exact: true }).fill('Grand Gala');
-  await dialog.getByLabel('Name of category 1').fill('Everybody');
-  await dialog.getByLabel('Price of category 1').fill('20');
+  await dialog.getByLabel('Name of price 1').fill('Everybody');
+  await dialog.getByLabel('Amount of price 1').fill('20');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await goToScreen(page, 'Sell');
   await expect(eventTile(page, 'match')).toBeDisabled();

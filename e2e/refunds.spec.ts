@@ -144,10 +144,10 @@ test('a category with a quota sells no more than that', async ({ soloSite }) => 
   await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Add a category' }).click();
-  await dialog.getByLabel('Name of category 2').fill('Child');
-  await dialog.getByLabel('Price of category 2').fill('5');
-  await dialog.getByLabel('Quota of category 2').fill('2');
+  await dialog.getByRole('button', { name: 'Add a price' }).click();
+  await dialog.getByLabel('Name of price 2').fill('Child');
+  await dialog.getByLabel('Amount of price 2').fill('5');
+  await dialog.getByLabel('Quota of price 2').fill('2');
   await expectCleanLayout(page, 'quota');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await goToScreen(page, 'Sell');

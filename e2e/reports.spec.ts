@@ -40,7 +40,7 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await test.step('a comp needs a name and a manager', async () => {
     await goToScreen(page, 'Events');
     await press(page, `Edit ${GAME}`);
-    await dialog.getByLabel('Comp: category 5').check();
+    await dialog.getByLabel('Comp: price 5').check();
     await auditScreen(page, 'comp-price');
     await press(dialog, 'Save');
     await expect(dialog).toBeHidden();

@@ -84,7 +84,7 @@ it.each<[string, (rig: EscrowRig) => unknown]>([
   ['it is recalled', ({ office }) => office.execute(buyCommand('a', 95))],
   ['the kiosk stops', (rig) => rig.step({ type: 'stopping' })],
   [
-    'every category has a quota',
+    'every price has a quota',
     ({ office }) => office.changeEvent({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) }),
   ],
 ])('returns its reserve when %s', (_, arrange) => {

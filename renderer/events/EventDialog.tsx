@@ -23,6 +23,8 @@ export type ConfirmedAction = 'close' | 'postpone' | 'open' | 'revalidate' | 'ca
 interface EventDialogProps {
   /** The latest state of the event being edited, or null when creating a new event. */
   readonly event: EventState | null;
+  /** If true, the form has only the event's times. */
+  readonly isNewDate: boolean;
   readonly view: KioskView;
   /** Closes this dialog, and asks the manager to confirm an action. */
   readonly onAsk: (kind: ConfirmedAction, event: EventState) => void;
@@ -30,7 +32,7 @@ interface EventDialogProps {
 }
 
 /** Edits an event. All changes are saved as one log entry. */
-export function EventDialog({ event, view, onAsk, onClose }: EventDialogProps) {
+export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() => (event === null ? createNewEventForm(view.events, view.site) : {}));
@@ -74,18 +76,19 @@ export function EventDialog({ event, view, onAsk, onClose }: EventDialogProps) {
       return setError(inputError(() => messages.events.pricesChanged));
     }
     if (!(await run({ op: 'event', action: result.action }))?.ok) return;
-    const isNewDate = form.starts !== savedForm.starts && (event?.postponed || day !== savedForm.starts.slice(0, 10));
-    if (isNewDate && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
+    const isMoved = form.starts !== savedForm.starts && (event?.postponed || day !== savedForm.starts.slice(0, 10));
+    if (isMoved && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
     else onClose();
     toast(messages.common.saved(form.name.trim()));
   };
 
+  const title = event === null ? texts.create : (isNewDate ? texts.newDateLabel : messages.common.editLabel)(event.name);
   return (
-    <Dialog className="event-dialog" title={event === null ? texts.create : messages.common.editLabel(event.name)} onClose={onClose}>
+    <Dialog className={`event-dialog ${isNewDate ? '' : 'event-dialog-full'}`} title={title} onClose={onClose}>
       <DialogForm className="event-form" onSubmit={submit}>
+        {!isNewDate && <NameField className="event-form-name" maxLength={120} value={form.name} onValue={(name) => update({ name })} />}
         <div className="stack-wide">
-          <NameField maxLength={120} value={form.name} onValue={(value) => update({ name: value })} />
-          <div className="form-pair">
+          <div className="event-times">
             {form.allDay ? (
               <DateField
                 type="date"
@@ -97,6 +100,8 @@ export function EventDialog({ event, view, onAsk, onClose }: EventDialogProps) {
             ) : (
               renderTimeField('starts')
             )}
+            {renderTimeField('ends')}
+            {renderTimeField('salesEnd')}
             <Checkbox
               label={texts.allDay}
               checked={form.allDay === true}
@@ -108,17 +113,8 @@ export function EventDialog({ event, view, onAsk, onClose }: EventDialogProps) {
                 })
               }
             />
+            <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
           </div>
-        </div>
-        <div className="stack-wide event-tickets">
-          <TicketFields form={form} currency={currency} event={event} onChange={update} />
-        </div>
-        <div className="stack-wide">
-          <div className="form-pair">
-            {renderTimeField('ends')}
-            {renderTimeField('salesEnd')}
-          </div>
-          <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
           {event !== null && event.cancelled !== true && (
             <div className="cluster">
               <Button icon={event.postponed ? Play : CalendarClock} onClick={() => onAsk(event.postponed ? 'open' : 'postpone', event)}>
@@ -135,6 +131,11 @@ export function EventDialog({ event, view, onAsk, onClose }: EventDialogProps) {
             </div>
           )}
         </div>
+        {!isNewDate && (
+          <div className="stack-wide event-tickets">
+            <TicketFields form={form} currency={currency} event={event} onChange={update} />
+          </div>
+        )}
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={busy}>

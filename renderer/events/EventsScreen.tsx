@@ -26,7 +26,7 @@ import { ImportDialog } from './ImportDialog';
 const SEARCH_BOX_THRESHOLD = 6;
 
 export function EventsScreen({ view }: { view: KioskView }) {
-  const [editedEvent, setEditedEvent] = useState<EventState | 'new' | null>(null);
+  const [edited, setEdited] = useState<{ event: EventState | null; isNewDate: boolean } | null>(null);
   const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
   const [isImporting, setIsImporting] = useState(false);
   const [query, setQuery] = useState('');
@@ -54,7 +54,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
         event={event}
         phase={getEventPhase(event, now)}
         view={view}
-        onEdit={() => setEditedEvent(event)}
+        onEdit={(isNewDate) => setEdited({ event, isNewDate })}
         onClose={() => setPrompt({ kind: 'close', event })}
         onOpen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
       />
@@ -75,7 +75,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
         <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>
           {messages.calendar.open}
         </Button>
-        <Button kind="primary" icon={CalendarPlus} onClick={() => setEditedEvent('new')}>
+        <Button kind="primary" icon={CalendarPlus} onClick={() => setEdited({ event: null, isNewDate: false })}>
           {texts.create}
         </Button>
       </PageHeader>
@@ -94,15 +94,16 @@ export function EventsScreen({ view }: { view: KioskView }) {
         </details>
       )}
       {isImporting && <ImportDialog view={view} onClose={() => setIsImporting(false)} />}
-      {editedEvent !== null && (
+      {edited !== null && (
         <EventDialog
-          event={editedEvent === 'new' ? null : latestVersion(editedEvent)}
+          event={edited.event && latestVersion(edited.event)}
+          isNewDate={edited.isNewDate}
           view={view}
           onAsk={(kind, event) => {
-            setEditedEvent(null);
+            setEdited(null);
             setPrompt({ kind, event });
           }}
-          onClose={() => setEditedEvent(null)}
+          onClose={() => setEdited(null)}
         />
       )}
       {prompt !== null && (
@@ -166,7 +167,7 @@ interface EventCardProps {
   readonly event: EventState;
   readonly phase: EventPhase;
   readonly view: KioskView;
-  readonly onEdit: () => void;
+  readonly onEdit: (isNewDate: boolean) => void;
   readonly onClose: () => void;
   readonly onOpen: () => void;
 }
@@ -222,11 +223,11 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
       </div>
       <div className="event-card-actions strip">
-        <Button icon={Pencil} aria-label={messages.common.editLabel(event.name)} onClick={onEdit}>
+        <Button icon={Pencil} aria-label={messages.common.editLabel(event.name)} onClick={() => onEdit(false)}>
           {messages.common.edit}
         </Button>
         {event.cancelled ? null : event.postponed ? (
-          <Button kind="primary" icon={CalendarClock} aria-label={texts.newDateLabel(event.name)} onClick={onEdit}>
+          <Button kind="primary" icon={CalendarClock} aria-label={texts.newDateLabel(event.name)} onClick={() => onEdit(true)}>
             {texts.newDate}
           </Button>
         ) : event.open ? (

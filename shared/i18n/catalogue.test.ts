@@ -328,6 +328,12 @@ describe.each(LANGUAGES)('the texts for a clerk in %s', (language) => {
     expect(findIds('6-1001').length).toBeGreaterThan(50);
   });
 
+  it('call a price a price, except where the client names its option', () => {
+    const texts = [...flattenTexts(CATALOGUES[language])].filter(([key]) => !STRUCTURED_KEYS.has(key));
+    const keys = texts.filter(([, text]) => /[ck]ategor/i.test(render(text))).map(([key]) => key);
+    expect(keys.filter((key) => key !== 'errors.unknown_category' && key !== 'errors.category_twice')).toEqual([]);
+  });
+
   it('use no word of the protocol', () => {
     const catalogue = CATALOGUES[language];
     const texts = [...flattenTexts(catalogue)]

@@ -130,7 +130,7 @@ export const errors: Catalogue['errors'] = {
     `dieser Kiosk erreicht die anderen nicht und hat keinen Vorrat für ${name}; verkaufen Sie an einem anderen Kiosk oder warten Sie auf das Netzwerk`,
   few_left_here: (name, remaining) => `dieser Kiosk ist getrennt und hat für ${name} nur noch ${remaining}; wählen Sie weniger`,
   needs_network: () =>
-    'dieser Kiosk ist getrennt, und Reservierungen und Kategorien mit Kontingent brauchen das Netzwerk; verkaufen Sie andere Tickets oder warten Sie',
+    'dieser Kiosk ist getrennt, und Reservierungen und Preise mit Kontingent brauchen das Netzwerk; verkaufen Sie andere Tickets oder warten Sie',
   sale_unreported: (sale, kiosk) =>
     `Kiosk ${kiosk} hat Verkauf ${sale} noch nicht gemeldet; versuchen Sie es erneut, wenn er verbunden ist`,
   only_selling: (refusalPhrase) =>
@@ -152,7 +152,7 @@ export const errors: Catalogue['errors'] = {
   own_reserve_lost: (reserve) =>
     `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, daher ist der Rest nicht im Verkauf; an diesem Kiosk bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   reserve_quotas: (events) =>
-    `die Kioske halten keinen Vorrat für ${events}, weil jede Kategorie ein Kontingent hat, das ein getrennter Kiosk nicht zählen kann; entfernen Sie eines, um ohne Netz zu verkaufen`,
+    `die Kioske halten keinen Vorrat für ${events}, weil jeder Preis ein Kontingent hat, das ein getrennter Kiosk nicht zählen kann; entfernen Sie eines, um ohne Netz zu verkaufen`,
   reserve_full: (max, events) =>
     `ein Kiosk hält insgesamt höchstens ${max} Tickets, zuerst für die nächsten Veranstaltungen, und daher weniger oder keine für ${events}; verringern Sie die Vorräte`,
   fault: (kiosk, kind) => `Kiosk ${kiosk} ${FAULTS[kind].what}; ${FAULTS[kind].remedy}`,
@@ -201,13 +201,13 @@ export const errors: Catalogue['errors'] = {
   no_events: () => 'dieser Standort hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
   unknown_event: (event, knownIds, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${joinNames(knownIds, more)}`,
   unknown_category: (event, category, knownIds, more) =>
-    `die Veranstaltung ${event} hat keine Kategorie „${category}“; es gibt: ${joinNames(knownIds, more)}`,
+    `die Veranstaltung ${event} hat keinen Preis „${category}“; es gibt: ${joinNames(knownIds, more)}`,
   sold_out: (name) => `${name} ist ausverkauft; eine andere Veranstaltung wählen oder die Leitung um mehr Tickets bitten`,
   not_enough: (name, remaining, requested) =>
     `nur noch ${remaining} für ${name} übrig, angefragt waren ${requested}; die Anzahl verringern`,
   comp_needs_guest: (category) => `Tickets „${category}“ sind Ehrenkarten; den Namen des Gastes angeben`,
   comp_needs_manager: () => 'Ehrenkarten brauchen eine Genehmigung; von der Leitung per PIN genehmigen lassen',
-  category_sold_out: (category, name) => `keine Tickets „${category}“ mehr für ${name}; eine andere Kategorie wählen`,
+  category_sold_out: (category, name) => `keine Tickets „${category}“ mehr für ${name}; einen anderen Preis wählen`,
   category_not_enough: (category, name, remaining, requested) =>
     `nur noch ${remaining} Tickets „${category}“ für ${name}, angefragt waren ${requested}; die Anzahl verringern`,
   closed: (name) => `${name} ist geschlossen; eine andere Veranstaltung wählen oder sie von der Leitung öffnen lassen`,
@@ -320,11 +320,11 @@ export const errors: Catalogue['errors'] = {
   calendar_unreadable: () =>
     'kein Termin in diesem Kalender hat Namen, gültiges Datum und bekannte Zeitzone; bitte mit Zeiten in UTC exportieren',
   calendar_no_room: (room) => `dieser Standort hat nur noch Platz für ${room} Veranstaltungen; bitte weniger auswählen`,
-  events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; eine Kategorie einer vorhandenen verwenden`,
-  category_twice: (category) => `die Kategorie ${category} kommt zweimal vor; jede nur einmal nennen`,
+  events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; einen Preis einer vorhandenen verwenden`,
+  category_twice: (category) => `der Preis ${category} kommt zweimal vor; jeden nur einmal nennen`,
   below_sold: (minimum, event) =>
     `${minimum} Tickets für ${event} sind verkauft oder reserviert; die Gesamtzahl muss mindestens ${minimum} betragen`,
-  categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Kategorien erreicht; eine vorhandene verwenden`,
+  categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Preisen erreicht; einen vorhandenen verwenden`,
 
   unable: (refusalPhrase, why, kiosk) =>
     `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,

@@ -89,7 +89,7 @@ export const log: Catalogue['log'] = {
     expired: 'abgelaufen',
     id_reused: 'Kennung bereits vergeben',
     unknown_event: 'unbekannte Veranstaltung',
-    unknown_category: 'unbekannte Kategorie',
+    unknown_category: 'unbekannter Preis',
     change_pending: 'eine andere Änderung lief noch',
     unknown_kiosk: 'unbekannter Kiosk',
     not_allowed: 'nicht erlaubt',

@@ -144,7 +144,7 @@ export const errors = {
   no_reserve_here: (name: string) =>
     `this kiosk can't reach the others and has no reserve for ${name}; sell at another kiosk, or wait for the network`,
   few_left_here: (name: string, remaining: number) => `this kiosk is cut off and has only ${remaining} of ${name} left; choose fewer`,
-  needs_network: () => 'this kiosk is cut off, and held tickets and categories with a quota need the network; sell other tickets, or wait',
+  needs_network: () => 'this kiosk is cut off, and held tickets and prices with a quota need the network; sell other tickets, or wait',
   sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
   only_selling: (refusalPhrase: RefusalPhrase) =>
     `${REFUSAL_PHRASES[refusalPhrase]}: this kiosk is cut off, and this needs the network; try again when the network is back`,
@@ -165,7 +165,7 @@ export const errors = {
   own_reserve_lost: (reserve: string) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${reserve}`,
   reserve_quotas: (events: string) =>
-    `kiosks keep no reserve of ${events}, because every category has a quota and an offline kiosk can't count it; remove a quota to sell offline`,
+    `kiosks keep no reserve of ${events}, because every price has a quota and an offline kiosk can't count it; remove a quota to sell offline`,
   reserve_full: (max: number, events: string) =>
     `a kiosk keeps at most ${max} tickets in all, for the next events first, so it keeps fewer or none of ${events}; lower the numbers to keep`,
   fault: (kiosk: number, kind: FaultKind) => `kiosk ${kiosk} ${FAULTS[kind].what}; ${FAULTS[kind].remedy}`,
@@ -228,7 +228,7 @@ export const errors = {
     `only ${remaining} of ${name} left, but ${requested} requested; choose fewer`,
   comp_needs_guest: (category: string) => `${category} tickets are comps; give the name of the guest`,
   comp_needs_manager: () => 'comps need the approval of a manager; ask one for a PIN',
-  category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another category`,
+  category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another price`,
   category_not_enough: (category: string, name: string, remaining: number, requested: number) =>
     `only ${remaining} ${category} tickets left for ${name}, but ${requested} requested; choose fewer`,
   closed: (name: string) => `${name} is closed; choose another event, or ask a manager to open it`,
@@ -320,11 +320,11 @@ export const errors = {
   calendar_too_slow: () => 'reading this calendar takes too long; export it without repeating events',
   calendar_unreadable: () => 'no event in this calendar has a name, a valid date and a known time zone; export it with its times in UTC',
   calendar_no_room: (room: number) => `this site has room for only ${room} more events; choose fewer`,
-  events_full: (max: number) => `this site already has the maximum of ${max} events; use a category of an existing one`,
+  events_full: (max: number) => `this site already has the maximum of ${max} events; use a price of an existing one`,
   category_twice: (category: string) => `category ${category} appears twice; list each one once`,
   below_sold: (minimum: number, event: string) =>
     `${minimum} tickets of ${event} are sold or held; choose a capacity of at least ${minimum}`,
-  categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} categories; reuse one of them`,
+  categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} prices; reuse one of them`,
 
   // Refusals that a kiosk makes locally, without going through the log.
   unable: (refusalPhrase: RefusalPhrase, why: NotSelling | null, kiosk: number) =>

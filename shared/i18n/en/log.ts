@@ -88,7 +88,7 @@ export const log = {
     expired: 'too old',
     id_reused: 'request id already used',
     unknown_event: 'unknown event',
-    unknown_category: 'unknown category',
+    unknown_category: 'unknown price',
     change_pending: 'another change was pending',
     unknown_kiosk: 'unknown kiosk',
     not_allowed: 'not allowed',
