@@ -471,14 +471,10 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     const { tickets, cents, refunds, refundedTickets } = day.totals(() => true);
     await goToScreen(page(1), 'Reports');
     await page(1).getByText('All', { exact: true }).first().click();
-    const tiles = page(1).locator('.tile strong');
+    const tiles = page(1).locator('.tile');
     // Three sales were refunded completely.
-    await expect(tiles).toHaveText([
-      formatDollars(cents - refunds),
-      String(tickets - refundedTickets),
-      String(SALE_COUNT - 3),
-      formatDollars(refunds),
-    ]);
+    await expect(tiles.nth(0)).toHaveText(`Net revenue${formatDollars(cents - refunds)}after ${formatDollars(refunds)} refunded or undone`);
+    await expect(tiles.nth(3)).toHaveText(`Tickets${tickets - refundedTickets}in ${SALE_COUNT - 3} sales`);
   });
 
   await test.step('the paper: each ticket has one original, except for the torn one, and the two copies are marked', async () => {

@@ -35,10 +35,10 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await page.keyboard.press('Escape');
 
   await goToScreen(page, 'Reports');
-  const tiles = page.locator('.tile strong');
-  await expect(tiles).toHaveText(['$720.00', '60', '2', '$12.00']);
+  const tiles = page.locator('.tiles');
+  await expect(tiles).toHaveText(/^Net revenue\$720\.00after \$12\.00 .*Tickets60in 2 sales/);
   await soloSite.ask(1, { op: 'void', sale });
-  await expect(tiles).toHaveText(['$12.00', '1', '1', '$720.00']);
+  await expect(tiles).toHaveText(/^Net revenue\$12\.00after \$720\.00 .*Tickets1in 1 sale/);
 
   await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();

@@ -119,6 +119,7 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
 
   await goToScreen(page, 'Events');
   await press(page, `New date for ${MEN}`);
+  await expect(dialog.getByLabel('Starts')).toBeFocused();
   const time = (await dialog.getByLabel('Starts').inputValue()).slice(10);
   const salesEndTime = (await dialog.getByLabel('Sales end').inputValue()).slice(10);
   await dialog.getByLabel('Starts').fill(`2090-01-09${time}`);

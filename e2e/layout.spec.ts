@@ -69,6 +69,11 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     if (screen === 'Sales') await page.getByTestId('sales').getByRole('button').nth(1).click();
     if (screen === 'Reports') await expect(page.getByTestId('report')).toBeVisible();
     yield screen.toLowerCase();
+    if (screen === 'Log' || screen === 'Events') {
+      await page.locator('.log-open, .event-card-actions .button').first().click();
+      yield `${screen.toLowerCase()} dialog`;
+      await page.keyboard.press('Escape');
+    }
   }
   await page.locator('.tab-menu').click();
   yield 'manage';

@@ -133,17 +133,18 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await refund(page);
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
   await goToScreen(page, 'Reports');
-  await expect(page.locator('.tile strong')).toHaveText(['$24.00', '2', '1', '$12.00']);
+  await expect(page.locator('.tile strong')).toHaveText(['$24.00', '$24.00', '$0.00', '2', '0']);
+  await expect(page.locator('.tile .note')).toHaveText(['after $12.00 refunded or undone', 'in 1 sale']);
   await saveExportsHere(page);
   const table = (await readFile(await exportReport(page, 'CSV', /saved as (.+\.csv)$/), 'utf8'))
     .split('\r\n')
     .map((line) => line.split(','));
   expect(table[0]!.join()).toBe(
-    '\uFEFFfrom,to,by,of,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,admitted,no-shows,event name,approved by',
+    '\uFEFFfrom,to,table,id,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,event date,admitted,no-shows,event name,approved by',
   );
   const figures = ['1', '2', '0', '24.00', '24.00', '0.00', '0.00', '12.00'];
   expect(table.find(([, , by]) => by === 'total')!.slice(5, 13)).toEqual(figures);
-  for (const by of ['event', 'category', 'hour', 'kiosk', 'clerk', 'day']) {
+  for (const by of ['event', 'price', 'hour', 'kiosk', 'clerk', 'day']) {
     const rows = table.filter(([, , kind]) => kind === by).map((row) => row.slice(5, 13).map(Number));
     const totals = rows.reduce((sums, row) => sums.map((sum, at) => sum + row[at]!), [0, 0, 0, 0, 0, 0, 0, 0]);
     expect(totals, by).toEqual(figures.map(Number));
@@ -164,6 +165,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
   const text = await readText(pdf);
   for (const part of ['Sales report', 'match', 'Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
+  expect(text.trimStart()).toMatch(/^.+ · Sales report/);
   expect(text.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
   // The PDF keeps its light colours in the dark and high-contrast themes, whose colours would not be readable on paper.
   const lightColours = await readColours(pdf);

@@ -297,7 +297,11 @@ test('the log describes every kind of entry, and shows its age without a majorit
   await goToScreen(page, 'Log');
   const row = (text: string) => page.locator('.log-row', { hasText: text });
   await expect(row('Cancel first')).toContainText(/sale \d+-1 undone, tickets 1-3 back in the pool/);
-  await expect(row('Cancel first').getByRole('button')).toHaveAccessibleName(/^Show the messages of slot/);
+  await expect(row('Cancel first').getByRole('button')).toHaveCount(2);
+  await expect(row('Buy 3')).toContainText('Cancelled');
+  await press(row('Cancel first'), /^Details/);
+  await expect(page.getByRole('dialog')).toContainText(/Sale \d+-1 · \$36\.00.*3 × match, Adult.*Cancelled/);
+  await press(page, 'Close');
   await expect(row('Cancel never-asked')).toContainText('never sold');
   const sale = /sale (\d+-\d+)/.exec((await row('second').textContent()) ?? '')![1]!;
   await goToScreen(page, 'Console');

@@ -483,6 +483,7 @@ class Kiosk implements DriverListener {
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {
   return new Reports({
     tickets: () => engine.tickets,
+    now: () => engine.siteTime,
     listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.findSale(sale) ?? []),
     history,
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,

@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import type { ReportQuery, SalesFigures } from '../../shared/api/reports';
 import { HOUR_MS } from '../../shared/constants';
+import { toDateInput } from '../../shared/domain/day';
 import { SHIFT_PAYMENT_KINDS, type TotalsByPaymentKind } from '../../shared/domain/shifts';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
 import { toLogEntryView } from '../history/logEntryView';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { Random } from '../simulator/random';
 import { Reports, type ReportsDeps } from './reports';
-import { type Deed, Evening, FIRST_DAY, isValid, sum, TIME_ZONE } from './testing/evening';
+import { type Deed, EVENTS, Evening, FIRST_DAY, isValid, sum, TIME_ZONE } from './testing/evening';
 
 const SEEDS = Array.from({ length: 30 }, (_, seed) => seed);
 const STEP_COUNT = 80;
@@ -61,7 +62,7 @@ const toCents = (amount = '') => Math.round(Number(amount) * 100);
 
 async function checkReport(evening: Evening, reports: Reports, query: ReportQuery): Promise<void> {
   const { from = 0, to = Number.POSITIVE_INFINITY, event } = query;
-  const isInPeriod = ({ at }: Deed) => at >= from && at < to;
+  const isInPeriod = ({ at }: { at: number }) => at >= from && at < to;
   const lines = listLines(evening).filter((line) => isInPeriod(line) && (event === undefined || line.event === event));
   const report = await reports.report(query);
   const csv = parseCsv(await reports.exportCsv({ what: 'report', query }, 'en'));
@@ -78,9 +79,23 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
     expect(toNet(report.totals), by).toEqual([0, 1, 2, 3, 4].map((index) => sum(figures, (row) => row[index]!)));
     for (const { cash, card, rounding, cents, refundedCents } of rows) expect(cash + card - rounding, by).toBe(cents - refundedCents);
     const exported = csv
-      .filter((row) => row.by === by)
+      .filter((row) => row.table === by)
       .map((row) => [Number(row.tickets), Number(row['free tickets']), ...[row['net revenue'], row.cash, row.card].map(toCents)]);
     expect(exported, `export by ${by}`).toEqual(figures);
+    const gross = rows.map((row) =>
+      [1, -1].flatMap((sign) => {
+        const [tickets, , revenue] = tally(lines.filter((line) => line.tickets === sign && isIn(line, row)));
+        return [Math.abs(tickets!), Math.abs(revenue!)];
+      }),
+    );
+    expect(
+      rows.map((row) => [row.tickets, row.cents, row.refundedTickets, row.refundedCents]),
+      `sold and refunded by ${by}`,
+    ).toEqual(gross);
+    const exportedGross = csv
+      .filter((row) => row.table === by)
+      .map((row) => ['sold', 'refunded'].flatMap((kind) => [Number(row[`tickets ${kind}`]), toCents(row[`amount ${kind}`])]));
+    expect(exportedGross, `export of sold and refunded by ${by}`).toEqual(gross);
   };
   compare('total', [report.totals], () => true);
   compare('hour', report.hours, ({ at }, row) => at >= row.from && at < row.from + HOUR_MS);
@@ -89,25 +104,32 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   compare('clerk', report.clerks, (line, row) => line.clerk === row.clerk);
   compare('event', report.events, (line, row) => line.event === row.event, false);
   const categories = report.events.flatMap((row) => row.categories.map((category) => ({ ...category, event: row.event })));
-  compare('event and category', categories, (line, row) => line.event === row.event && line.category === row.category, false);
-  compare(
-    'category',
-    report.categories,
-    (line, row) => line.category === categories.find(({ name }) => name === row.name)!.category,
-    false,
-  );
+  compare('event and price', categories, (line, row) => line.event === row.event && line.category === row.category, false);
+  compare('price', report.categories, (line, row) => line.category === categories.find(({ name }) => name === row.name)!.category, false);
 
   const validTickets = evening.sales.flatMap(({ tickets }) => tickets).filter(isValid);
-  const attendance = ['men', 'women'].flatMap((id) => {
+  const games = EVENTS.filter(({ id }) => id === (event ?? id));
+  const attendance = games.flatMap(({ id, starts, ends }) => {
     const sold = validTickets.filter((ticket) => ticket.event === id);
     const admitted = sold.filter(({ presence }) => presence !== 'absent').length;
-    return sold.length > 0 && report.events.some((row) => row.event === id)
-      ? [[id, sold.length, admitted, admitted && sold.length - admitted]]
-      : [];
+    const noShows = admitted > 0 && evening.now >= Date.parse(ends) ? sold.length - admitted : '';
+    const isListed = sold.length > 0 && (report.events.some((row) => row.event === id) || isInPeriod({ at: Date.parse(starts) }));
+    return isListed ? [[id, starts.slice(0, 10), sold.length, admitted, noShows].join()] : [];
   });
-  expect(report.attendance.map((row) => [row.event, row.sold, row.admitted, row.noShows ?? 0])).toEqual(attendance);
-  const exportedAttendance = csv.filter(({ by }) => by === 'attendance');
-  expect(exportedAttendance.map((row) => [row.of, ...[row.tickets, row.admitted, row['no-shows']].map(Number)])).toEqual(attendance);
+  expect(report.attendance.map((row) => [row.event, row.starts!.slice(0, 10), row.sold, row.admitted, row.noShows].join())).toEqual(
+    attendance,
+  );
+  const listExported = (table: string, ...columns: string[]) =>
+    csv.filter((row) => row.table === table).map((row) => ['id', 'event date', ...columns].map((column) => row[column]).join());
+  expect(listExported('attendance', 'tickets', 'admitted', 'no-shows')).toEqual(attendance);
+
+  const toDate = (at: number) => toDateInput(at, TIME_ZONE);
+  const earlierAttendance = games.flatMap(({ id }) => {
+    const dates = evening.sentHome.filter((guest) => guest.event === id && isInPeriod(guest)).map(({ at }) => toDate(at));
+    return [...new Set(dates)].sort().map((date) => [id, date, dates.filter((other) => other === date).length].join());
+  });
+  expect(report.earlierAttendance.map((row) => [row.event, toDate(row.day), row.admitted].join())).toEqual(earlierAttendance);
+  expect(listExported('attendance before tickets were made valid again', 'admitted')).toEqual(earlierAttendance);
 
   const comps = evening.sales
     .filter((sale) => sale.guest !== undefined && isInPeriod(sale))
@@ -117,7 +139,7 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
         .map(() => `${guest} mia`),
     );
   expect(report.comps.flatMap(({ guest, approver, tickets }) => Array(tickets).fill(`${guest} ${approver}`))).toEqual(comps);
-  expect(csv.flatMap((row) => (row.by === 'comp' ? Array(Number(row.tickets)).fill(`${row.name} ${row['approved by']}`) : []))).toEqual(
+  expect(csv.flatMap((row) => (row.table === 'comp' ? Array(Number(row.tickets)).fill(`${row.name} ${row['approved by']}`) : []))).toEqual(
     comps,
   );
 }
@@ -166,6 +188,7 @@ it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of 
   const reports = new Reports({
     site: 'ucsb',
     tickets: () => evening.tickets,
+    now: () => evening.now,
     history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
     venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE }),
     kioskName: String,
@@ -187,6 +210,6 @@ it('the evenings have everything that moves money or tickets', () => {
     return [...evening.happenings];
   });
   const expected = `split, payment corrected, cancellation, refund, refund in another shift, refund on another day, hold, shift in, shift out,
-    shift float, handover, offline opening, offline comp, count during an outage, scan out, scan undo`;
+    shift float, handover, offline opening, offline comp, count during an outage, scan out, scan undo, guests sent home`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import type { ExportQuery, ReportQuery, SalesFigures, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { ExportQuery, ReportedEvent, ReportQuery, SalesFigures, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { findReplacements } from '../../shared/domain/sales';
@@ -18,7 +18,8 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['co
   ],
   report: [
     ...(['from', 'to', 'by', 'of', 'name', 'sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
-    ...(['refundedAmount', 'admitted', 'noShows', 'eventName', 'approvedBy'] as const),
+    ...(['refundedAmount', 'refundedTickets', 'soldAmount', 'soldTickets'] as const),
+    ...(['eventDate', 'admitted', 'noShows', 'eventName', 'approvedBy'] as const),
   ],
   shifts: [
     ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
@@ -59,7 +60,7 @@ export async function buildExport(
       }
       return table;
     case 'report':
-      return table.add(toReportRows(await source.report(query.query), listPeriodDates(query.query, venueSettings.timeZone), texts));
+      return table.add(toReportRows(await source.report(query.query), query.query, venueSettings.timeZone, texts));
     case 'shifts':
       return table.add(source.shifts(null, SHIFTS_MAX).map(toShiftRow));
     case 'pay-ins-and-outs':
@@ -110,44 +111,61 @@ export function listPeriodDates({ from, to }: ReportQuery, timeZone: string): re
   return [from === undefined ? '' : toDateInput(from, timeZone), to === undefined ? '' : toDateInput(Math.max(0, to - 1), timeZone)];
 }
 
-/** Returns the figures of the Reports screen, so refunds are already deducted. Each row begins with the period. */
-function toReportRows(report: SalesReport, period: readonly string[], texts: CsvTexts): CsvCell[][] {
-  const start = (group: keyof CsvTexts['groups'], key: CsvCell, name: string) => [
-    ...period.map((date) => ({ date })),
-    texts.groups[group],
-    key,
-    name,
+/** Returns the tables of the Reports screen, in its order. Each row begins with the period and the name of its table. */
+function toReportRows(report: SalesReport, query: ReportQuery, timeZone: string, texts: CsvTexts): CsvCell[][] {
+  type Cells = Partial<Record<keyof CsvTexts['columns'], CsvCell>>;
+  const [from, to] = listPeriodDates(query, timeZone);
+  const row = (table: keyof CsvTexts['groups'], of: CsvCell, name: string, cells: Cells) => {
+    const all: Cells = { from: { date: from }, to: { date: to }, by: texts.groups[table], of, name, ...cells };
+    return COLUMNS.report.map((column) => all[column] ?? '');
+  };
+  const dateOf = (at: number): Cells => ({ eventDate: { date: toDateInput(at, timeZone) } });
+  const startOf = ({ starts, postponed }: ReportedEvent) => (starts === undefined || postponed ? {} : dateOf(Date.parse(starts)));
+  const amounts = (figures: SalesFigures): Cells => ({
+    sales: figures.sales - figures.refundedSales,
+    tickets: figures.tickets - figures.refundedTickets,
+    freeTickets: figures.freeTickets,
+    revenue: { cents: figures.cents - figures.refundedCents },
+    cash: { cents: figures.cash },
+    card: { cents: figures.card },
+    rounding: { cents: figures.rounding },
+    refundedAmount: { cents: figures.refundedCents },
+    refundedTickets: figures.refundedTickets,
+    soldAmount: { cents: figures.cents },
+    soldTickets: figures.tickets,
+  });
+  return [
+    row('total', '', '', amounts(report.totals)),
+    ...report.attendance.map((game) =>
+      row('attendance', { id: game.event }, game.name, {
+        ...startOf(game),
+        tickets: game.sold,
+        admitted: game.admitted,
+        noShows: game.noShows ?? '',
+      }),
+    ),
+    ...report.earlierAttendance.map(({ event, name, day, admitted }) =>
+      row('earlierAttendance', { id: event }, name, { ...dateOf(day), admitted }),
+    ),
+    ...report.comps.map(({ sale, guest, tickets, eventName, clerk, approver }) =>
+      row('comp', { id: formatId(sale) }, guest, { tickets, eventName, approvedBy: { id: approver ?? clerk } }),
+    ),
+    ...report.events.map((event) => row('event', { id: event.event }, event.name, { ...amounts(event), ...startOf(event) })),
+    ...report.events.flatMap((event) =>
+      event.categories.map((category) =>
+        row('eventCategory', { id: `${event.event}/${category.category}` }, category.name, {
+          ...amounts(category),
+          ...startOf(event),
+          eventName: event.name,
+        }),
+      ),
+    ),
+    ...report.categories.map((category) => row('category', '', category.name, amounts(category))),
+    ...report.clerks.map((clerk) => row('clerk', { id: clerk.clerk }, clerk.name, amounts(clerk))),
+    ...report.kiosks.map((kiosk) => row('kiosk', kiosk.kiosk, kiosk.name, amounts(kiosk))),
+    ...report.days.map((day) => row('day', { at: day.from }, '', amounts(day))),
+    ...report.hours.map((hour) => row('hour', { at: hour.from }, '', amounts(hour))),
   ];
-  const row = (group: keyof CsvTexts['groups'], key: CsvCell, name: string, figures: SalesFigures): CsvCell[] => [
-    ...start(group, key, name),
-    figures.sales - figures.refundedSales,
-    figures.tickets - figures.refundedTickets,
-    figures.freeTickets,
-    ...[figures.cents - figures.refundedCents, figures.cash, figures.card, figures.rounding, figures.refundedCents].map((cents) => ({
-      cents,
-    })),
-  ];
-  const rows = [
-    row('total', '', '', report.totals),
-    ...report.events.flatMap((event) => [
-      row('event', { id: event.event }, event.name, event),
-      ...event.categories.map((category) => row('eventCategory', { id: `${event.event}/${category.category}` }, category.name, category)),
-    ]),
-    ...report.categories.map((category) => row('category', '', category.name, category)),
-    ...report.days.map((day) => row('day', { at: day.from }, '', day)),
-    ...report.hours.map((hour) => row('hour', { at: hour.from }, '', hour)),
-    ...report.kiosks.map((kiosk) => row('kiosk', kiosk.kiosk, kiosk.name, kiosk)),
-    ...report.clerks.map((clerk) => row('clerk', { id: clerk.clerk }, clerk.name, clerk)),
-    ...report.attendance.map(({ event, name, sold, admitted, noShows }) => [
-      ...start('attendance', { id: event }, name),
-      ...['', sold, '', '', '', '', '', '', admitted, noShows ?? ''],
-    ]),
-    ...report.comps.map(({ sale, guest, tickets, eventName, clerk, approver }) => [
-      ...start('comp', { id: formatId(sale) }, guest),
-      ...['', tickets, '', '', '', '', '', '', '', '', eventName, { id: approver ?? clerk }],
-    ]),
-  ];
-  return rows.map((cells) => COLUMNS.report.map((_, index) => cells[index] ?? ''));
 }
 
 function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, closed }: ShiftView): CsvCell[] {

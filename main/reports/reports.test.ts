@@ -50,6 +50,7 @@ function createReports(tickets: Tickets, overrides: Partial<ReportsDeps> = {}): 
   return new Reports({
     site: 'ucsb',
     tickets: () => tickets,
+    now: () => tickets.now,
     history: { range: async () => [] },
     kioskName: (kiosk) => `Gate ${kiosk}`,
     ...inTimeZone('UTC'),
@@ -446,22 +447,22 @@ describe('reports', () => {
     expect(lines[4]).toBe('\t2-1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,,,');
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     expect(report.text.split('\r\n').slice(1)).toEqual([
-      ',,total,,,1,3,0,29.00,0.00,29.00,0.00,29.00,,,,',
-      ',,event,match,Event match,1,1,0,5.00,0.00,5.00,0.00,5.00,,,,',
-      ',,event and category,match/child,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,,,,',
-      ',,event,gala,Event gala,1,2,0,24.00,0.00,24.00,0.00,24.00,,,,',
-      ',,event and category,gala/adult,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,,,,',
-      ',,category,,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,,,,',
-      ',,category,,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,,,,',
-      ',,day,1970-01-01 00:00:00,,1,3,0,29.00,0.00,29.00,0.00,29.00,,,,',
-      ',,hour,1970-01-01 00:00:00,,2,6,0,58.00,0.00,58.00,0.00,0.00,,,,',
-      ',,hour,1970-01-01 01:00:00,,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,,,,',
-      ',,kiosk,1,Gate 1,2,6,0,58.00,0.00,58.00,0.00,0.00,,,,',
-      ',,kiosk,9,Gate 9,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,,,,',
-      ',,clerk,ann,ann,2,6,0,58.00,0.00,58.00,0.00,0.00,,,,',
-      ',,clerk,max,max,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,,,,',
-      ',,attendance,match,Event match,,1,,,,,,,0,,,',
-      ',,attendance,gala,Event gala,,2,,,,,,,0,,,',
+      ',,total,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',
+      ',,attendance,match,Event match,,1,,,,,,,,,,,0,,,',
+      ',,attendance,gala,Event gala,,2,,,,,,,,,,,0,,,',
+      ',,event,match,Event match,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,',
+      ',,event,gala,Event gala,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,',
+      ',,event and price,match/child,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,Event match,',
+      ',,event and price,gala/adult,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,Event gala,',
+      ',,price,,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,',
+      ',,price,,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,',
+      ',,clerk,ann,ann,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,',
+      ',,clerk,max,max,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
+      ',,kiosk,1,Gate 1,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,',
+      ',,kiosk,9,Gate 9,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
+      ',,day,1970-01-01 00:00:00,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',
+      ',,hour,1970-01-01 00:00:00,,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,',
+      ',,hour,1970-01-01 01:00:00,,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
       '',
     ]);
     expect(await reports.exportCsv({ what: 'shifts' }, 'en')).toMatchObject({ rows: 0 });
@@ -470,7 +471,7 @@ describe('reports', () => {
     expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
     const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
     expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
-    expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;1;3;0;29,00;0,00;29,00;0,00;29,00;;;;\r\n');
+    expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;\r\n');
     expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });

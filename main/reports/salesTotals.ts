@@ -1,9 +1,18 @@
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type { Attendance, CompRow, EventFigures, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
+import type {
+  Attendance,
+  CompRow,
+  EarlierAttendance,
+  EventFigures,
+  ReportQuery,
+  SalesFigures,
+  SalesReport,
+} from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
-import { MINUTE_MS } from '../../shared/constants';
+import { MINUTE_MS, QUARTER_HOUR_MS } from '../../shared/constants';
 import { getDayRange, toWallClock } from '../../shared/domain/day';
+import { isOver } from '../../shared/domain/eventTimes';
 import type { VenueSettings } from '../../shared/domain/site';
 import { computeTakings, type Takings } from '../../shared/domain/takings';
 import { SerialQueue } from '../serialQueue';
@@ -12,8 +21,6 @@ import { AdmittedTickets } from './admittedTickets';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
-/** All UTC offsets and daylight saving shifts are multiples of 15 minutes, so a UTC quarter hour never spans two local hours. */
-const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 
 /** Figures for one combination of hour, event, category, kiosk and clerk. */
 interface Cell {
@@ -40,6 +47,8 @@ type MutableFigures = { -readonly [K in keyof SalesFigures]: SalesFigures[K] };
 
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
+  /** Returns the site's time, in ms since 1970. */
+  readonly now: () => number;
   readonly venueSettings: () => VenueSettings;
   readonly kioskName: (kiosk: KioskId) => string;
 }
@@ -169,7 +178,7 @@ export class SalesTotals {
     remainingLines: readonly SaleLine[] = [],
   ): void {
     const hour = this.findHourStart(at);
-    const day = getOrCreate(this.dayStarts, hour, () => getDayRange(hour, this.deps.venueSettings().timeZone, 0).from);
+    const day = this.findDayStart(hour);
     const sign = effect === 1 ? 1 : -1;
     for (const [index, line] of lines.entries()) {
       const { event, category, tickets, cents } = line;
@@ -210,6 +219,10 @@ export class SalesTotals {
     });
   }
 
+  private findDayStart(at: number): number {
+    return getOrCreate(this.dayStarts, at, () => getDayRange(at, this.deps.venueSettings().timeZone, 0).from);
+  }
+
   private async buildReport({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
@@ -224,21 +237,34 @@ export class SalesTotals {
     const { totals, events, categories, hours, days, kiosks, clerks } = this.accumulator!;
     const eventRows: EventFigures[] = [];
     const attendance: Attendance[] = [];
+    const earlierAttendance: EarlierAttendance[] = [];
     const categoriesByName = new Map<string, MutableFigures>();
-    for (const [index, { spec, remaining }] of tickets.inventory.pools.entries()) {
+    for (const [index, { spec, remaining, isPostponed, isCancelled, earlierAdmissions }] of tickets.inventory.pools.entries()) {
       if (onlyEvent !== undefined && index !== onlyEvent) continue;
-      const { id, name, capacity, starts } = spec;
+      const { id, name, capacity, starts, allDay } = spec;
+      const reported = {
+        event: id,
+        name,
+        ...(starts && { starts }),
+        ...(allDay && { allDay }),
+        ...(isPostponed && { postponed: isPostponed }),
+      };
+      const admittedByDay = new Map<number, number>();
+      for (const { at, n } of earlierAdmissions.filter(({ at }) => at >= from && at < to).sort((a, b) => a.at - b.at))
+        admittedByDay.set(this.findDayStart(at), (admittedByDay.get(this.findDayStart(at)) ?? 0) + n);
+      for (const [day, admitted] of admittedByDay) earlierAttendance.push({ event: id, name, day, admitted });
       const figures = events.get(index) ?? zeroFigures();
       const categoryRows = spec.categories
         .map((category, at) => ({ category: category.id, name: category.name, ...(categories.get(`${index} ${at}`) ?? zeroFigures()) }))
         .filter(hasActivity);
       for (const row of categoryRows) addToGroup(categoriesByName, row.name, row);
-      if (categoryRows.length > 0) eventRows.push({ event: id, name, capacity, remaining, ...figures, categories: categoryRows });
+      if (categoryRows.length > 0) eventRows.push({ ...reported, capacity, remaining, ...figures, categories: categoryRows });
       const sold = this.validTickets.get(index) ?? 0;
       const startsInPeriod = starts !== undefined && Date.parse(starts) >= from && Date.parse(starts) < to;
       if (sold === 0 || (categoryRows.length === 0 && !startsInPeriod)) continue;
       const admitted = this.admitted!.count(index);
-      attendance.push({ event: id, name, sold, admitted, noShows: admitted === 0 ? null : sold - admitted });
+      const wasPlayed = admitted > 0 && !isPostponed && !isCancelled && isOver(spec, this.deps.now());
+      attendance.push({ ...reported, sold, admitted, noShows: wasPlayed ? sold - admitted : null });
     }
     return {
       applied,
@@ -246,6 +272,7 @@ export class SalesTotals {
       events: eventRows,
       categories: [...categoriesByName].map(([name, figures]) => ({ name, ...figures })),
       attendance,
+      earlierAttendance,
       comps: this.compSales.flatMap(({ row, hour }) => (hour >= from && hour < to ? listComps(tickets, row, event) : [])),
       days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),

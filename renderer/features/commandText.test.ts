@@ -48,7 +48,9 @@ const FULL_RESULT = {
   tickets: [7009],
   copies: [0, 1],
   hold: '7010.1',
-  payment: { kind: 'free' },
+  total: 714,
+  payment: { kind: 'card' },
+  shift: 7008,
   sales: [],
   notes: [],
   freed: [],
@@ -98,10 +100,16 @@ describe('the words for a command in the log', () => {
   });
 
   it.each([
-    [{ op: 'buy', result: { ok: true, sale: '7', tickets: [1, 2] } }, 'sale 7, tickets 1-2'],
+    [{ op: 'buy', result: { ok: true, sale: '7', tickets: [1, 2], total: 0 } }, 'sale 7, Free, tickets 1-2'],
+    [
+      { op: 'payment', result: { ok: true, total: 6_000, payment: { kind: 'split', given: 2_000 } } },
+      'now €20.00 in cash + €40.00 by card',
+    ],
+    [{ op: 'shift', result: { ok: true, closed: { z: 3, difference: -200 } } }, 'Z report 3 · Difference €2.00 short'],
+    [{ op: 'settle', result: { ok: true, sales: [{ total: 1_500 }, { total: 2_400 }], notes: [] } }, '2 sales reported, €39.00'],
     [{ op: 'cancel', result: { ok: true } }, 'never sold'],
     [{ op: 'cancel', result: { ok: true, sale: '7', tickets: [3] } }, 'sale 7 undone, ticket 3 back in the pool'],
-    [{ op: 'void', result: { ok: true, tickets: [1, 2] } }, 'tickets 1-2 refunded'],
+    [{ op: 'void', result: { ok: true, tickets: [1, 2], total: 2_400 } }, 'tickets 1-2 refunded, €24.00'],
     [{ op: 'print', result: { ok: true, copies: [0] } }, 'original cleared for printing'],
     [{ op: 'print', result: { ok: true, copies: [0, 0] } }, 'originals cleared for printing'],
     [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 original, 1 copy cleared for printing'],
@@ -109,7 +117,9 @@ describe('the words for a command in the log', () => {
     [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2 cleared for printing'],
     [{ op: 'confirm', result: { ok: true } }, 'recorded'],
   ] as const)('say what came of it: %o', (command, expected) => {
-    expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result, SITE)).toBe(expected);
+    expect(describeResult({ ...FULL_COMMAND, ...command } as CommandView, command.result as ResultView<CommandView['op']>, SITE)).toBe(
+      expected,
+    );
   });
 
   it('name the event of an order once', () => {

@@ -8,9 +8,10 @@ import type { EventState } from '../../shared/domain/events';
 import type { TicketNumbers } from '../../shared/domain/reserves';
 import type { DrawerCount } from '../../shared/domain/shifts';
 import type { CategorySpec } from '../../shared/domain/site';
+import { computeTakings } from '../../shared/domain/takings';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { formatLineAmount } from '../../shared/i18n/shiftText';
-import { formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatId, formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
 import { findLineNames, findName, formatSoldItems } from './orderText';
@@ -37,7 +38,8 @@ const doneText = () => messages.commands.done;
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
     formatCommand: ({ items }, { events }) => messages.commands.buy(describeItems(items, events)),
-    formatResult: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${formatTicketNumbers(tickets)}`,
+    formatResult: (result, site) =>
+      `${messages.commands.sale(result.sale)}, ${describePayment(result, site)}, ${formatTicketNumbers(result.tickets)}`,
   },
   cancel: {
     formatCommand: ({ target }) => messages.commands.cancel(target),
@@ -50,7 +52,8 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatCommand: ({ sale, n, reason }) =>
       (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
-    formatResult: ({ tickets }) => messages.commands.refunded(formatTicketNumbers(tickets)),
+    formatResult: ({ tickets, total }, { currency }) =>
+      `${messages.commands.refunded(formatTicketNumbers(tickets))}, ${formatMoney(total, currency)}`,
   },
   replace: {
     formatCommand: ({ sale }) => messages.commands.replace(sale),
@@ -58,7 +61,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
   payment: {
     formatCommand: ({ sale }) => messages.commands.correctPayment(sale),
-    formatResult: ({ payment }) => messages.payment.kinds[payment.kind],
+    formatResult: (result, site) => messages.commands.nowPaid(describePayment(result, site)),
   },
   print: {
     formatCommand: ({ n, sale, receipt }) => {
@@ -91,7 +94,11 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       messages.commands.siteChanged(joinParts(place !== undefined && messages.commands.name(place), timeZone ?? false)),
     formatResult: doneText,
   },
-  shift: { formatCommand: ({ action }, site) => describeShiftAction(action.action, site), formatResult: doneText },
+  shift: {
+    formatCommand: ({ action }, site) => describeShiftAction(action.action, site),
+    formatResult: ({ shift, closed }, { currency }) =>
+      closed === undefined ? messages.shift.numbered(shift) : describeCount(closed, currency),
+  },
   hold: {
     formatCommand: ({ action }, site) => describeHoldAction(action.action, site),
     formatResult: ({ hold }) => messages.commands.held(hold),
@@ -123,6 +130,35 @@ export function describeCommand<O extends Op>(command: CommandView<O>, site: Sit
 
 export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, site: SiteContext): string {
   return COMMAND_TEXTS[command.op].formatResult(result, site, command);
+}
+
+/** Returns the ids of the sales that a command has added to the log: its own, or the offline sales that it has reported. */
+export function listNewSales({ op, result }: LoggedCommand): readonly string[] {
+  if (op === 'buy' && result.ok) return [result.sale];
+  return 'sales' in result ? result.sales.map(({ sale }) => sale) : [];
+}
+
+/** Returns the ids of the sales that a report has cancelled, because the kiosk had given up on them and sold offline instead. */
+export function listSupersededSales({ result }: LoggedCommand): readonly string[] {
+  return 'notes' in result ? result.notes.flatMap((note) => (note.kind === 'replaced' ? [note.other] : [])) : [];
+}
+
+/** Like `describeCommand`, but names a report of offline sales by those sales. */
+export function describeLoggedCommand(command: LoggedCommand, site: SiteContext): string {
+  const sales = listNewSales(command);
+  if (command.op === 'buy' || sales.length === 0) return describeCommand(command, site);
+  return joinParts(
+    messages.commands.soldOffline(sales.map(formatId).join(', ')),
+    ...listSupersededSales(command).map(messages.commands.superseded),
+  );
+}
+
+/** Describes a sale's total and its payment, for example "$45.00 by card". */
+export function describePayment({ total, payment }: Pick<ResultView<'payment'>, 'total' | 'payment'>, { currency }: SiteContext): string {
+  if (total === 0) return messages.payment.kinds.free;
+  const money = (cents: number) => formatMoney(cents, currency);
+  const { cash, card } = computeTakings(payment, total, currency);
+  return [cash > 0 && messages.commands.inCash(money(cash)), card > 0 && messages.payment.charge(money(card))].filter(Boolean).join(' + ');
 }
 
 /** Summarizes the first printing of a sale's tickets (its `print` and `confirm` commands) as one log row. `commands` must not be empty. */
@@ -180,10 +216,12 @@ function describeOfflineSalesReport(
   { sales, notes, freed = [] }: OfflineSalesReport & { readonly freed?: readonly TicketNumbers[] },
   site: SiteContext,
 ): string {
+  const reported = sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length);
+  const total = sales.reduce((sum, sale) => sum + sale.total, 0);
   return joinParts(
-    sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
+    sales.length === 0 ? reported : `${reported}, ${formatMoney(total, site.currency)}`,
+    ...notes.map((note) => messages.formatMessage(describeReconciliationNote(note, site.timeZone))),
     describeUnsoldNumbers(freed, [], site),
-    ...notes.map((note) => messages.formatMessage(describeReconciliationNote(note))),
   );
 }
 
@@ -266,7 +304,7 @@ function describeShiftAction(action: ShiftAction, { currency }: SiteContext): st
     case 'float':
       return messages.commands.floatCorrected(formatMoney(action.float, currency));
     case 'close':
-      return messages.commands.shiftClosed(action.shift);
+      return messages.commands.shiftClosed(action.shift, formatMoney(action.counted, currency));
     case 'in':
       return messages.commands.paidIn(formatMoney(action.cents, currency), action.reason);
     case 'out':

@@ -147,7 +147,17 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
       return <LeaderRow ballot={newBallot} onTrace={tracedBallots.includes(newBallot) ? () => onTrace(newBallot) : null} />;
     const traceSlots = tracedSlots.some(([first, last]) => first <= to && from <= last) ? () => onTrace([from, to]) : null;
     if (group === undefined)
-      return <LogRow slot={to} entry={pages.entryAt(to)} site={site} onPrint={onPrint} onDetails={setDetails} onTrace={traceSlots} />;
+      return (
+        <LogRow
+          slot={to}
+          entry={pages.entryAt(to)}
+          filter={filter}
+          site={site}
+          onPrint={onPrint}
+          onDetails={setDetails}
+          onTrace={traceSlots}
+        />
+      );
     if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
     const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
     if (group === HOUSEKEEPING)
@@ -246,15 +256,13 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
       </div>
       <p className="log-summary note">
         {messages.log.agreed(members.join(',\u00a0'), view.applied)} {messages.log.leader(view.leader)}{' '}
-        <span className="log-help">{messages.log.findSale}</span>
+        <span className="log-help">{messages.log.help}</span>
       </p>
       {shown !== undefined && (
         <button type="button" className="log-stock flex-row" aria-haspopup="dialog" onClick={() => setStockOpen(true)}>
-          <span className="flex-column fill">
-            <strong>{messages.log.stock}</strong>{' '}
-            <span className="log-stock-line flex-row note">
-              <span className="truncate">{shown.name}</span> <span className="numeric">{formatLeft(shown)}</span>
-            </span>
+          <span className="log-stock-text fill">
+            <strong>{messages.log.stock}</strong> <span className="log-stock-name note truncate">{shown.name}</span>{' '}
+            <span className="note numeric">{formatLeft(shown)}</span>
           </span>
           <ChevronRight aria-hidden="true" />
         </button>

@@ -6,7 +6,6 @@ import {
   LOG_KINDS,
   type LogScan,
   matchesFilter,
-  mentionsEvent,
   type SlotRange,
   startScan,
   toKindFilter,
@@ -86,14 +85,14 @@ describe('the log filtered by event', () => {
 
   it('finds an event in any line of a buy', () => {
     const multiEventEntry: LogEntryView = { ...entry(3), commands: [buy('match', 'final')] };
-    expect(mentionsEvent(multiEventEntry, 'final')).toBe(true);
-    expect(mentionsEvent(entry(3), 'final')).toBe(false);
+    expect(matchesFilter(multiEventEntry, 'final')).toBe(true);
+    expect(matchesFilter(entry(3), 'final')).toBe(false);
   });
 
   it('finds voided and cancelled sales', () => {
     const voidEntry = { ...entry(9), commands: [refund('final')] };
-    expect(mentionsEvent(voidEntry, 'final')).toBe(true);
-    expect(mentionsEvent(voidEntry, 'match')).toBe(false);
+    expect(matchesFilter(voidEntry, 'final')).toBe(true);
+    expect(matchesFilter(voidEntry, 'match')).toBe(false);
   });
 });
 
@@ -105,6 +104,18 @@ describe('the log filtered by kind', () => {
     expect(listKinds({ ...entry(2), commands: [refund('match')] })).toEqual(['refunds']);
     expect(listKinds({ ...entry(2), commands: [refund('match'), buy('match')] })).toEqual(['refused', 'sales', 'refunds']);
     expect(listKinds({ ...entry(2), kind: 'no-op', commands: [] })).toEqual([]);
+  });
+
+  const sales = [{ sale: '2.1001', items: [], total: 0 }];
+  const notes = [{ kind: 'replaced', sale: '2.1001', other: '85.1' }];
+  it.each([
+    ['settle', { sales: [], notes: [] }, ['kiosks']],
+    ['settle', { sales, notes: [] }, ['sales', 'kiosks']],
+    ['settle', { sales, notes }, ['sales', 'refunds', 'kiosks']],
+    ['import', { sales, notes }, ['sales', 'refunds', 'kiosks']],
+    ['payment', {}, ['sales', 'shifts']],
+  ])('files %s with %j under %j', (op, result, kinds) => {
+    expect(listKinds({ ...entry(2), commands: [{ op, result: { ok: true, ...result } } as LoggedCommand] })).toEqual(kinds);
   });
 
   it('searches the whole log for a rare kind', () => {

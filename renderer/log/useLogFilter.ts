@@ -3,35 +3,62 @@ import { useState } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import { call } from '../api/call';
+import { listNewSales, listSupersededSales } from '../features/commandText';
 
-type EntryPredicate = (entry: LogEntryView) => boolean;
+export const LOG_KINDS = ['refused', 'sales', 'refunds', 'gate', 'printing', 'shifts', 'setup', 'kiosks'] as const;
+type LogKind = (typeof LOG_KINDS)[number];
 
-function hasOp(...ops: LoggedCommand['op'][]): EntryPredicate {
-  return ({ commands }) => commands.some(({ op }) => ops.includes(op));
+/** The filter that each command is always under. `listKinds` adds those that depend on what it has done. */
+const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
+  buy: 'sales',
+  hold: 'sales',
+  payment: 'sales',
+  void: 'refunds',
+  cancel: 'refunds',
+  admit: 'gate',
+  print: 'printing',
+  confirm: 'printing',
+  replace: 'printing',
+  shift: 'shifts',
+  event: 'setup',
+  clerk: 'setup',
+  'reset-code': 'setup',
+  site: 'setup',
+  change: 'kiosks',
+  enrol: 'kiosks',
+  stolen: 'kiosks',
+  lend: 'kiosks',
+  settle: 'kiosks',
+  import: 'kiosks',
+  'write-off': 'kiosks',
+};
+
+function listKinds(command: LoggedCommand): readonly (LogKind | false)[] {
+  const { op, result } = command;
+  return [
+    KIND_BY_OP[op],
+    !result.ok && result.reason !== 'lent' && 'refused',
+    listNewSales(command).length > 0 && 'sales',
+    (listSupersededSales(command).length > 0 || (op === 'event' && command.action.action.kind === 'cancel')) && 'refunds',
+    op === 'payment' && 'shifts',
+  ];
 }
-
-const KIND_PREDICATES = {
-  refused: ({ commands }) => commands.some(({ result }) => !result.ok && result.reason !== 'lent'),
-  sales: hasOp('buy', 'hold', 'payment', 'import'),
-  refunds: hasOp('void', 'cancel'),
-  gate: hasOp('admit'),
-  printing: hasOp('print', 'confirm', 'replace'),
-  shifts: hasOp('shift'),
-  setup: hasOp('event', 'clerk', 'reset-code', 'site'),
-  kiosks: (entry) => !['batch', 'no-op'].includes(entry.kind) || hasOp('change', 'enrol', 'stolen', 'lend', 'settle', 'write-off')(entry),
-} satisfies Record<string, EntryPredicate>;
-
-export type LogKind = keyof typeof KIND_PREDICATES;
-export const LOG_KINDS = Object.keys(KIND_PREDICATES) as LogKind[];
 
 /** Returns the filter value for a kind of entry. It can't collide with an event filter, because event ids never contain a colon. */
 export function toKindFilter(kind: LogKind): string {
   return `kind:${kind}`;
 }
 
-export function matchesFilter(entry: LogEntryView, filter: string): boolean {
-  const kind = LOG_KINDS.find((other) => toKindFilter(other) === filter);
-  return kind === undefined ? mentionsEvent(entry, filter) : KIND_PREDICATES[kind](entry);
+export function commandMatchesFilter(command: LoggedCommand, filter: string): boolean {
+  return (
+    listKinds(command).some((kind) => kind !== false && toKindFilter(kind) === filter) ||
+    listEventReferences(command).some(({ event }) => event === filter)
+  );
+}
+
+export function matchesFilter({ kind, events = [], commands }: LogEntryView, filter: string): boolean {
+  if (filter === toKindFilter('kiosks') && kind !== 'batch' && kind !== 'no-op') return true;
+  return events.some(({ id }) => id === filter) || commands.some((command) => commandMatchesFilter(command, filter));
 }
 
 /** The progress of a search through the committed log for the entries that match a filter. */
@@ -85,16 +112,12 @@ export function advanceScan(scan: LogScan, range: SlotRange, entries: readonly L
   return scan;
 }
 
-export function mentionsEvent(entry: LogEntryView, event: string): boolean {
-  if (entry.events?.some(({ id }) => id === event)) return true;
-  return entry.commands.some((command) => listEventReferences(command).some((part) => part.event === event));
-}
-
 /** Returns the objects in a command or its result that refer to an event. */
 function listEventReferences(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
   if (op === 'buy') return command.items;
   if (op === 'admit' || op === 'event') return [command];
+  if (op === 'hold' && command.action.action.kind === 'make') return [command.action.action];
   if ('items' in result) return result.items;
   if ('lent' in result) return result.lent;
   if ('heldBack' in result) return [...result.freed, ...result.heldBack];

@@ -1,27 +1,37 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { Attendance, ReportQuery, SalesFigures } from '../../shared/api/reports';
+import type { ReportedEvent, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
+import { isOver } from '../../shared/domain/eventTimes';
 import { getSiteTime, useNow } from '../api/clock';
-import { routeQuery } from '../api/queries';
+import { queryClient, routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../features/filters';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl, toOptions } from '../ui/fields';
-import { formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
+import { formatDate, formatEventStart, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { HoursChart } from './HoursChart';
 
 const CLOCK_INTERVAL_MS = 30_000;
+/** The chosen period stays in the cache under this key, until somebody else signs in. */
+const PERIOD_KEY = ['reportPeriod'];
+queryClient.setQueryDefaults(PERIOD_KEY, { gcTime: Infinity });
 
 /** Shows the sales figures from the committed log as a chart and tables. */
 export function ReportsScreen({ view }: { view: KioskView }) {
   const texts = messages.reports;
   const { currency, timeZone } = view.site;
-  const [period, setPeriod] = useState<Period>({ kind: 'today', first: '', last: '' });
+  const [period, setPeriod] = useState(
+    () => queryClient.getQueryData<Period>(PERIOD_KEY) ?? createPeriod('today', getSiteTime(), timeZone),
+  );
+  useEffect(() => {
+    queryClient.setQueryData(PERIOD_KEY, period);
+  }, [period]);
   const [event, setEvent] = useState(ALL);
   const query: ReportQuery = { ...resolvePeriod(period, getSiteTime(), timeZone), ...(event === ALL ? {} : { event }) };
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
@@ -29,7 +39,6 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   const days = query.from === undefined || !query.to ? [] : [query.from, query.to - 1];
   const formatDays = (format: typeof toDateInput) => [...new Set(days.map((at) => format(at, timeZone)))];
-  const money = (cents: number) => formatMoney(cents, currency);
   return (
     <div className="page reports">
       <h2 className="visually-hidden">{messages.nav.reports}</h2>
@@ -38,7 +47,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           label={messages.sales.period}
           value={period.kind}
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
-          onChange={(kind) => setPeriod(createPeriod(kind, getSiteTime(), timeZone))}
+          onChange={(kind) => setPeriod({ ...period, kind })}
         />
         <Picker
           label={messages.sales.event}
@@ -63,7 +72,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         <ScrollRegion className="reports-body stack-wide printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title">
             <h2>
-              {texts.heading}: {formatDays(formatDate).join(' – ') || texts.allTime}
+              {view.site.place} · {texts.heading}: {formatDays(formatDate).join(' – ') || texts.allTime}
             </h2>
             <p>
               {view.events.find(({ id }) => id === event)?.name ?? messages.log.allEvents} ·{' '}
@@ -72,70 +81,27 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           </header>
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
           <p className="note">{texts.scope}</p>
-          <ul className="tiles">
-            <StatTile label={texts.netRevenue} value={money(report.totals.cents - report.totals.refundedCents)} />
-            <StatTile label={texts.tickets} value={formatNumber(report.totals.tickets - report.totals.refundedTickets)} />
-            <StatTile label={texts.sales} value={formatNumber(report.totals.sales - report.totals.refundedSales)} />
-            <StatTile label={texts.refunded} value={money(report.totals.refundedCents)} />
-          </ul>
+          <Totals report={report} currency={currency} />
+          <div className="reports-tables">
+            <AttendanceTable report={report} view={view} now={now} />
+            <Table
+              title={texts.comps}
+              columns={[texts.tickets]}
+              rows={report.comps.map(({ sale, guest, eventName, categoryName, tickets, clerk, approver }) => [
+                <Noted
+                  key={sale}
+                  notes={[categoryName, eventName, messages.shift.approvedBy(findName(view.session.clerks, approver ?? clerk))]}
+                >
+                  {guest}
+                </Noted>,
+                formatNumber(tickets),
+              ])}
+            />
+          </div>
           {report.events.length === 0 ? (
-            <>
-              <EmptyState title={texts.none} hint={period.kind === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
-              <AttendanceTable rows={report.attendance} />
-            </>
+            <EmptyState title={texts.none} hint={period.kind === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
           ) : (
-            <div className="reports-tables">
-              <div className="stack-wide">
-                <Table
-                  title={texts.perPayment}
-                  columns={[messages.common.total]}
-                  rows={[
-                    [messages.payment.kinds.cash, money(report.totals.cash)],
-                    [messages.payment.kinds.card, money(report.totals.card)],
-                    ...(report.totals.rounding === 0 ? [] : [[texts.roundingInCash, money(report.totals.rounding)]]),
-                    [texts.freeTickets, formatNumber(report.totals.freeTickets)],
-                  ]}
-                />
-                <BreakdownTable title={texts.perCategory} currency={currency} rows={report.categories} />
-                <BreakdownTable
-                  title={texts.perKiosk}
-                  currency={currency}
-                  rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.kioskName(row.kiosk, row.name) }))}
-                />
-                <BreakdownTable title={texts.perClerk} currency={currency} rows={report.clerks} />
-              </div>
-              <div className="stack-wide">
-                <BreakdownTable title={texts.perEvent} currency={currency} rows={report.events} showsRemaining />
-                <AttendanceTable rows={report.attendance} />
-                <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
-                {report.days.length > 1 ? (
-                  <BreakdownTable
-                    title={texts.perDay}
-                    currency={currency}
-                    rows={report.days.map((row) => ({ ...row, name: formatDate(row.from, timeZone) }))}
-                  />
-                ) : (
-                  <BreakdownTable
-                    title={texts.perHour}
-                    currency={currency}
-                    rows={report.hours.map((row) => ({ ...row, name: formatHour(row.from, timeZone) }))}
-                  />
-                )}
-                <Table
-                  title={texts.comps}
-                  columns={[texts.tickets]}
-                  rows={report.comps.map(({ sale, guest, eventName, categoryName, tickets, clerk, approver }) => [
-                    <span key={sale} className="flex-column">
-                      {guest}
-                      <span className="note">
-                        {[categoryName, eventName, messages.shift.approvedBy(findName(view.session.clerks, approver ?? clerk))].join(' · ')}
-                      </span>
-                    </span>,
-                    formatNumber(tickets),
-                  ])}
-                />
-              </div>
-            </div>
+            <Breakdowns report={report} site={view.site} />
           )}
         </ScrollRegion>
       )}
@@ -143,17 +109,102 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   );
 }
 
-function StatTile({ label, value }: { label: string; value: string }) {
+function Totals({ report: { totals, comps }, currency }: { report: SalesReport; currency: string }) {
+  const texts = messages.reports;
+  const money = (cents: number) => formatMoney(cents, currency);
+  const compCount = comps.reduce((sum, { tickets }) => sum + tickets, 0);
+  const tiles = [
+    [
+      texts.netRevenue,
+      money(totals.cents - totals.refundedCents),
+      totals.refundedCents > 0 && texts.afterRefunds(money(totals.refundedCents)),
+    ],
+    [messages.payment.kinds.cash, money(totals.cash), totals.rounding !== 0 && texts.roundingInCash(money(totals.rounding))],
+    [messages.payment.kinds.card, money(totals.card)],
+    [
+      texts.tickets,
+      formatNumber(totals.tickets - totals.refundedTickets),
+      texts.inSales(formatNumber(totals.sales - totals.refundedSales)),
+    ],
+    [texts.freeTickets, formatNumber(totals.freeTickets), compCount > 0 && texts.ofWhichComps(formatNumber(compCount))],
+  ] as const;
   return (
-    <li className="card tile flex-column">
-      <span className="label">{label}</span>
-      <strong>{value}</strong>
-    </li>
+    <ul className="tiles">
+      {tiles.map(([label, value, note]) => (
+        <li key={label} className="card tile flex-column">
+          <span className="label">{label}</span>
+          <strong>{value}</strong>
+          {note && <span className="note">{note}</span>}
+        </li>
+      ))}
+    </ul>
   );
 }
 
+function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesReport; site: KioskView['site'] }) {
+  const texts = messages.reports;
+  const amount = (cents: number, tickets: number) => (
+    <Noted notes={[messages.common.tickets(tickets)]}>{formatMoney(cents, currency)}</Noted>
+  );
+  const [timeTitle, times, formatTime] =
+    report.days.length > 1 ? [texts.perDay, report.days, formatDate] : [texts.perHour, report.hours, formatHour];
+  return (
+    <>
+      <div className="reports-tables">
+        <BreakdownTable
+          title={texts.perEvent}
+          currency={currency}
+          rows={report.events.map((row) => ({ ...row, name: <Noted notes={[describeDate(row, timeZone)]}>{row.name}</Noted> }))}
+          showsRemaining
+        />
+        <BreakdownTable title={texts.perCategory} currency={currency} rows={report.categories} />
+      </div>
+      <div className="reports-tables">
+        <Table
+          title={texts.perClerk}
+          columns={[texts.sold, texts.refunded, texts.net]}
+          rows={report.clerks.map(({ name, cents, tickets, refundedCents, refundedTickets }) => [
+            name,
+            amount(cents, tickets),
+            amount(refundedCents, refundedTickets),
+            amount(cents - refundedCents, tickets - refundedTickets),
+          ])}
+          hint={texts.refundsHint}
+        />
+        <BreakdownTable
+          title={texts.perKiosk}
+          currency={currency}
+          rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.kioskName(row.kiosk, row.name) }))}
+        />
+      </div>
+      <div className="reports-tables">
+        <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
+        <BreakdownTable
+          title={timeTitle}
+          currency={currency}
+          rows={times.map((row) => ({ ...row, name: formatTime(row.from, timeZone) }))}
+        />
+      </div>
+    </>
+  );
+}
+
+/** A cell's content, with a line of notes below it. */
+function Noted({ notes, children }: { notes: readonly (string | false)[]; children: string }) {
+  return (
+    <span className="flex-column">
+      {children}
+      <span className="note">{notes.filter(Boolean).join(' · ')}</span>
+    </span>
+  );
+}
+
+function describeDate(event: ReportedEvent, timeZone: string): string {
+  return event.postponed ? messages.events.phases.postponed : formatEventStart(event, timeZone);
+}
+
 interface BreakdownRow extends Pick<SalesFigures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
-  readonly name: string;
+  readonly name: ReactNode;
   /** The number of tickets remaining. Set only in an event's row. */
   readonly remaining?: number;
 }
@@ -183,24 +234,52 @@ function BreakdownTable({ title, currency, rows, showsRemaining }: BreakdownTabl
   );
 }
 
-function AttendanceTable({ rows }: { rows: readonly Attendance[] }) {
+function AttendanceTable({ report, view, now }: { report: SalesReport; view: KioskView; now: number }) {
   const texts = messages.reports;
+  const { timeZone } = view.site;
+  const isAwaited = (id: string) => view.events.some((event) => event.id === id && !event.cancelled && !isOver(event, now));
   return (
     <Table
       title={texts.attendance}
       columns={[texts.soldInAll, texts.admitted, texts.noShows]}
-      rows={rows.map(({ name, sold, admitted, noShows }) => [
-        name,
-        formatNumber(sold),
-        formatNumber(admitted),
-        noShows === null ? '–' : formatNumber(noShows),
-      ])}
+      rows={[
+        ...report.earlierAttendance.map(({ event, name, day, admitted }) => [
+          <Noted key={event} notes={[formatDate(day, timeZone), texts.madeValidAgain]}>
+            {name}
+          </Noted>,
+          '–',
+          formatNumber(admitted),
+          '–',
+        ]),
+        ...report.attendance.map((row) => [
+          <Noted
+            key={row.event}
+            notes={[
+              describeDate(row, timeZone),
+              row.admitted > 0 && isAwaited(row.event) && texts.notInYet(formatNumber(row.sold - row.admitted)),
+            ]}
+          >
+            {row.name}
+          </Noted>,
+          formatNumber(row.sold),
+          formatNumber(row.admitted),
+          row.noShows === null ? '–' : formatNumber(row.noShows),
+        ]),
+      ]}
     />
   );
 }
 
-/** Each row begins with its name, which is followed by a value for each of the `columns`. A table without rows is not shown. */
-function Table({ title, columns, rows }: { title: string; columns: readonly string[]; rows: readonly (readonly ReactNode[])[] }) {
+interface TableProps {
+  readonly title: string;
+  readonly columns: readonly string[];
+  /** Each row begins with its name, which is followed by a value for each of the `columns`. */
+  readonly rows: readonly (readonly ReactNode[])[];
+  readonly hint?: string;
+}
+
+/** A table of figures. It is not shown if it has no rows. */
+function Table({ title, columns, rows, hint }: TableProps) {
   if (rows.length === 0) return null;
   return (
     <section className="card breakdown">
@@ -227,6 +306,7 @@ function Table({ title, columns, rows }: { title: string; columns: readonly stri
           ))}
         </tbody>
       </table>
+      {hint !== undefined && <p className="note">{hint}</p>}
     </section>
   );
 }

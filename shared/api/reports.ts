@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
+import type { EventTimes } from '../domain/eventTimes';
 import { PAYMENT_KINDS } from '../domain/money';
 import type { Comp } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
@@ -67,14 +68,27 @@ export interface SalesFigures {
   readonly rounding: number;
 }
 
-/** How many of an event's tickets were used. It covers all valid tickets, whenever they were sold. */
-export interface Attendance {
+/** An event in a report. */
+export interface ReportedEvent extends Pick<EventTimes, 'starts' | 'allDay' | 'postponed'> {
   readonly event: string;
   readonly name: string;
+}
+
+/** How many of an event's tickets were used. It covers all valid tickets, whenever they were sold. */
+export interface Attendance extends ReportedEvent {
   readonly sold: number;
   readonly admitted: number;
-  /** The tickets that were not used. It is null until the first guest is admitted. */
+  /** The tickets that were not used. It is null until the event is over, and if it was called off or no ticket was scanned. */
   readonly noShows: number | null;
+}
+
+/** How many guests were admitted on one day, with tickets that were made valid again later. */
+export interface EarlierAttendance {
+  readonly event: string;
+  readonly name: string;
+  /** The start of the day, in ms since 1970. */
+  readonly day: number;
+  readonly admitted: number;
 }
 
 /** The complimentary tickets of one category that a guest was given, without those that were refunded. */
@@ -87,9 +101,7 @@ export interface CompRow extends Comp {
   readonly tickets: number;
 }
 
-export interface EventFigures extends SalesFigures {
-  readonly event: string;
-  readonly name: string;
+export interface EventFigures extends SalesFigures, ReportedEvent {
   readonly capacity: number;
   readonly remaining: number;
   readonly categories: readonly (SalesFigures & { readonly category: string; readonly name: string })[];
@@ -105,6 +117,8 @@ export interface SalesReport {
   readonly categories: readonly (SalesFigures & { readonly name: string })[];
   /** The attendance of those events, and of the events that start in the period. */
   readonly attendance: readonly Attendance[];
+  /** The days of the period on which an event was broken off. */
+  readonly earlierAttendance: readonly EarlierAttendance[];
   /** The comps that were given in the period, in log order. */
   readonly comps: readonly CompRow[];
   /** Totals for each hour with sales or refunds, in the site's time zone, oldest first. `from` is the hour's start in ms since 1970. */

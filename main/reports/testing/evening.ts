@@ -19,10 +19,12 @@ const CATEGORIES = [
   { id: 'student', name: 'UCSB Student', price: 0 },
   { id: 'guest', name: 'Player guest', price: 0, comp: true },
 ];
-const EVENTS: readonly EventSpec[] = [
-  { id: 'men', name: "Men's Soccer vs. Fullerton", capacity: 5_000, categories: CATEGORIES, keep: 100, reentry: true },
-  { id: 'women', name: "Women's Soccer vs. Fullerton", capacity: 5_000, categories: CATEGORIES, keep: 100, reentry: true },
-];
+const GAME = { capacity: 5_000, categories: CATEGORIES, keep: 100, reentry: true, salesEnd: '2027-06-01T00:00:00Z' };
+/** The first game ends during the evening. */
+export const EVENTS = [
+  { ...GAME, id: 'men', name: "Men's Soccer vs. Fullerton", starts: '2026-12-04T20:00:00-08:00', ends: '2026-12-05T01:00:00-08:00' },
+  { ...GAME, id: 'women', name: "Women's Soccer vs. Fullerton", starts: '2026-12-09T19:00:00-08:00', ends: '2026-12-09T22:00:00-08:00' },
+] as const satisfies readonly EventSpec[];
 const CLERKS = ['ann', 'ben', 'mia'];
 const INCARNATION = 'incarnation1';
 const SECRET = 7;
@@ -59,6 +61,8 @@ export interface Ticket {
   readonly number: number;
   readonly price: number;
   presence: 'absent' | 'in' | 'out';
+  /** When it was last scanned for entry. */
+  admittedAt?: number;
   refund: Deed | null;
 }
 
@@ -88,7 +92,9 @@ export class Evening {
   readonly drawers: Drawer[] = [];
   /** The names of the things that have happened. */
   readonly happenings = new Set<string>();
-  private now = FIRST_DAY + 19 * HOUR_MS;
+  /** The guests who had come when their tickets were made valid again. */
+  readonly sentHome: { readonly event: string; readonly at: number }[] = [];
+  now = FIRST_DAY + 19 * HOUR_MS;
   private requestCount = 0;
   private lastReserve: string | null = null;
   private readonly ledger = new Ledger(() => this.tickets, []);
@@ -117,7 +123,18 @@ export class Evening {
       drawer: this.findDrawer(kiosk) ?? this.open(kiosk, dice.int(0, 40) * 500),
     };
     const actions = [this.sell, this.sell, this.sell, this.refund, this.correctPayment, this.cancel, this.moveCash, this.scan, this.count];
-    dice.pick(actions).call(this, deed);
+    (dice.chance(0.04) ? this.rain : dice.pick(actions)).call(this, deed);
+  }
+
+  private rain(deed: Deed): void {
+    const event = this.dice.pick(EVENTS).id;
+    this.run('rain', { op: 'event', action: { kind: 'revalidate', event } }, deed);
+    for (const ticket of this.sales.flatMap(({ tickets }) => tickets)) {
+      if (ticket.event !== event || !isValid(ticket) || ticket.presence === 'absent') continue;
+      this.happenings.add('guests sent home');
+      this.sentHome.push({ event, at: ticket.admittedAt! });
+      ticket.presence = 'absent';
+    }
   }
 
   private sell(deed: Deed): void {
@@ -231,6 +248,7 @@ export class Evening {
         this.run(`scan ${action}`, { op: 'admit', action, sale: sale!.id, event, number, secret: SECRET, gate: event }, deed);
       scan(presence === 'in' ? 'out' : 'in');
       ticket.presence = presence === 'in' ? 'out' : 'in';
+      if (presence !== 'in') ticket.admittedAt = deed.at;
       if (presence !== 'absent' || this.dice.chance(0.8)) continue;
       scan('undo');
       ticket.presence = 'absent';

@@ -1,6 +1,6 @@
 import type { Slot } from '../../../shared/ballot';
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
-import { MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { MAX_CAPACITY, QUARTER_HOUR_MS, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import type { ReconciliationNote } from '../../../shared/domain/reserves';
@@ -75,26 +75,36 @@ export const admit: CommandHandler<AdmitCommand> = {
 };
 
 /**
- * Makes an event's used tickets valid again. Afterwards nobody counts as inside. A ticket that was refunded after it was used keeps its
- * admission, which is the reason why its number is not on sale.
+ * Makes an event's used tickets valid again. Afterwards nobody counts as inside, but the pool remembers how many had come, and when.
+ * A ticket that was refunded after it was used keeps its admission, which is the reason why its number is not on sale.
  */
 export function revalidateTickets(state: State, pool: Pool, slot: Slot): void {
   const { sales, admissions, inventory, now } = state;
   const { id } = pool.spec;
+  const counts = new Map(pool.earlierAdmissions.map(({ at, n }) => [at, n]));
+  const remember = (last: LastAdmission | null) => {
+    if (last === null) return;
+    const quarter = last.admission.at - (last.admission.at % QUARTER_HOUR_MS);
+    counts.set(quarter, (counts.get(quarter) ?? 0) + 1);
+  };
   const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool) });
   for (const sale of sales.search(matcher, sales.count, sales.count, sales.count).sales)
     for (const [ticketIndex, owner] of sale.items.flatMap((item) => item.tickets.map(() => item.pool)).entries()) {
       const key = { sale: sale.row, ticketIndex };
       const last = owner === pool ? admissions.find(key) : null;
-      if (last !== null && !sale.returned[ticketIndex]) admissions.clear(key);
-      else if (last?.presence === 'in') admissions.leave(key, last, now);
+      if (last !== null && !sale.returned[ticketIndex]) {
+        remember(last);
+        admissions.clear(key);
+      } else if (last?.presence === 'in') admissions.leave(key, last, now);
     }
   const unreportedKeys = admissions.listKeys(deriveUnreportedKey(state, id, 1).sale, deriveUnreportedKey(state, id, MAX_CAPACITY).sale);
   for (const key of unreportedKeys.filter(({ ticketIndex }) => ticketIndex === 0)) {
+    remember(admissions.find(key));
     if (admissions.find(toProofKey(key)) === null) admissions.move(key, toProofKey(key));
     else admissions.clear(key);
   }
   pool.insideCount = 0;
+  pool.earlierAdmissions = [...counts].map(([at, n]) => ({ at, n }));
   pool.revalidation = { slot, at: now };
 }
 

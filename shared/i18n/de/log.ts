@@ -38,7 +38,7 @@ export const log: Catalogue['log'] = {
   searching: (slot) => `Suche läuft … bei Eintrag ${slot}`,
   agreed: (ids, slot) => `Bis Nr. ${slot} vereinbart. Mitglieder:\u00a0${ids || 'keine'}.`,
   leader: (id) => (id === null ? 'Kein Hauptkiosk.' : `Hauptkiosk ist ${id}.`),
-  findSale: 'Einzelne Verkäufe finden Sie unter „Verkäufe“.',
+  help: 'Einen Eintrag antippen, um ihn ganz zu lesen.',
   filter: 'Filtern',
   allEntries: 'Alle Einträge',
   kinds: {
@@ -118,6 +118,10 @@ export const commands: Catalogue['commands'] = {
   numbers: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   buy: (order) => `Kauf ${order}`,
   cancel: (request) => `${request} abbrechen`,
+  inCash: (amount) => `${amount} bar`,
+  nowPaid: (payment) => `jetzt ${payment}`,
+  soldOffline: (sales) => `Ohne Netz verkauft: ${sales}`,
+  superseded: (sale) => `Verkauf ${formatId(sale)} storniert`,
   neverSold: 'nie verkauft',
   undone: (sale) => `Verkauf ${formatId(sale)} storniert`,
   freed: (numbers) => `${numbers} wieder frei`,
@@ -182,7 +186,7 @@ export const commands: Catalogue['commands'] = {
   active: (active) => (active ? 'darf sich wieder anmelden' : 'darf sich nicht mehr anmelden'),
   shiftOpened: (amount) => `Schicht mit ${amount} geöffnet`,
   floatCorrected: (amount) => `Anfangsbestand auf ${amount} korrigiert`,
-  shiftClosed: (shift) => `Schicht ${shift} geschlossen`,
+  shiftClosed: (shift, counted) => `Schicht ${shift} geschlossen, ${counted} gezählt`,
   paidIn: (amount, reason) => `${amount} eingelegt (${reason})`,
   paidOut: (amount, reason) => `${amount} entnommen (${reason})`,
 };

@@ -37,7 +37,7 @@ export const log = {
   searching: (slot: number) => `Searching … now at slot ${slot}`,
   agreed: (ids: string, slot: number) => `Agreed up to slot ${slot}. Members:\u00a0${ids || 'none'}.`,
   leader: (id: number | null) => (id === null ? 'No kiosk leads.' : `Kiosk ${id} leads.`),
-  findSale: 'A slot is a numbered entry. To find a sale, search in Sales.',
+  help: 'A slot is a numbered entry. Tap one to read all of it.',
   filter: 'Filter',
   allEntries: 'All entries',
   kinds: {
@@ -118,6 +118,10 @@ export const commands = {
   numbers: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   buy: (order: string) => `Buy ${order}`,
   cancel: (request: string) => `Cancel ${request}`,
+  inCash: (amount: string) => `${amount} in cash`,
+  nowPaid: (payment: string) => `now ${payment}`,
+  soldOffline: (sales: string) => `Sold offline: ${sales}`,
+  superseded: (sale: string) => `sale ${formatId(sale)} cancelled`,
   neverSold: 'never sold',
   undone: (sale: string) => `sale ${formatId(sale)} undone`,
   freed: (numbers: string) => `${numbers} back in the pool`,
@@ -182,7 +186,7 @@ export const commands = {
   active: (active: boolean) => (active ? 'can sign in again' : 'can no longer sign in'),
   shiftOpened: (amount: string) => `Shift opened with ${amount}`,
   floatCorrected: (amount: string) => `Starting cash corrected to ${amount}`,
-  shiftClosed: (shift: number) => `Shift ${shift} closed`,
+  shiftClosed: (shift: number, counted: string) => `Shift ${shift} closed with ${counted} counted`,
   paidIn: (amount: string, reason: string) => `${amount} paid in (${reason})`,
   paidOut: (amount: string, reason: string) => `${amount} paid out (${reason})`,
 };
