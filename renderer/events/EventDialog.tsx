@@ -14,7 +14,7 @@ import { Checkbox, NameField } from '../ui/fields';
 import { formatTimeZone } from '../ui/format';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
-/** The default start time when "Time to be announced" is turned off. */
+/** The default start time when "Start time to be announced" is turned off. */
 const DEFAULT_START_TIME = '19:00';
 
 /** The actions that a manager has to confirm. */

@@ -13,7 +13,7 @@ import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { formatLineAmount } from '../../shared/i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
-import { formatFullDate, formatMoney } from '../ui/format';
+import { formatFullDate, formatMoney, formatTimeRange } from '../ui/format';
 import { findLineNames, findName, formatSoldItems } from './orderText';
 
 /** The site data needed to describe a command. */
@@ -315,7 +315,7 @@ function describeShiftAction(action: ShiftAction, { currency }: SiteContext): st
 function describeHoldAction(action: HoldAction, site: SiteContext): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
   const subject = `${messages.common.tickets(action.n)}, ${eventName(action.event, site)}`;
-  return messages.commands.hold(subject, action.for, formatFullDate(action.until, site.timeZone));
+  return messages.commands.hold(subject, action.for, formatTimeRange(Date.parse(action.until), null, site.timeZone));
 }
 
 function joinParts(...parts: readonly (string | false)[]): string {

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import type { ReportedEvent, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
-import { isOver } from '../../shared/domain/eventTimes';
+import { isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { getSiteTime, useNow } from '../api/clock';
 import { queryClient, routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
@@ -80,7 +80,10 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             </p>
           </header>
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
-          <p className="note">{texts.scope}</p>
+          <p className="note">
+            {event !== ALL && <strong className="not-printed">{findName(view.events, event)}: </strong>}
+            {texts.scope}
+          </p>
           <Totals report={report} currency={currency} />
           <div className="reports-tables">
             <AttendanceTable report={report} view={view} now={now} />
@@ -154,7 +157,7 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
         <BreakdownTable
           title={texts.perEvent}
           currency={currency}
-          rows={report.events.map((row) => ({ ...row, name: <Noted notes={[describeDate(row, timeZone)]}>{row.name}</Noted> }))}
+          rows={sortByDate(report.events, 0).map((row) => ({ ...row, name: <Noted notes={[describeDate(row, timeZone)]}>{row.name}</Noted> }))}
           showsRemaining
         />
         <BreakdownTable title={texts.perCategory} currency={currency} rows={report.categories} />
@@ -251,7 +254,7 @@ function AttendanceTable({ report, view, now }: { report: SalesReport; view: Kio
           formatNumber(admitted),
           '–',
         ]),
-        ...report.attendance.map((row) => [
+        ...sortByDate(report.attendance, 0).map((row) => [
           <Noted
             key={row.event}
             notes={[

@@ -50,7 +50,7 @@ export const events: Catalogue['events'] = {
   times: { starts: 'Beginn', ends: 'Ende', salesEnd: 'Verkauf bis' },
   tba: 'Zeit offen',
   withoutTime: (date) => `${date}, Uhrzeit offen`,
-  allDay: 'Uhrzeit steht noch nicht fest',
+  allDay: 'Anfangszeit noch offen',
   allDayHint: 'Solange die Uhrzeit fehlt, sind Verkauf und Einlass den ganzen Tag möglich.',
   timesHint: (zone) => `Zeitzone: ${zone}.`,
   defaultTimes: { starts: 'Kein Datum', ends: '3 Stunden nach Beginn', salesEnd: 'Bis zum Ende' },

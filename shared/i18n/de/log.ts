@@ -142,7 +142,7 @@ export const commands: Catalogue['commands'] = {
   scanKinds: { in: 'Einlass', out: 'Auslass', undo: 'Scan zurückgenommen' },
   admitted: 'eingelassen',
   scan: (kind, number, event, sale) => `${kind}: Ticket ${number} für ${event}, Verkauf ${formatId(sale)}`,
-  hold: (what, name, until) => `${what} für ${name} reservieren bis ${until}`,
+  hold: (what, name, until) => `Für ${name} reservieren: ${what}, bis ${until}`,
   held: (hold) => `Reservierung ${formatId(hold)}`,
   release: (hold) => `Reservierung ${formatId(hold)} freigeben`,
   lend: 'Vorrat anlegen',

@@ -49,7 +49,7 @@ export const events = {
   times: { starts: 'Starts', ends: 'Ends', salesEnd: 'Sales end' },
   tba: 'TBA',
   withoutTime: (date: string) => `${date}, time TBA`,
-  allDay: 'Time to be announced',
+  allDay: 'Start time to be announced',
   allDayHint: 'Until it has a time, the event is sold and admitted all that day.',
   timesHint: (zone: string) => `All times are in ${zone}.`,
   defaultTimes: { starts: 'No date', ends: '3 hours after the start', salesEnd: 'When the event ends' },

@@ -142,7 +142,7 @@ export const commands = {
   scanKinds: { in: 'Check-in', out: 'Check-out', undo: 'Scan undone' },
   admitted: 'admitted',
   scan: (kind: string, number: number, event: string, sale: string) => `${kind}: ticket ${number} of ${event}, sale ${formatId(sale)}`,
-  hold: (what: string, name: string, until: string) => `Hold ${what} for ${name} until ${until}`,
+  hold: (what: string, name: string, until: string) => `Hold for ${name}: ${what}, until ${until}`,
   held: (hold: string) => `hold ${formatId(hold)}`,
   release: (hold: string) => `Release hold ${formatId(hold)}`,
   lend: 'Take a reserve',
