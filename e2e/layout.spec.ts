@@ -101,6 +101,12 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
           if (createVenue === createCampus && screen === 'cart')
             for (const price of await page.locator('.categories .choice').all())
               await expect.soft(price, name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+          if (createVenue === createCampus && screen === 'events dialog' && width >= 1_024) {
+            await expect.soft(page.locator('.event-form .button').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+            const findCut = (fields: HTMLInputElement[]) =>
+              fields.flatMap((field) => (field.scrollWidth > field.clientWidth ? field.value : []));
+            expect.soft(await page.locator('.event-form input').evaluateAll(findCut), name).toEqual([]);
+          }
           if (info.errors.length > errorCount) await page.screenshot({ path: info.outputPath(`${name}.png`) });
         }
     });

@@ -172,7 +172,7 @@ test('unprinted tickets are offered again after a power cut, and the log of anot
   await expect(printDialog(otherPage)).toContainText('They will be marked COPY 1');
   await print(otherPage);
   for (const copies of ['originals', 'copies'])
-    await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
+    await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+-1 → ${copies}`) })).toHaveCount(1);
   // The log confirms the print only once: printing copies adds no second confirmation.
   await expect(rows.filter({ hasText: /2 tickets of sale \d+-1 issued|originals issued/ })).toHaveCount(1);
 });

@@ -157,7 +157,10 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
         <BreakdownTable
           title={texts.perEvent}
           currency={currency}
-          rows={sortByDate(report.events, 0).map((row) => ({ ...row, name: <Noted notes={[describeDate(row, timeZone)]}>{row.name}</Noted> }))}
+          rows={sortByDate(report.events, 0).map((row) => ({
+            ...row,
+            name: <Noted notes={[describeDate(row, timeZone)]}>{row.name}</Noted>,
+          }))}
           showsRemaining
         />
         <BreakdownTable title={texts.perCategory} currency={currency} rows={report.categories} />

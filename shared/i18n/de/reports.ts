@@ -94,7 +94,7 @@ export const reports: Catalogue['reports'] = {
   sold: 'Verkauft',
   refunded: 'Erstattet',
   net: 'Saldo',
-  afterRefunds: (amount) => `nach ${amount} Erstattung und Storno`,
+  afterRefunds: (amount) => `nach ${amount} Erstattung/Storno`,
   ofWhichComps: (n) => `Ehrenkarten: ${n}`,
   refundsHint: 'Erstattung und Storno zählen bei dem, der sie gebucht hat.',
   notInYet: (n) => `${n} noch nicht da`,
