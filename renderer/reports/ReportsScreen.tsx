@@ -72,7 +72,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         <ScrollRegion className="reports-body stack-wide printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title">
             <h2>
-              {view.site.place} · {texts.heading}: {formatDays(formatDate).join(' – ') || texts.allTime}
+              {view.site.place || view.site.id} · {texts.heading}: {formatDays(formatDate).join(' – ') || texts.allTime}
             </h2>
             <p>
               {view.events.find(({ id }) => id === event)?.name ?? messages.log.allEvents} ·{' '}
