@@ -105,14 +105,14 @@ test.describe(() => {
       { frames: FRAME_COUNT, rowsPerFrame: ROWS_PER_FRAME },
     );
     expect(mostRows).toBeLessThanOrEqual(visibleRows + SPARE_ROWS);
-    await expect(page.locator('.log-row', { hasText: `${ENTRY_COUNT - FRAME_COUNT * ROWS_PER_FRAME}.1` })).toBeVisible();
+    await expect(page.locator('.log-row', { hasText: `${ENTRY_COUNT - FRAME_COUNT * ROWS_PER_FRAME}-1` })).toBeVisible();
     const loadedCount = await loadCounter.evaluate((counter) => counter.entries);
     expect(loadedCount).toBeGreaterThan(0);
     // The list loads its visible rows at the start and whenever scrolling pauses. Each load covers at most two pages of 25 entries.
     expect(loadedCount).toBeLessThanOrEqual((1 + rests) * 50);
     await page.getByLabel('Go to slot').fill('50000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();
-    await expect(page.locator('.log-row', { hasText: '50000.1' })).toContainText('49999');
+    await expect(page.locator('.log-row', { hasText: '50000-1' })).toContainText('49999');
     await page.getByRole('button', { name: 'Oldest' }).click();
     await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1 with 1 event');
     await page.getByLabel('Go to slot').fill(String(ENTRY_COUNT + 1));
