@@ -32,7 +32,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     // Let unknown options through, because they belong to the command that is sent to the kiosk, as in `buy 2 --id a1`.
     .allowUnknownOption()
     // Print the help to standard error, because standard output is reserved for responses.
-    .configureOutput({ writeOut: (text) => process.stderr.write(text) })
+    .configureOutput({ writeOut: (text) => printError(text.trimEnd()) })
     .addHelpText('after', `\nExit status: 0 ok, 1 refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.\n\n${HELP_TEXT}`)
     .action(async (id: string, words: readonly string[], options: Options) => {
       const unknownOption = [id, words[0]].find((word) => word?.startsWith('--'));

@@ -1,5 +1,6 @@
 import { Command, CommanderError } from 'commander';
 import { toolCommand } from '../site/remedies';
+import { writeLines } from '../terminal';
 
 /** Output, error handling and exit statuses that all command-line programs share. */
 
@@ -30,11 +31,11 @@ export function unwrap<T>(
 }
 
 export function print(line: string): void {
-  process.stdout.write(`${line}\n`);
+  writeLines(process.stdout, line);
 }
 
 export function printError(line: string): void {
-  process.stderr.write(`${line}\n`);
+  writeLines(process.stderr, line);
 }
 
 /**

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { listPinnedEnrolments } from '../../shared/domain/site';
-import { formatReport } from '../operator/audit';
+import { formatReport, formatSigner } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
 import { noteDataFolder } from '../operator/localKiosks';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
@@ -13,7 +13,7 @@ import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE } from '../op
 import { BASE_PORT, writeKioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { formatFingerprint } from '../site/keys';
-import { locateKiosk, siteFilePath } from '../site/load';
+import { loadSite, locateKiosk, siteFilePath } from '../site/load';
 import { exists } from '../storage/files';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { createDataOption, createFingerprintOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
@@ -53,7 +53,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .addOption(createFingerprintOption())
     .addOption(createDataOption())
     .addHelpText('after', '\nExit status: 0 restored, 1 not restored, 2 wrong arguments.')
-    .action(restoreKiosk);
+    .action((backup, kiosk, options) => restoreKiosk(backup, kiosk, options, installedSite));
 }
 
 function addSoldUpTo(text: string, previous?: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
@@ -62,12 +62,16 @@ function addSoldUpTo(text: string, previous?: ReadonlyMap<string, number>): Read
   return new Map(previous).set(event, Number(number));
 }
 
-async function restoreKiosk(backup: string, kiosk: KioskId, options: Options): Promise<void> {
+async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, installedSite?: string): Promise<void> {
   const { site: siteFile, codeFile, fingerprint = null, soldUpTo = new Map(), nothingSince = false } = options;
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
   const request = { backup, code, soldUpTo, nothingSince };
-  if (siteFile !== undefined && !(await exists(siteFile)))
-    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...NO_TRUST_ANCHOR, fingerprint } });
+  if (siteFile !== undefined && !(await exists(siteFile))) {
+    const installed = installedSite === undefined ? null : await loadSite(installedSite);
+    const known = installed?.ok ? loadTrustAnchor(path.dirname(installedSite!), installed.value) : NO_TRUST_ANCHOR;
+    // A thief's backup is refused, but a retired kiosk's is not compared with a log: this is the way to restore it if no log is left.
+    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...known, believed: null, fingerprint } });
+  }
   const location = unwrap(await locateKiosk(kiosk, options));
   const anchor = { ...loadTrustAnchor(path.dirname(location.siteFile), location.site), fingerprint };
   if (listPinnedEnrolments(location.site).length === 0)
@@ -103,8 +107,9 @@ async function restoreWithNewKeys(
   print(`next: start kiosk ${kiosk} with --site ${siteFile}; then let the other machines join it`);
 }
 
-function printRestoreResult(data: string, { slot, generation, offline, notes, heldBack }: RestoreResult): void {
+function printRestoreResult(data: string, { slot, generation, offline, notes, signer, heldBack }: RestoreResult): void {
   print(`restored ${data}: everything that was sold up to slot ${slot - 1}. Generation ${generation} of the site begins with slot ${slot}`);
+  if (signer !== null) print(formatSigner(signer));
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
   for (const note of notes) print(`note: ${note}`);
   for (const { event, upTo, inReserves } of heldBack) {

@@ -12,6 +12,7 @@ import { formatTraceEvents, type TraceRequest } from '../../shared/commands/trac
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { SerialQueue } from '../serialQueue';
 import { type Result, toFailure } from '../site/load';
+import { writeLines } from '../terminal';
 import { findEndpoint } from './address';
 import { Connection, createClientRefusal } from './connection';
 import { formatProgress, formatResponse, LogTable } from './format';
@@ -214,7 +215,7 @@ export class Client {
   /** Writes text and a newline, and waits while the stream is full. Call it only from a task of `outputQueue`. */
   private async write(text: string): Promise<void> {
     const { output } = this.options;
-    if (!output.write(`${text}\n`)) await once(output, 'drain');
+    if (!writeLines(output, text)) await once(output, 'drain');
   }
 }
 

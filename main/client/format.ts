@@ -95,7 +95,8 @@ function describeEntry(entry: LogEntryView, currency: string): string {
       return `version   commands of version ${entry.version ?? '?'} may follow`;
     case 'recovery': {
       const heldBackText = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
-      return `recovery  generation ${entry.generation ?? '?'} begins, members ${members}${heldBackText}`;
+      const goneText = (['retired', 'stolen'] as const).map((list) => (entry[list] ? `, ${list} ${entry[list].join(' ')}` : '')).join('');
+      return `recovery  generation ${entry.generation ?? '?'} begins, members ${members}${goneText}${heldBackText}`;
     }
   }
 }

@@ -14,7 +14,7 @@ import type { LogStatus, Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
 import type { Identity, Input, Millis, Peer, Replica, ReplicaConfig } from '../paxos';
-import type { Tickets } from '../tickets';
+import type { Departures, Tickets } from '../tickets';
 import type { ProgressMonitor } from './progress';
 
 export interface EngineConfig
@@ -29,10 +29,9 @@ export interface EngineConfig
   /** The number of commands after which a snapshot is taken, even if `snapshotIntervalSlots` has not been reached. */
   readonly snapshotIntervalCommands: number;
   /** What this kiosk knows of the others' keys. It is kept outside the data folder, and may know more than the log. */
-  readonly keyring: {
+  readonly keyring: Departures & {
     trustLevel(kiosk: KioskId): TrustLevel;
     isRetired(kiosk: KioskId): boolean;
-    readonly retired: readonly KioskId[];
     /** The slot as of which `isRetired` answers. */
     readonly slot: Slot;
     /** The thefts that a manager reported at this kiosk. */

@@ -26,7 +26,7 @@ import {
   type RoundTripEstimate,
   type StateSummary,
 } from '../paxos';
-import { Tickets, toShiftView } from '../tickets';
+import { listDepartures, Tickets, toShiftView } from '../tickets';
 import { Batcher } from './batcher';
 import { type EngineView, toEngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, LogInput, StopReason } from './effects';
@@ -300,7 +300,11 @@ export class Engine {
         break;
       case 'recover':
         this.guard.resetSellingSince();
-        this.enqueueInput({ ...event, replacements: this.forwarder.planRecovery() });
+        this.enqueueInput({
+          ...event,
+          ...listDepartures(this.tickets, this.config.keyring, this.config.self.node),
+          replacements: this.forwarder.planRecovery(),
+        });
         return;
       case 'leave':
         this.guard.onLeave();

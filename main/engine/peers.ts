@@ -113,11 +113,11 @@ export class Peers {
   /** Returns the kiosks that the keyring should list, and as of which slot, or null while this kiosk's log is too old to say. */
   listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[]; readonly slot: Slot } | null {
     if (this.goesByKeyring) return null;
-    const candidates = new Set([...listRetiredKiosks(this.deps.tickets()), ...this.deps.config.keyring.retired]);
-    const kiosks = [...candidates].filter((kiosk) => this.isRetired(kiosk));
+    const { roster } = this.deps.tickets();
+    const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     return {
-      retired: kiosks.filter((kiosk) => !this.wasDropped(kiosk)),
-      dropped: kiosks.filter((kiosk) => this.wasDropped(kiosk)),
+      retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
+      dropped: kiosks.filter((kiosk) => roster.isDropped(kiosk)),
       slot: this.deps.tickets().epochs.at(-1)?.slot ?? 0,
     };
   }
@@ -337,7 +337,7 @@ export class Peers {
     if (trust === 'pinned' && !isRetired) return this.isMember(kiosk) ? 'member' : 'learner';
     if (this.isInvited(kiosk)) return 'invited';
     if (!isRetired) return 'vouched';
-    return this.wasDropped(kiosk) ? 'dropped' : 'retired';
+    return tickets().roster.isDropped(kiosk) && !this.goesByKeyring ? 'dropped' : 'retired';
   }
 
   /** Reports whether any incarnation of a kiosk decides an uncommitted slot, or has yet to see its removal take effect. */
@@ -385,14 +385,6 @@ export class Peers {
       .some(({ slot, ballot }) => slot >= (replica.configurations.findRemovalSlot(ballot.node) ?? Number.POSITIVE_INFINITY));
   }
 
-  private wasDropped(kiosk: KioskId): boolean {
-    // A recovery from an older backup also drops the kiosks that were retired after that backup.
-    if (this.deps.config.keyring.isRetired(kiosk)) return false;
-    const { memberships, roster } = this.deps.tickets();
-    const lastIndex = memberships.findLastIndex(({ members }) => members.some((member) => member.node === kiosk));
-    return roster.isDropped(kiosk) || memberships[lastIndex + 1]?.kind === 'recovery';
-  }
-
   /** Whether the keyring knows more than the log. It may know that a kiosk which the log has retired so far was added again. */
   private get goesByKeyring(): boolean {
     return !this.isLogCurrent && this.deps.tickets().applied < Math.max(1, this.deps.config.keyring.slot);
@@ -402,10 +394,8 @@ export class Peers {
   private isRetired(kiosk: KioskId): boolean {
     const { config, tickets } = this.deps;
     if (this.goesByKeyring) return config.keyring.isRetired(kiosk);
-    if (findSignerStanding(tickets(), kiosk) !== 'retired')
-      // A log that was restored from an older backup may never have heard of the kiosk.
-      return config.keyring.isRetired(kiosk) && !this.isMember(kiosk) && tickets().roster.get(kiosk) === undefined;
-    return !this.isMember(kiosk) || config.keyring.isRetired(kiosk) || this.wasDropped(kiosk);
+    if (findSignerStanding(tickets(), kiosk) !== 'retired') return false;
+    return !this.isMember(kiosk) || config.keyring.isRetired(kiosk) || tickets().memberships.at(-1)!.kind === 'recovery';
   }
 
   private isInvited(kiosk: KioskId): boolean {

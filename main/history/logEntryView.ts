@@ -23,6 +23,8 @@ export function toLogEntryView(entry: AppliedEntry): LogEntryView {
         generation: value.generation,
         inForce: slot + 1,
         ...(value.heldBack === undefined ? {} : { heldBack: value.heldBack }),
+        ...(value.retired === undefined ? {} : { retired: value.retired }),
+        ...(value.stolen === undefined ? {} : { stolen: value.stolen }),
       };
     case 'batch':
       return { ...base, commands: value.commands.map((command, index) => toLoggedCommand(command, entry.results[index]!)) };

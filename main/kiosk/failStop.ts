@@ -1,5 +1,6 @@
 import { killSelfAfter } from '../childProcess';
 import type { LogFile } from '../status/logFile';
+import { escapeLines, writeLines } from '../terminal';
 import { KILL_AFTER_STOP_MS } from './timing';
 
 export const FATAL_STATUS = 70;
@@ -23,8 +24,8 @@ export function attachLogFile(logFile: LogFile): void {
 }
 
 export function log(line: string): void {
-  const text = `${new Date().toISOString()} ${redactSecrets(line)}`;
-  process.stderr.write(`${text}\n`);
+  const text = `${new Date().toISOString()} ${escapeLines(redactSecrets(line))}`;
+  writeLines(process.stderr, text);
   if (file === null) earlyLines.push(text);
   else file.write(text);
 }

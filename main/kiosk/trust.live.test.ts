@@ -101,15 +101,21 @@ describe('a site that is restored with its old keys', () => {
     const listRetired = () => unwrap(readKeyring(site.siteFolder, 1)).retired;
     await expect.poll(listRetired).toEqual([3, 4]);
     await site.killKiosks([1, 2, 3, 4]);
-    for (const kiosk of [1, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
+    for (const kiosk of [1, 2, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
     await site.runProgram('restore', [backup, '1', '--nothing-since', ...paths]);
     await site.start(1);
     await site.sellWithRetry(1);
     await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1))).toMatchObject({ dropped: [2], retired: [3, 4] });
 
+    // A kiosk that has missed the news learns it from the log.
+    await writeKeyring(site.siteFolder, 2, EMPTY_KEYRING);
+    await site.start(2);
+    expect(await site.changeMembership(1, 'add', 2)).toMatchObject({ ok: true });
+    await expect.poll(() => unwrap(readKeyring(site.siteFolder, 2)).retired).toEqual([3, 4]);
+
     await site.start(4);
     await expect.poll(() => site.stderr(1)).toMatch(/kiosk 4 was removed from the site/);
-    expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true, members: [1, 4] });
+    expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true, members: [1, 2, 4] });
     await expect.poll(listRetired).toEqual([3]);
   });
 });

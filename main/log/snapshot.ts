@@ -117,8 +117,10 @@ const rosterSchema = z.strictObject({
   enrolled: z.array(enrolledKioskSchema),
   /** The enrolled kiosks that are still waiting to become members. */
   joining: z.array(kioskIdSchema),
-  /** The kiosks that were joining at a recovery. They may have become members in the entries that it has lost. */
+  /** The kiosks that were members or joining at a recovery, and have not been added again. They may still be using the old log. */
   dropped: z.array(kioskIdSchema),
+  /** The kiosks that a recovery has named as retired, and that have not been added again. */
+  retired: z.array(kioskIdSchema),
   stolen: z.array(kioskIdSchema),
 });
 export type RosterState = z.infer<typeof rosterSchema>;
@@ -187,7 +189,7 @@ export const snapshotHeaderSchema = z.strictObject({
   reserves: reservesSchema.optional(),
   /** The totals of offline sales that reached the log after their shift was closed, by shift number. Omitted if there are none. */
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
-  /** The enrolled kiosks and the stolen kiosks. Omitted if there are none. */
+  /** The enrolled, dropped, retired and stolen kiosks. Omitted if there are none. */
   roster: rosterSchema.optional(),
   epochs: z.array(epochRecordSchema).readonly(),
   /** The tickets that were replaced. Omitted if there are none. */

@@ -4,6 +4,7 @@ import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { type ChangeCommand, change } from '../../shared/commands/change';
 import { heldBackRangesSchema } from '../../shared/commands/recover';
+import { KIOSK_ID_MAX } from '../../shared/constants';
 import { requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
@@ -44,6 +45,9 @@ const recoverySchema = z.strictObject({
   generation: z.int().min(2),
   members: z.array(memberSchema).length(1),
   heldBack: heldBackRangesSchema.optional(),
+  /** The kiosks that the recovered kiosk knows as retired or stolen. The entries that said so may be among the lost ones. */
+  retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The time of the recovery, in milliseconds since 1970. */
   at: z.int().min(0),
 });

@@ -1,4 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
+import { CONTROL_PATTERN } from '../terminal';
 import { LOGGED_REFUSALS_MAX, MESSAGE_BYTES_MAX, PEER_TEXT_CHARS_MAX, REFUSAL_LOG_INTERVAL_MS } from './settings';
 
 /** Logs each distinct refusal at most once a minute, because a refused kiosk retries every two seconds. */
@@ -17,12 +18,11 @@ export class RefusalLog {
   }
 }
 
-/** The characters with which a text could start a line of its own, control a terminal, or reverse the text around it. */
-const CONTROL_PATTERN = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]+/gu;
+const CONTROLS_PATTERN = new RegExp(`${CONTROL_PATTERN.source}+`, 'gu');
 
 /** Returns a copy of a peer's validated JSON in which no text has control characters, so that it is safe to log and to show. */
 export function sanitizeTexts<T>(value: T): T {
-  if (typeof value === 'string') return value.replace(CONTROL_PATTERN, ' ') as T;
+  if (typeof value === 'string') return value.replace(CONTROLS_PATTERN, ' ') as T;
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(sanitizeTexts) as T;
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, sanitizeTexts(item)])) as T;

@@ -2,6 +2,7 @@ import { formatPlainAmount } from '../../shared/domain/money';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
+import { escapeControls } from '../terminal';
 import type { HistoryEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, type Totals } from './historyVerifier';
 import { checkRetiredBackup } from './retiredBackup';
@@ -155,7 +156,7 @@ class HistoryReader {
       );
     const check = checkSignature(header, trailer, this.anchor);
     const isRetired = check.problem === null && isDoubted;
-    const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.anchor) : check.problem;
+    const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.verifier.signers, this.anchor) : check.problem;
     this.signature = problem === null ? check.signature : 'not_checked';
     this.signer = check.signer;
     if (problem !== null) this.problems.push(problem);
@@ -173,6 +174,12 @@ const SIGNATURE_LABELS: Readonly<Record<AuditResult['signature'], string>> = {
   none: '',
 };
 
+/** Returns a line that names a backup's signer, and the kiosks through which it joined. */
+export function formatSigner({ chain, stolen, fingerprint }: Signer): string {
+  const kiosks = chain.map((kiosk) => `kiosk ${kiosk}${stolen.includes(kiosk) ? ' (STOLEN)' : ''}`);
+  return `signer: ${kiosks.join(', enrolled by ')}; fingerprint ${fingerprint ?? 'unknown'}`;
+}
+
 /** Formats a result as the text that `audit` prints, without a final newline. */
 export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature, signer }: AuditResult): string {
   const lines = [source];
@@ -181,10 +188,7 @@ export function formatReport({ source, totals, offline, notes, finding, problems
       ? '  nothing is verified'
       : `  verified: slots 1 to ${totals.slots}, generation ${totals.generation}, hash ${totals.hash}${SIGNATURE_LABELS[signature]}`,
   );
-  if (signer !== null) {
-    const kiosks = signer.chain.map((kiosk) => `kiosk ${kiosk}${signer.stolen.includes(kiosk) ? ' (STOLEN)' : ''}`);
-    lines.push(`  signer: ${kiosks.join(', enrolled by ')}; fingerprint ${signer.fingerprint ?? 'unknown'}`);
-  }
+  if (signer !== null) lines.push(`  ${formatSigner(signer)}`);
   if (finding !== null) {
     lines.push(`  FIRST CHANGED ENTRY: slot ${finding.slot}: ${finding.what}`);
     lines.push(`    ${finding.entry}`);
@@ -200,6 +204,6 @@ export function formatReport({ source, totals, offline, notes, finding, problems
   lines.push(`  ${totals.sales} sales: ${revenue} taken, ${refunds} refunded for ${totals.returned} tickets, ${netRevenue} in all`);
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);
   lines.push(isVerified({ finding, problems }) ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
-  // A backup's texts could otherwise control the terminal, and show another verdict.
-  return lines.map((line) => line.replace(/\p{Cc}/gu, '?')).join('\n');
+  // A backup's texts could otherwise start a line of their own, and show another verdict.
+  return lines.map(escapeControls).join('\n');
 }

@@ -14,7 +14,7 @@ import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
-import type { Bootstrap, Member } from '../log/values';
+import { type Bootstrap, commandsIn, type Member } from '../log/values';
 import { chainHash, INITIAL_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
@@ -51,6 +51,7 @@ export interface SiteMetadata {
   readonly members: readonly Member[];
   readonly enrolments: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
+  readonly retired: readonly KioskId[];
   /** The time of the log's last batch, in ms since 1970. */
   readonly lastBatchAt: number;
 }
@@ -65,6 +66,7 @@ export class HistoryVerifier {
   private hash = INITIAL_HASH;
   private nextSlot: Slot = 1;
   private bootstrap: Bootstrap | null = null;
+  private readonly kiosks = new Set<KioskId>();
   private sales = 0;
   private refundedTickets = 0;
   private revenueCents = 0;
@@ -100,6 +102,8 @@ export class HistoryVerifier {
         `the results are wrong: command ${mismatchIndex + 1} has ${canonicalJson(results[mismatchIndex] ?? null)} and should have ${canonicalJson(expectedResults[mismatchIndex] ?? null)}`,
       );
     if (value.kind === 'bootstrap') this.bootstrap = value;
+    for (const { node } of 'members' in value ? value.members : []) this.kiosks.add(node);
+    for (const { kiosk } of commandsIn(value)) this.kiosks.add(kiosk);
     this.hash = entry.hash;
     this.nextSlot += 1;
     for (const result of expectedResults) this.addToTotals(result);
@@ -123,6 +127,11 @@ export class HistoryVerifier {
       added: this.sales - salesBefore,
       notes: results.flatMap((result) => (result.ok && result.op === 'import' ? result.notes : [])),
     };
+  }
+
+  /** The kiosks that may have signed tickets, except those that the log itself has enrolled. */
+  get signers(): readonly KioskId[] {
+    return [...this.kiosks].filter((kiosk) => this.tickets.roster.get(kiosk) === undefined);
   }
 
   /** The kiosks that hold an open reserve, in ascending order. */
@@ -149,6 +158,7 @@ export class HistoryVerifier {
       members: tickets.memberships.flatMap(({ members }) => members),
       enrolments: tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment),
       stolen: tickets.roster.stolenKiosks,
+      retired: tickets.roster.retiredKiosks,
       lastBatchAt: tickets.now,
     };
   }

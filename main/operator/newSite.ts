@@ -9,10 +9,11 @@ import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
 import type { KioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
-import { Keyring } from '../site/keyring';
+import { Keyring, type SavedKeyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
+import { escapeControls } from '../terminal';
 import { type AuditResult, auditOne } from './audit';
 import type { SiteMetadata } from './historyVerifier';
 import { type RestoreResult, writeDataFolder } from './restore';
@@ -36,30 +37,34 @@ export interface InspectedBackup {
   readonly offlineSales: readonly ReserveSale[];
   readonly metadata: SiteMetadata;
   readonly keyring: Keyring;
+  /** What this machine knows of the site. Unlike `keyring`, it takes nothing from the backup's header. */
+  readonly ownKeyring: SavedKeyring;
 }
 
 /**
- * Verifies a backup or a data folder, and returns a summary from which the user decides whether to restore it. Without an `anchor` the
+ * Verifies a backup or a data folder, and returns a summary from which the user decides whether to restore it. Without an anchor the
  * signer can't be authenticated, so the user must compare the summary's fingerprint with the one on the printed recovery sheet.
  * @param code the backup code, or null if the backup is not encrypted
+ * @param localAnchor what this machine knows. If that is about another site, only its fingerprint is used
  */
 export async function inspectBackup(
   backup: string,
   code: string | null,
-  anchor: TrustAnchor = NO_TRUST_ANCHOR,
+  localAnchor: TrustAnchor = NO_TRUST_ANCHOR,
 ): Promise<Result<InspectedBackup>> {
   const source = await openSource(backup, code);
   if (!source.ok) return source;
   const { uid, kiosk, header } = source.value;
+  const anchor = localAnchor.uid === uid ? localAnchor : { ...NO_TRUST_ANCHOR, fingerprint: localAnchor.fingerprint };
   const { result, offlineSales, metadata } = await auditOne(source.value, anchor);
   const problem = result.finding?.what ?? result.problems.find((text) => text !== NO_TRUST_ANCHOR_MESSAGE);
-  if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', problem ?? ''));
+  if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', escapeControls(problem ?? '')));
 
   const oldSiteFolder = findSiteFolder(backup);
   const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
-  const known = header?.keyring ?? (oldSite === null ? anchor : loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
-  const keyring = new Keyring(uid, metadata.enrolments, known);
+  const ownKeyring = (header !== null || oldSite === null ? anchor : loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
+  const keyring = new Keyring(uid, metadata.enrolments, header?.keyring ?? ownKeyring);
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
   // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.
@@ -79,7 +84,7 @@ export async function inspectBackup(
     sales: result.totals.sales,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
-  return { ok: true, value: { summary, path: backup, code, audit: result, offlineSales, metadata, keyring } };
+  return { ok: true, value: { summary, path: backup, code, audit: result, offlineSales, metadata, keyring, ownKeyring } };
 }
 
 export interface NewSiteOptions {
@@ -99,18 +104,19 @@ export interface NewSiteOptions {
  * Existing data is never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, offlineSales, metadata, keyring }: InspectedBackup,
+  { summary, path: backup, code, audit, offlineSales, metadata, keyring, ownKeyring }: InspectedBackup,
   { self, soldUpTo, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen } = keyring.export();
   const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
-  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...metadata.members.map(({ node }) => node)) + 1;
+  const retired = [...metadata.retired, ...(ownKeyring.retired ?? [])];
+  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...retired, ...metadata.members.map(({ node }) => node)) + 1;
   let kiosk = self.id ?? nextKiosk;
   while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;
   if (kiosk > KIOSK_ID_MAX) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
-  if (keyring.trustLevel(kiosk) !== 'unknown')
+  if (keyring.trustLevel(kiosk) !== 'unknown' || retired.includes(kiosk))
     return toFailure(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
@@ -142,6 +148,7 @@ export async function restoreAsNewSite(
       offlineSales,
       self: { node: kiosk, ...member },
       soldUpTo,
+      departures: { ...ownKeyring, stolen },
     });
     await rm(marker);
     await syncFolder(folder);

@@ -9,7 +9,7 @@ import type { KioskLocation } from '../site/load';
 import { type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
-import { Tickets } from '../tickets';
+import { type Departures, listDepartures, Tickets } from '../tickets';
 import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
 import type { HistoryEnd } from './backupFile';
 import { planImports } from './offlineSales';
@@ -32,7 +32,7 @@ export interface RestoreOptions {
   readonly nothingSince: boolean;
 }
 
-export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes'> {
+export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes' | 'signer'> {
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
@@ -69,7 +69,10 @@ export async function restore(
   const { id: kiosk, name, host, port, priority } = spec;
   const self = { node: kiosk, name, host, port, priority };
   try {
-    return { ok: true, value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, soldUpTo }) };
+    return {
+      ok: true,
+      value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, soldUpTo, departures: anchor.keyring }),
+    };
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     return toFailure(error.message);
@@ -106,6 +109,8 @@ interface WriteDataFolderOptions {
   readonly offlineSales: readonly ReserveSale[];
   readonly self: Omit<Member, 'incarnation'>;
   readonly soldUpTo: ReadonlyMap<string, number>;
+  /** What this machine knows of retired and stolen kiosks. It goes into the recovery entry, because the backup may be older. */
+  readonly departures: Departures;
 }
 
 /**
@@ -120,6 +125,7 @@ export async function writeDataFolder({
   offlineSales,
   self,
   soldUpTo,
+  departures,
 }: WriteDataFolderOptions): Promise<RestoreResult> {
   const { uid } = source;
   const entries = source.entries as AsyncGenerator<AppliedEntry, HistoryEnd>;
@@ -160,6 +166,7 @@ export async function writeDataFolder({
       members: [{ ...self, incarnation }],
       at: chooseRecoveryTime(lastCommandAt, Date.now()),
       ...(heldBack.length === 0 ? {} : { heldBack }),
+      ...listDepartures(tickets, departures, self.node),
     };
     const ballot: Ballot = { round: Math.min(maxRound, RESTORED_ROUND_MAX) + 1, priority: self.priority, node: self.node, incarnation };
     const apply = (entryValue: Value) => {
@@ -174,7 +181,7 @@ export async function writeDataFolder({
     await store.saveSnapshot(tickets.snapshot());
     // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all honest ones in the restored history.
     await store.checkpoint([{ t: 'promise', ballot }]);
-    return { generation, slot, heldBack: heldBackWithReserves, offline: audit.offline, notes: audit.notes };
+    return { generation, slot, heldBack: heldBackWithReserves, offline: audit.offline, notes: audit.notes, signer: audit.signer };
   } finally {
     await store.close();
   }

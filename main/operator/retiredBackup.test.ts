@@ -1,16 +1,19 @@
-import { rm, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
-import { cli } from '../cli/testing/run';
+import { OPERATOR_COMMANDS, runCli } from '../cli/program';
+import { capture, cli } from '../cli/testing/run';
 import { keysFolder, readKeys, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING, type SavedKeyring } from '../site/keyring';
 import { derivePublicKeys, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite } from '../site/load';
 import { signTicketCode } from '../site/ticketCode';
+import { readArchive } from '../storage';
 import { batch, buy } from '../tickets/fixtures';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackupFile } from './backupFile';
@@ -29,6 +32,18 @@ const siteFolder = () => path.dirname(siteFile);
 const retiredKey = () => unwrap(readKeys(siteFolder(), 1)).signing;
 const audit = (name: string) => cli('audit', tempPath(name), '--site', siteFile);
 const saveKeyring = (fields: Partial<SavedKeyring>, kiosk = 2) => writeKeyring(siteFolder(), kiosk, { ...EMPTY_KEYRING, ...fields });
+
+/** Restores a backup as kiosk 7 with new keys. `installedSite` is the site that the machine was set up for. */
+async function restoreWithNewKeys(name: string, installedSite?: string) {
+  const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
+  const options = ['--fingerprint', formatFingerprint(UID, root!), '--site', tempPath('new/site.json'), '--data', tempPath('new/data')];
+  return capture(() => runCli(OPERATOR_COMMANDS, ['restore', tempPath(name), '7', '--nothing-since', ...options], installedSite));
+}
+
+async function findRecovery(folder: string) {
+  for await (const { value } of readArchive(tempPath(folder))) if (value.kind === 'recovery') return value;
+  return null;
+}
 
 function verify() {
   const code = signTicketCode({ event: 'match', number: 9, sale: '9.1', secret: 1 }, { uid: UID, kiosk: 1, key: retiredKey() });
@@ -78,6 +93,7 @@ const FORGERIES: Readonly<Record<string, (backup: BackupContents) => unknown>> =
   'an offline sale by another kiosk': ({ offline }) => offline.push(invent({ kiosk: 2 }, 2)),
   'a number that is sold twice': ({ offline }) => offline.push(invent({}, 1)),
   'an invented enrolment': enrolStranger,
+  "another kiosk's keys left out": ({ header }) => header.keyring.enrolments.pop(),
   'an invented theft': ({ header }) => header.keyring.stolen.push(2),
 };
 
@@ -164,6 +180,50 @@ it('lets no text of a backup control the terminal', async () => {
   const { status, stdout, stderr } = await audit('forged');
   expect(status).not.toBe(0);
   expect(stdout + stderr).not.toContain('THE HISTORY IS VERIFIED');
+});
+
+it('lets no text in the trailer of a backup control the terminal, or start a line', async () => {
+  const hash = '\u001b[2J\u009b8m\u202e\u2028\nrestored'.padEnd(64);
+  const lines = gunzipSync(await readFile(tempPath('earlier')))
+    .toString()
+    .trimEnd()
+    .split('\n');
+  lines.push(JSON.stringify({ ...JSON.parse(lines.pop()!), hash }), '');
+  await writeFile(tempPath('forged'), gzipSync(lines.join('\n')));
+  const json = await cli('audit', tempPath('forged'), '--site', siteFile, '--json');
+  expect(JSON.parse(json.stdout).problems[0]).toContain(hash);
+  for (const { status, stdout, stderr } of [json, await audit('forged'), await restoreWithNewKeys('forged')]) {
+    expect(status).toBe(1);
+    expect(stdout + stderr).toContain('\\u001b[2J\\u009b8m\\u202e\\u2028');
+    expect(stdout + stderr).not.toMatch(/[^ -~\n]|^restored/m);
+  }
+});
+
+describe('a restore', () => {
+  beforeEach(() => saveKeyring({ retired: [1, 4], stolen: [5], generation: 1, slot: 99 }));
+
+  it('writes what the keyring knows into the log', async () => {
+    await cli('restore', tempPath('earlier'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
+    expect(await findRecovery('new')).toMatchObject({ retired: [1, 4], stolen: [5] });
+  });
+
+  it('with new keys does so too on an installed kiosk, and names the signer', async () => {
+    expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 0, stdout: expect.stringContaining('signer: kiosk 1;') });
+    expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
+  });
+
+  it("with new keys does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {
+    await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
+      Object.assign(header.keyring, { retired: [2], generation: 1, slot: 99 });
+    });
+    expect(await restoreWithNewKeys('forged')).toMatchObject({ status: 0 });
+    expect(await findRecovery('new/data')).not.toHaveProperty('retired');
+  });
+
+  it("with new keys refuses a thief's backup if the installed kiosk knows of the theft", async () => {
+    await saveKeyring({ stolen: [1] });
+    expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 1, stderr: expect.stringContaining('was STOLEN') });
+  });
 });
 
 it('does not forget a retirement because the keyring is damaged', async () => {

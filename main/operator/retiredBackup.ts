@@ -2,6 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { canonicalJson } from '../hash';
 import { commandsIn } from '../log/values';
+import type { SavedKeyring } from '../site/keyring';
 import { readArchive } from '../storage';
 import { checkSigner, Tickets } from '../tickets';
 import type { BackupHeader, BackupTrailer } from './backupFile';
@@ -14,12 +15,14 @@ const REMEDY =
  * Checks a backup whose signer is not believed: it is retired, dropped, from before a restore, or only vouched for. Whoever has such a key
  * can sign anything, with any date, so everything in the backup must be borne out by what this machine knows. The one exception is an
  * offline sale from the kiosk's unsettled reserve.
+ * @param signers the kiosks whose keys the backup must have, or a restore with new keys would refuse their tickets
  * @returns why the backup must not be trusted, or null
  */
 export async function checkRetiredBackup(
   { kiosk, keyring }: BackupHeader,
   trailer: BackupTrailer,
   offline: readonly ReserveSale[],
+  signers: readonly KioskId[],
   anchor: TrustAnchor,
 ): Promise<string | null> {
   const fail = (why: string) => `kiosk ${kiosk} is RETIRED or not known here, so a stranger may have made this backup: ${why}${REMEDY}`;
@@ -29,6 +32,9 @@ export async function checkRetiredBackup(
     ...(['stolen', 'lost'] as const).flatMap((list) => keyring[list].filter((other) => !anchor.keyring[list].includes(other))),
   ];
   if (disputed !== undefined) return fail(`what it says about the keys of kiosk ${disputed} is not known here`);
+  const isIn = ({ enrolments }: SavedKeyring, signer: KioskId) => enrolments.some((enrolment) => enrolment.kiosk === signer);
+  const missing = signers.find((signer) => isIn(anchor.keyring, signer) && !isIn(keyring, signer));
+  if (missing !== undefined) return fail(`it lacks the keys of kiosk ${missing}`);
   let problem: string | null = null;
   for (const folder of anchor.dataFolders) {
     const log = await readLog(folder, trailer.slots, offline.length > 0).catch(() => null);

@@ -222,10 +222,13 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (_, { 
 
 describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   it('believes a kiosk no further than the recovery that has lost its retirement', async () => {
-    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)] }));
+    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)], retired: [3] }));
+    const later = new Tickets(site.after);
+    later.apply(later.applied + 1, { ...recovery(), generation: 3, members: [member(2)] });
+    site.after = later.snapshot();
     const admitted: string[] = [];
     for (const [kind, ticket] of Object.entries(site.tickets))
-      if ((await openGate(site, mode, { retired: [3] }).scan(sign(ticket, 3))) === 'admitted') admitted.push(kind);
+      if ((await openGate(site, mode).scan(sign(ticket, 3))) === 'admitted') admitted.push(kind);
     expect(admitted).toEqual([...PRINTED, "another kiosk's earlier sale"]);
   });
 

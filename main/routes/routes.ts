@@ -48,6 +48,7 @@ import { findLedgers } from '../requests/handlers/reserves';
 import { generateResetCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
+import { writeLines } from '../terminal';
 import { withTimeout } from '../timeout';
 import { runConsoleLine } from './consoleLine';
 import type { Guide } from './guide';
@@ -475,7 +476,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     setGuide: route(['kiosks'], z.enum(['shown', 'hidden']), (state) => deps.guide?.setHidden(state === 'hidden')),
     /** In the demo, starts another kiosk by writing a line to stdout, which scripts/start.mjs reads and acts on. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
-      if (mode === 'demo') process.stdout.write(`start ${id}\n`);
+      if (mode === 'demo') writeLines(process.stdout, `start ${id}`);
     }),
   } satisfies RouteTable;
 }

@@ -6,7 +6,12 @@ export class SimulatedKeyring {
   readonly levels = new Map<KioskId, TrustLevel>();
   readonly reportedThefts: KioskId[] = [];
   retired: readonly KioskId[] = [];
+  generation = 0;
   slot: Slot = 0;
+
+  get stolen(): KioskId[] {
+    return [...this.levels.keys()].filter((kiosk) => this.trustLevel(kiosk) === 'stolen');
+  }
 
   trustLevel(kiosk: KioskId): TrustLevel {
     return this.levels.get(kiosk) ?? 'pinned';

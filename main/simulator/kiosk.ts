@@ -371,8 +371,9 @@ export class SimulatedKiosk {
     const pinned = [...tickets.members.map(({ node }) => node), ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk)];
     for (const kiosk of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
     for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
-    const { retired, slot } = this.engine!.peers.listRetired() ?? keyring;
-    Object.assign(keyring, { retired, slot });
+    const gone = this.engine!.peers.listRetired();
+    if (gone !== null)
+      Object.assign(keyring, { retired: gone.retired, slot: gone.slot, generation: tickets.memberships.at(-1)?.generation ?? 0 });
   }
 
   private stop(why: StopReason): void {

@@ -133,6 +133,10 @@ describe('a retirement', () => {
     expect(show(keyring, five)).toBe('5 vouched');
   });
 
+  it('enrols nobody, even if a restore has lost its own enrolment', () => {
+    expect([show(makeKeyring(), five), show(makeKeyring({ retired: [4] }), five)]).toEqual(['5 vouched', null]);
+  });
+
   it('is saved, and given to a joining kiosk, with the slot as of which it is known', () => {
     const keyring = makeKeyring();
     keyring.setRetired([2], [], 40);

@@ -46,13 +46,13 @@ export class Keyring {
   private readonly logPins: Map<KioskId, Enrolment>;
   /** Enrolments from the chains that peers have sent. They are not saved, because a peer presents them again whenever it connects. */
   private readonly vouched = new Map<KioskId, Enrolment>();
-  private readonly stolen: Set<KioskId>;
+  readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
   private reported: readonly KioskId[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  private generation: number;
-  /** The slot as of which this keyring says who is retired. */
+  /** The generation and slot as of which this keyring says who is retired. */
+  generation: number;
   slot: Slot;
 
   constructor(
@@ -133,7 +133,8 @@ export class Keyring {
     if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinnedChain: [] };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
-    if (repeatsNumber || this.hasLeft(pinnedSigner) || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
+    if (repeatsNumber || signers.some((signer) => this.hasLeft(signer)) || unpinned.some((enrolment) => this.isNumberTaken(enrolment)))
+      return null;
     return { kiosk: own.kiosk, unpinnedChain: unpinned };
   }
 

@@ -2,6 +2,7 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import { appendFile, chmod, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder, nullIfMissing } from '../storage/files';
+import { writeLines } from '../terminal';
 
 /** The subfolder of the data folder that holds the log files. A quarantine leaves it in place. */
 export const LOG_FOLDER = 'logs';
@@ -79,7 +80,7 @@ export class LogFile {
   /** Reports the first failure of each kind. */
   private readonly report = (error: unknown): void => {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (!this.reportedCodes.has(code)) process.stderr.write(`the log in ${this.folder} can't be written: ${message}\n`);
+    if (!this.reportedCodes.has(code)) writeLines(process.stderr, `the log in ${this.folder} can't be written: ${message}`);
     this.reportedCodes.add(code);
   };
 

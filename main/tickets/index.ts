@@ -12,5 +12,5 @@ export type { Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
 export { formatSaleId, needsPrinting } from './sales';
 export { toShiftView } from './shifts';
-export { checkSigner, findSignerStanding, listRetiredKiosks } from './signers';
+export { checkSigner, type Departures, findSignerStanding, listDepartures, listRetiredKiosks } from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { member } from '../paxos/fixtures';
 import { fakeEnrolment, recovery } from './fixtures';
+import { findSignerStanding, listDepartures } from './signers';
 import { unpackHeader } from './snapshotHeader';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
+import { Tickets } from './tickets';
 
 function openSite() {
   const office = new TestBoxOffice();
@@ -16,6 +19,57 @@ const refusal = (code: string) => ({ ok: false, said: { code } });
 
 it('a snapshot has no roster until a kiosk is enrolled or stolen', () => {
   expect(unpackHeader(openSite().office.tickets.snapshot())).not.toHaveProperty('roster');
+});
+
+describe('a recovery', () => {
+  /** Kiosks 1 to 3 are members, and 4 and 5 are joining. The log has never heard of 6 to 8. */
+  function recover(departures: object) {
+    const site = openSite();
+    for (const kiosk of [4, 5]) site.enrol(kiosk);
+    site.office.apply({ ...recovery(), members: [member(2)], ...departures });
+    const describeKiosks = () => {
+      const tickets = new Tickets(site.office.tickets.snapshot());
+      return [1, 2, 3, 4, 5, 6, 7, 8]
+        .map((kiosk) => (tickets.roster.isDropped(kiosk) ? 'dropped' : findSignerStanding(tickets, kiosk)))
+        .join(' ');
+    };
+    return { ...site, describeKiosks };
+  }
+
+  it('bars the kiosks that it names, and drops the others that were members or joining', () => {
+    const { office, describeKiosks } = recover({ retired: [3, 5, 6], stolen: [7] });
+    expect(describeKiosks()).toBe('dropped trusted retired dropped retired retired stolen trusted');
+    expect(office.tickets.epochs.at(-1)!.barred).toEqual([7, 1, 3, 4, 5, 6]);
+  });
+
+  it('withholds the reserve of a kiosk that it names as stolen', () => {
+    expect(recover({ stolen: [1] }).office.tickets.reserves.get(RESERVE_ID)).toMatchObject({ state: 'stolen' });
+  });
+
+  it('lets a retired kiosk be added again, but gives its number to nobody else', () => {
+    const { office, enrol, describeKiosks } = recover({ retired: [3, 5, 6] });
+    expect([enrol(6, 'other', 2), enrol(5, 'machine5', 2)]).toMatchObject([refusal('number_taken'), { ok: true }]);
+    office.setMembers(1, 2, 3, 6);
+    expect(describeKiosks()).toBe('trusted trusted trusted dropped trusted trusted trusted trusted');
+    office.apply({ ...recovery(), generation: 3, members: [member(2)] });
+    expect(describeKiosks()).toBe('dropped trusted dropped dropped dropped dropped trusted trusted');
+  });
+
+  it('is not undone by a refused removal', () => {
+    const { office, describeKiosks } = recover({ retired: [6] });
+    const before = describeKiosks();
+    for (const kiosk of [4, 6]) office.execute({ op: 'change', kiosk: 2, change: { kind: 'remove', kiosk }, outcome: 'unknown_kiosk' });
+    expect([describeKiosks(), office.tickets.matchesEpochs]).toEqual([before, true]);
+  });
+
+  it('names neither its own kiosk, nor one that was added again after the keyring was saved', () => {
+    const { tickets } = openSite().office;
+    const { slot } = tickets.memberships.at(-1)!;
+    const list = (generation: number, at: number) =>
+      listDepartures(tickets, { retired: [2, 3, 6], stolen: [2, 7], generation, slot: at }, 2);
+    expect(list(1, slot - 1)).toEqual({ retired: [6], stolen: [7] });
+    for (const newer of [list(1, slot + 1), list(2, 1)]) expect(newer).toEqual({ retired: [3, 6], stolen: [7] });
+  });
 });
 
 describe('enrol', () => {

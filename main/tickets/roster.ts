@@ -2,11 +2,9 @@ import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { EnrolledKiosk, RosterState } from '../log/snapshot';
 
-/**
- * Tracks the kiosks that were enrolled through the log, including whether each is still joining, and the kiosks that were reported stolen.
- */
+/** Tracks the kiosks that were enrolled through the log, and those that are joining, were left out by a recovery, or are stolen. */
 export class Roster {
-  constructor(private readonly current: RosterState = { enrolled: [], joining: [], dropped: [], stolen: [] }) {}
+  constructor(private readonly current: RosterState = { enrolled: [], joining: [], dropped: [], retired: [], stolen: [] }) {}
 
   /** The kiosks that were enrolled through the log, oldest first. This excludes kiosks whose keys were created with the site file. */
   get enrolledKiosks(): readonly EnrolledKiosk[] {
@@ -17,9 +15,14 @@ export class Roster {
     return this.current.stolen;
   }
 
-  /** Returns the state to store in a snapshot, or null if no kiosk was ever enrolled or stolen. */
+  /** The kiosks that a recovery has named as retired. The log may say nothing else about them. */
+  get retiredKiosks(): readonly KioskId[] {
+    return this.current.retired;
+  }
+
+  /** Returns the state to store in a snapshot, or null if it is empty. */
   state(): RosterState | null {
-    return this.enrolledKiosks.length + this.stolenKiosks.length === 0 ? null : this.current;
+    return Object.values(this.current).every((list) => list.length === 0) ? null : this.current;
   }
 
   get(kiosk: KioskId): EnrolledKiosk | undefined {
@@ -36,7 +39,7 @@ export class Roster {
     return this.current.joining.includes(kiosk);
   }
 
-  /** Reports whether a recovery has ended a kiosk's joining. */
+  /** Reports whether a recovery has left out a kiosk that was a member or joining, and not known to be retired. */
   isDropped(kiosk: KioskId): boolean {
     return this.current.dropped.includes(kiosk);
   }
@@ -49,21 +52,28 @@ export class Roster {
   add(record: EnrolledKiosk): void {
     const { kiosk } = record.enrolment;
     if (this.get(kiosk) === undefined) this.current.enrolled.push(record);
-    this.endJoining(kiosk);
+    this.welcome(kiosk);
     this.current.joining.push(kiosk);
+  }
+
+  /** Notes that a kiosk belongs to the site, so that it is no longer joining, dropped or retired. */
+  welcome(kiosk: KioskId): void {
+    for (const list of ['joining', 'dropped', 'retired'] as const)
+      this.current[list] = this.current[list].filter((other) => other !== kiosk);
   }
 
   /** Revokes a kiosk's permission to add itself as a member. Returns whether it had that permission. */
   endJoining(kiosk: KioskId): boolean {
     const wasJoining = this.isJoining(kiosk);
     this.current.joining = this.current.joining.filter((other) => other !== kiosk);
-    this.current.dropped = this.current.dropped.filter((other) => other !== kiosk);
     return wasJoining;
   }
 
-  /** Ends all joining at a recovery, because the lost entries may have retired those kiosks. */
-  dropJoining(): void {
-    this.current.dropped.push(...this.current.joining.splice(0));
+  /** Applies a recovery. It also drops the kiosks that are joining, because the lost entries may have made them members. */
+  recover(formerMembers: readonly KioskId[], retired: readonly KioskId[]): void {
+    const { current } = this;
+    current.retired = [...new Set([...current.retired, ...retired])];
+    current.dropped = [...current.dropped, ...current.joining.splice(0), ...formerMembers].filter((kiosk) => !retired.includes(kiosk));
   }
 
   markStolen(kiosk: KioskId): void {

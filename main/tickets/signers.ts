@@ -1,6 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
 import { getFirstGovernedSlot, type MembershipEntry } from '../log/snapshot';
+import type { Recovery } from '../log/values';
 import type { State } from './commands/handler';
 import { type Refused, refuse } from './refusals';
 import { deriveReserveId, listEventNumbers } from './reserves';
@@ -9,7 +10,7 @@ import { findTicketIndex, listReplacements, listSecrets, type Sale } from './sal
 /**
  * How far a kiosk's signature is believed.
  * - `trusted`: it is a member, or may have become one since: it is joining, or is only in the site file.
- * - `retired`: it is a member no more, or was withdrawn while it was joining. A recovery or a restore retires the kiosks that it drops.
+ * - `retired`: it is a member no more, or was withdrawn while it was joining. A recovery or a restore retires the kiosks that it drops or names.
  * - `stolen`: it was marked as stolen.
  */
 export type SignerStanding = 'trusted' | 'retired' | 'stolen';
@@ -19,7 +20,7 @@ export function findSignerStanding(state: State, kiosk: KioskId): SignerStanding
   const { roster } = state;
   if (roster.isStolen(kiosk)) return 'stolen';
   if (state.members.some((member) => member.node === kiosk) || roster.isJoining(kiosk)) return 'trusted';
-  return state.wasEverMember(kiosk) || roster.get(kiosk) !== undefined ? 'retired' : 'trusted';
+  return state.wasEverMember(kiosk) || roster.get(kiosk) !== undefined || roster.retiredKiosks.includes(kiosk) ? 'retired' : 'trusted';
 }
 
 /** Returns the retired kiosks in ascending order, without the stolen ones. */
@@ -27,8 +28,27 @@ export function listRetiredKiosks(state: State): KioskId[] {
   const known = [
     ...state.memberships.flatMap(({ members }) => members.map(({ node }) => node)),
     ...state.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk),
+    ...state.roster.retiredKiosks,
   ];
   return [...new Set(known)].filter((kiosk) => findSignerStanding(state, kiosk) === 'retired').sort((a, b) => a - b);
+}
+
+/** What a keyring knows of the kiosks that have left. `retired` was right at that generation and slot of the log. */
+export interface Departures {
+  readonly stolen: Iterable<KioskId>;
+  readonly retired?: readonly KioskId[] | undefined;
+  readonly generation?: number | undefined;
+  readonly slot?: Slot | undefined;
+}
+
+/** Returns the fields by which a recovery at kiosk `self` passes on what its keyring knows. Empty lists are omitted. */
+export function listDepartures(state: State, known: Departures, self: KioskId): Pick<Recovery, 'retired' | 'stolen'> {
+  // The log may be newer than the keyring, and have added a kiosk again.
+  const later = state.memberships.filter(({ generation, slot }) => (generation - (known.generation ?? 0) || slot - (known.slot ?? 0)) > 0);
+  const isBack = (kiosk: KioskId) => later.some(({ members }) => members.some(({ node }) => node === kiosk));
+  const retired = (known.retired ?? []).filter((kiosk) => kiosk !== self && !isBack(kiosk));
+  const stolen = [...known.stolen].filter((kiosk) => kiosk !== self && !state.roster.isStolen(kiosk));
+  return { ...(retired.length === 0 ? {} : { retired: [...new Set(retired)] }), ...(stolen.length === 0 ? {} : { stolen }) };
 }
 
 /**
@@ -83,9 +103,9 @@ function mayHavePrinted(
 function findDepartureSlot(state: State, kiosk: KioskId, standing: SignerStanding): Slot {
   const removal = findRemoval(state, kiosk);
   if (removal !== null) return getFirstGovernedSlot(removal);
-  const theftIndex = state.roster.stolenKiosks.indexOf(kiosk);
-  if (theftIndex !== -1) return state.epochs.find(({ stolenCount }) => stolenCount > theftIndex)?.slot ?? Number.POSITIVE_INFINITY;
-  // Only a restore retires a kiosk that was never a member.
+  const barring = state.epochs[state.epochs.findLastIndex(({ barred }) => !barred.includes(kiosk)) + 1];
+  if (barring !== undefined) return barring.slot;
+  // After a restore with new keys, only the keyring knows the spare kiosks of the old site file.
   const restore =
     standing === 'retired' && !state.wasEverMember(kiosk) ? state.memberships.findLast(({ kind }) => kind === 'recovery') : undefined;
   return restore?.slot ?? Number.POSITIVE_INFINITY;

@@ -37,7 +37,7 @@ import { confirm, print } from './commands/print';
 import { replace } from './commands/replace';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, voidSale } from './commands/reversal';
-import { enrol, stolen } from './commands/roster';
+import { enrol, recordThefts, stolen } from './commands/roster';
 import { site } from './commands/site';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { Inventory, Pool } from './pool';
@@ -303,7 +303,7 @@ export class Tickets implements State {
   /** The hash covers part of the state as well as the log, because a false snapshot could come with the hash of the true log. */
   private startEpoch(): void {
     const { slot, roster } = this;
-    const voters = this.membership.findLast((entry) => getFirstGovernedSlot(entry) <= slot)?.members ?? [];
+    const voters = this.membership.findLast((entry) => entry.kind === 'recovery' || getFirstGovernedSlot(entry) <= slot)?.members ?? [];
     const retired = listRetiredKiosks(this).filter((kiosk) => !voters.some(({ node }) => node === kiosk));
     const epoch = {
       slot,
@@ -428,7 +428,12 @@ export class Tickets implements State {
       previousMembership === undefined ? null : { ...previousMembership, fromSlot: getFirstGovernedSlot(previousMembership) },
     );
     if (membership !== null) this.membership.push(membership);
-    for (const { node: kiosk } of membership?.members ?? []) this.roster.endJoining(kiosk);
+    if (value.kind === 'recovery')
+      this.roster.recover(
+        previousMembership!.members.map(({ node }) => node),
+        value.retired ?? [],
+      );
+    for (const { node: kiosk } of membership?.members ?? []) this.roster.welcome(kiosk);
     switch (value.kind) {
       case 'bootstrap':
         this.bootstrap(value);
@@ -436,11 +441,11 @@ export class Tickets implements State {
       case 'no-op':
         return [];
       case 'recovery':
-        this.roster.dropJoining();
         for (const pool of this.inventory.pools) {
           const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
           this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(previousMembership!)));
         }
+        recordThefts(this, value.stolen ?? []);
         return [];
       case 'version':
         this.version = Math.max(this.version, value.version);

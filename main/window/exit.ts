@@ -1,5 +1,6 @@
 import type { Worker } from 'node:worker_threads';
 import { armShutdownWatchdog, flushLog } from '../kiosk/failStop';
+import { writeLines } from '../terminal';
 import { app } from './electron';
 
 let kioskThread: Worker | undefined;
@@ -27,6 +28,6 @@ export function exitApp(status: number): void {
 
 /** Writes a message to stderr and exits with status 1. No dialog is shown, because an open dialog blocks even signal handling. */
 export function exitWithError(message: string): void {
-  process.stderr.write(`${message}\n`);
+  writeLines(process.stderr, message);
   exitApp(1);
 }

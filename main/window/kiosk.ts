@@ -11,6 +11,7 @@ import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
+import { writeLines } from '../terminal';
 import { readSwitch } from './commandLine';
 import { app, openPath, powerMonitor } from './electron';
 import { exitApp, exitWithError } from './exit';
@@ -156,7 +157,7 @@ export async function startKioskInWorker(
   watchKioskThread(worker, kiosk.ping);
   ipc.serve(kiosk.call);
   clearStartFailure(kioskWindow);
-  process.stdout.write(`ready ${JSON.stringify(startResult.value)}\n`);
+  writeLines(process.stdout, `ready ${JSON.stringify(startResult.value)}`);
 }
 
 function chooseWindowMode(installation: Installation | null): WindowMode {

@@ -46,6 +46,9 @@ export interface LogEntryView {
    * to `upTo`, in selling order.
    */
   readonly heldBack?: readonly { readonly event: string; readonly upTo: number }[];
+  /** For a recovery entry: the kiosks that the recovered kiosk knew as retired, and those whose theft the log lacked. */
+  readonly retired?: readonly KioskId[];
+  readonly stolen?: readonly KioskId[];
   /** For a version entry: the command version that later entries may use. */
   readonly version?: number;
   /** For an entry that sets the membership: the first slot that the new members vote on. */

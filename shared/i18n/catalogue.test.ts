@@ -205,6 +205,11 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
     expect(codes).toEqual(['watch_by_client', 'operator_only']);
   });
 
+  it('offer another remedy than rejoining a kiosk that may be in the wrong hands', () => {
+    for (const message of [localized('recovered_twice', 3, 1), localized('recovery_was_needless', [2, 3], 1)])
+      for (const text of [formatMessage(message), toEnglish(message)]) expect(text).toMatch(/as stolen|als gestohlen/);
+  });
+
   it('name no command', () => {
     const rejoinNeeded = localized('older_generation', 1, 2, 3);
     const plainMessages = Object.entries(errors)

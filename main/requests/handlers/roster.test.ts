@@ -5,7 +5,7 @@ import type { Outcome } from '../../engine';
 import { AddressBook } from '../../mesh/addresses';
 import { Keyring } from '../../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../../site/keys';
-import { batch, fakeEnrolment } from '../../tickets/fixtures';
+import { batch, fakeEnrolment, recovery } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import { Submitter } from '../outbox';
 import type { HandlerDeps } from './handler';
@@ -69,10 +69,12 @@ describe('enrolling a machine', () => {
   });
 
   it('gives it the number after all known ones, and pins its keys', async () => {
-    const { enrol, keyring } = openKiosk();
+    const { enrol, keyring, office } = openKiosk();
     expect(await enrol()).toMatchObject(number(5));
     keyring.markStolen([8]);
     expect(await enrol()).toMatchObject(number(9));
+    office.apply({ ...recovery(), retired: [12] });
+    expect(await enrol()).toMatchObject(number(13));
     expect([5, 9].map((kiosk) => keyring.trustLevel(kiosk))).toEqual(['pinned', 'pinned']);
   });
 

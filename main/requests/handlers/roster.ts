@@ -124,9 +124,9 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
 
 /** Returns the highest number that a kiosk of this site has ever had, as far as this kiosk knows. */
 function findHighestKioskId({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId {
-  const { enrolments, stolen, lost, retired = [], dropped = [] } = files.keyring.export();
+  const { enrolments, stolen, lost } = files.keyring.export();
   const { roster, memberships } = engine.tickets;
   const enrolled = [...enrolments, ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)].map(({ kiosk }) => kiosk);
   const members = memberships.flatMap((entry) => entry.members.map(({ node }) => node));
-  return Math.max(...enrolled, ...members, ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost, ...retired, ...dropped);
+  return Math.max(...enrolled, ...members, ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost, ...roster.retiredKiosks);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { sellDuringDispute } from './dispute';
-import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
   it('stops offline sales during a dispute, and after a restart without a network', () => {
@@ -13,6 +13,32 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     site.run(3_000);
     expect(site.kiosk(1).engine!.fences.reason?.code).toBe('states_differ');
     expect(laterSale).toMatchObject({ result: null, failure: 'no_majority' });
+  });
+
+  it('tells a kiosk that rejoins who was retired or stolen, even if only the keyring of the recovered kiosk knew', () => {
+    const site = openSite(seed, { initialMembers: 4, kiosks: 6 });
+    awaitConvergence(site);
+    for (const kiosk of [2, 3, 4, 5, 6]) site.crash(kiosk);
+    site.run(3_000);
+    const { keyring, tickets } = site.kiosk(1);
+    Object.assign(keyring, { retired: [4, 5], generation: 1, slot: tickets.applied + 50 });
+    keyring.levels.set(6, 'stolen');
+    site.recover(1);
+    site.wipe(2, true);
+    site.start(2);
+    addKiosks(site, 1, [2]);
+    awaitConvergence(site);
+    for (const kiosk of [1, 2])
+      expect([3, 4, 5, 6].map((peer) => site.kiosk(kiosk).engine!.peers.standing(peer))).toEqual([
+        'dropped',
+        'retired',
+        'retired',
+        'stolen',
+      ]);
+    site.wipe(5, true);
+    site.start(5);
+    addKiosks(site, 2, [5]);
+    expect(awaitResult(site, site.buy(5))).toMatchObject({ ok: true });
   });
 
   it('holds back an old majority that returns after a recovery', () => {

@@ -18,7 +18,10 @@ export const enrol: CommandHandler<EnrolCommand> = {
     if (refusal !== null) return refusal;
     if (by !== issuer) return refuse('enrol', 'not_allowed', 'enrolment_of_other', issuer);
     const earlier = roster.get(kiosk)?.enrolment ?? roster.findByKey(enrolment);
-    const hasOtherKeys = earlier !== undefined && (earlier.kiosk !== kiosk || earlier.link !== link || earlier.signing !== signing);
+    const hasOtherKeys =
+      earlier === undefined
+        ? roster.retiredKiosks.includes(kiosk)
+        : earlier.kiosk !== kiosk || earlier.link !== link || earlier.signing !== signing;
     if (hasOtherKeys || roster.isStolen(kiosk) || state.wasEverMember(kiosk)) return refuse('enrol', 'not_allowed', 'number_taken', kiosk);
     if (members.length >= MEMBERS_MAX) return refuse('enrol', 'not_allowed', 'site_full', MEMBERS_MAX);
     roster.add({ enrolment, name, host, port, clerk: approver ?? clerk, at });
@@ -26,19 +29,21 @@ export const enrol: CommandHandler<EnrolCommand> = {
   },
 };
 
-/** Records a theft, and withholds the stolen kiosks' reserves from sale. The reconciler later removes those kiosks from the membership. */
+/** Records a theft. The reconciler later removes those kiosks from the membership. */
 export const stolen: CommandHandler<StolenCommand> = {
   fingerprint: ({ kiosks }) => kiosks,
   apply(state, { kiosk: issuer, kiosks }, slot) {
-    const { roster, reserves } = state;
-    const refusal = checkTheftReport(state, issuer, kiosks);
-    if (refusal !== null) return refusal;
-    for (const kiosk of kiosks) roster.markStolen(kiosk);
-    const stolenReserves = reserves.all.filter((reserve) => kiosks.includes(reserve.kiosk) && reserve.state !== 'stolen');
-    for (const reserve of stolenReserves) reserves.end(reserve, 'stolen', () => false);
-    return { ok: true, op: 'stolen', reserves: stolenReserves.map(({ id }) => id), slot };
+    return checkTheftReport(state, issuer, kiosks) ?? { ok: true, op: 'stolen', reserves: recordThefts(state, kiosks), slot };
   },
 };
+
+/** Marks kiosks as stolen, and withholds their reserves from sale. Returns the ids of those reserves. */
+export function recordThefts({ roster, reserves }: State, kiosks: readonly KioskId[]): string[] {
+  for (const kiosk of kiosks) roster.markStolen(kiosk);
+  const stolenReserves = reserves.all.filter((reserve) => kiosks.includes(reserve.kiosk) && reserve.state !== 'stolen');
+  for (const reserve of stolenReserves) reserves.end(reserve, 'stolen', () => false);
+  return stolenReserves.map(({ id }) => id);
+}
 
 /**
  * Returns a refusal if `issuer` may not report these kiosks as stolen. The issuer must be a member, must not be stolen, and can't report

@@ -150,6 +150,10 @@ export class Model {
         if (value.kind === 'recovery') event.sellsDownward = !event.sellsDownward;
       }
     }
+    if (value.kind === 'recovery') {
+      this.joining.clear();
+      this.markStolen(value.stolen ?? []);
+    }
     for (const [index, command] of commandsIn(value).entries()) {
       const actual = results[index]!;
       // Paxos decides whether a configuration entry takes effect.
@@ -255,12 +259,16 @@ export class Model {
 
   private recordTheft({ kiosk: issuer, kiosks }: CommandOf<'stolen'>): ExpectedResult {
     if (!this.isTrusted(issuer) || kiosks.includes(issuer)) return refuse('not_allowed');
+    this.markStolen(kiosks);
+    return { ok: true };
+  }
+
+  private markStolen(kiosks: readonly number[]): void {
     for (const kiosk of kiosks) {
       this.stolen.add(kiosk);
       this.joining.delete(kiosk);
     }
     for (const reserve of this.reserves.values()) if (kiosks.includes(reserve.kiosk)) reserve.open = false;
-    return { ok: true };
   }
 
   private isTrusted(kiosk: number): boolean {
