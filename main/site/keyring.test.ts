@@ -133,8 +133,8 @@ describe('a retirement', () => {
     expect(show(keyring, five)).toBe('5 vouched');
   });
 
-  it('enrols nobody, even if a restore has lost its own enrolment', () => {
-    expect([show(makeKeyring(), five), show(makeKeyring({ retired: [4] }), five)]).toEqual(['5 vouched', null]);
+  it('whose pin a restore has lost leaves the kiosk known, but not the keys that it signs', () => {
+    expect([four, five].map((machine) => show(makeKeyring({ retired: [4] }), machine))).toEqual(['4 vouched', null]);
   });
 
   it('is saved, and given to a joining kiosk, with the slot as of which it is known', () => {

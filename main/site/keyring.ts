@@ -98,7 +98,8 @@ export class Keyring {
     const chain = this.chain(kiosk).map((enrolment) => enrolment.kiosk);
     const anchorIndex = chain.findIndex((signer) => this.getPinned(signer) !== undefined);
     const breaksChain = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer) || this.hasLeft(signer);
-    return anchorIndex < 0 || chain.slice(0, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
+    // Only the signers count. A retired kiosk whose pin a restore has lost must still be recognized, so that it can be added again.
+    return anchorIndex < 0 || chain.slice(1, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
   }
 
   /**
