@@ -127,6 +127,7 @@ describe('the list of kiosks', () => {
     expect(view({ keyring, isInJoinGrace: false }, withoutLog)).toMatchObject(lost);
     expect(view({ keyring, reportedRemovedFrom: 7 }, withoutLog)).toMatchObject({ isJoining: false, connection: 'cut_off' });
     expect(view({}, withoutLog)).toMatchObject({ ...lost, isJoining: false });
+    expect(view({ isStarting: true }, withoutLog)).toMatchObject({ notSellingCause: { kind: 'connecting' } });
     expect(view({ keyring }).isJoining).toBe(false);
   });
 

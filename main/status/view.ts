@@ -44,7 +44,7 @@ export function buildClusterView(sources: ViewSources) {
   const isPatient = isJoining && sources.isInJoinGrace && sources.linkError === null;
   const connection = classifyConnection({ ...sources, isStarting: sources.isStarting || isPatient }, reached);
   const cause = connection === 'selling' ? null : explainNotSelling(sources, reached);
-  const notSellingCause: NotSelling | null = isPatient && cause?.kind === 'no_sales' ? { kind: 'connecting' } : cause;
+  const notSellingCause: NotSelling | null = connection === 'starting' && cause?.kind === 'no_sales' ? { kind: 'connecting' } : cause;
   return {
     kiosk: { id: self.id, name: self.name },
     connection,

@@ -106,7 +106,13 @@ describe('the words for a command in the log', () => {
       'now €20.00 in cash + €40.00 by card',
     ],
     [{ op: 'shift', result: { ok: true, closed: { z: 3, difference: -200 } } }, 'Z report 3 · Difference €2.00 short'],
-    [{ op: 'settle', result: { ok: true, sales: [{ total: 1_500 }, { total: 2_400 }], notes: [] } }, '2 sales reported, €39.00'],
+    [
+      {
+        op: 'settle',
+        result: { ok: true, sales: [7, 8].map((n) => ({ total: 1_950, items: [{ event: 'match', tickets: [n] }] })), notes: [] },
+      },
+      '2 sales reported, tickets 7-8, €39.00',
+    ],
     [{ op: 'cancel', result: { ok: true } }, 'never sold'],
     [{ op: 'cancel', result: { ok: true, sale: '7', tickets: [3] } }, 'sale 7 undone, ticket 3 back in the pool'],
     [{ op: 'void', result: { ok: true, tickets: [1, 2], total: 2_400 } }, 'tickets 1-2 refunded, €24.00'],

@@ -14,7 +14,7 @@ import { formatLineAmount } from '../../shared/i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney, formatTimeRange } from '../ui/format';
-import { findLineNames, findName, formatSoldItems } from './orderText';
+import { findLineNames, findName, formatSoldItems, groupByEvent } from './orderText';
 
 /** The site data needed to describe a command. */
 export interface SiteContext {
@@ -218,8 +218,11 @@ function describeOfflineSalesReport(
 ): string {
   const reported = sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length);
   const total = sales.reduce((sum, sale) => sum + sale.total, 0);
+  const events = groupByEvent(sales.flatMap(({ items }) => items));
+  const sold = events.map((items) => ({ event: items[0]!.event, tickets: items.flatMap(({ tickets }) => tickets) }));
+  const numbers = sold.length === 1 ? formatTicketNumbers(sold[0]!.tickets) : formatReserve(sold, site);
   return joinParts(
-    sales.length === 0 ? reported : `${reported}, ${formatMoney(total, site.currency)}`,
+    sales.length === 0 ? reported : `${reported}, ${numbers}, ${formatMoney(total, site.currency)}`,
     ...notes.map((note) => messages.formatMessage(describeReconciliationNote(note, site.timeZone))),
     describeUnsoldNumbers(freed, [], site),
   );

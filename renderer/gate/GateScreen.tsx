@@ -166,7 +166,7 @@ export function GateScreen({ view }: { view: KioskView }) {
       <form className="gate-form cluster" onSubmit={submit}>
         <SearchBox
           className="gate-code"
-          label={isManual ? messages.sales.searchLabel : messages.gate.code}
+          label={isManual ? messages.gate.manual.label : messages.gate.code}
           ref={field}
           icon={isManual ? Hash : ScanLine}
           inputMode="decimal"

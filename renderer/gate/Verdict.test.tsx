@@ -10,7 +10,7 @@ const render = (response: object, hasEvents = true) =>
 
 it('does not claim that the seller of an unknown ticket was cut off, because the gate may be the one that is', () => {
   const html = render({ ok: true, op: 'admit', action: 'in', event: 'match', number: 1, sale: '4.1', check: null, unreported: true });
-  expect(html).toContain('this gate has no record of its sale yet');
+  expect(html).toContain('its sale is not confirmed here yet');
   expect(html).not.toContain('cut off');
 });
 

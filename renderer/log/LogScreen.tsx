@@ -261,8 +261,8 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
       {shown !== undefined && (
         <button type="button" className="log-stock flex-row" aria-haspopup="dialog" onClick={() => setStockOpen(true)}>
           <span className="log-stock-text fill">
-            <strong>{messages.log.stock}</strong> <span className="log-stock-name note truncate">{shown.name}</span>{' '}
-            <span className="note numeric">{formatLeft(shown)}</span>
+            <span className="visually-hidden">{messages.log.stock}</span> <span className="note truncate">{shown.name}</span>{' '}
+            <strong className="numeric truncate">{formatLeft(shown)}</strong>
           </span>
           <ChevronRight aria-hidden="true" />
         </button>

@@ -4,7 +4,7 @@ import { hasAccess } from '../../shared/api/access';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
-import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/ExportButton';
@@ -92,9 +92,9 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   useEffect(() => {
     if (onlyMatch === null) return;
     // When a scanned ticket code matches a sale, replace the code in the search field with the sale's id.
-    setSelection({ sale: onlyMatch, text: scanned === null ? filters.text : scanned.sale });
+    setSelection({ sale: onlyMatch, text: scanned === null ? filters.text : formatId(scanned.sale) });
     setScans((old) => [...old.filter(({ sale }) => sale === onlyMatch.sale), ...(scanned === null ? [] : [scanned])]);
-    if (scanned !== null) setFilters((old) => ({ ...old, text: scanned.sale }));
+    if (scanned !== null) setFilters((old) => ({ ...old, text: formatId(scanned.sale) }));
   }, [onlyMatch, scanned, filters.text]);
   const reset = () => {
     setFilters(NO_FILTERS);

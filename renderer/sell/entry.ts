@@ -36,11 +36,11 @@ export function enterPrice({ cart, before, has }: Entry, selected: Price, tapped
   const n = getLineQuantity(cart, selected.event, selected.category);
   if (has === 'hold') return beginLine(withLine(before, tapped, n), 'both');
   if (has === 'number' && n > 0) return beginLine(withLine(before, tapped, n));
-  if (has === 'price' && tapped.category === selected.category) return { cart: withLine(cart, tapped, n + 1), before, has };
-  return { cart: withLine(cart, tapped, getLineQuantity(cart, tapped.event, tapped.category) || 1), before: cart, has: 'price' };
+  return { cart: withLine(cart, tapped, getLineQuantity(cart, tapped.event, tapped.category) + 1), before: cart, has: 'price' };
 }
 
-/** Like `enterPrice`, for the arrow keys: a price that they only pass does not stay in the cart. */
+/** Like `enterPrice`, for the arrow keys: a price that they only pass does not stay in the cart, and one in the cart is only selected. */
 export function stepToPrice(entry: Entry, selected: Price, next: Price): Entry {
-  return enterPrice(entry.has === 'price' ? beginLine(entry.before) : entry, selected, next);
+  const rest = entry.has === 'price' ? beginLine(entry.before) : entry;
+  return getLineQuantity(rest.cart, next.event, next.category) > 0 ? beginLine(rest.cart, 'both') : enterPrice(rest, selected, next);
 }

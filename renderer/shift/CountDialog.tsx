@@ -49,7 +49,8 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
     // If the new shift is refused, the screen offers to open one.
     if (isTakeover) await run({ op: 'shift', action: { kind: 'open', float: totalCents } });
     onClose();
-    if (isTakeover && response.op === 'shift' && response.closed) toast(describeCount(response.closed, currency));
+    if (!isTakeover || response.op !== 'shift' || response.closed === undefined) return;
+    toast(<span className={response.closed.difference === 0 ? '' : 'text-warn'}>{describeCount(response.closed, currency)}</span>);
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();

@@ -27,7 +27,8 @@ export const protocol: Catalogue['protocol'] = {
   chosen: 'beschlossen',
   accepted: 'akzeptiert',
   votes: (kiosks) => `Hier gesehene Stimmen: ${kiosks}`,
-  votesHint: 'Nur der Hauptkiosk sieht alle. Eine Runde lautet Zähler.Priorität.Kiosk. Bis zum „commit index“ steht alles fest.',
+  votesHint:
+    'Ein Punkt ist die Stimme dieses Kiosks; nur der Hauptkiosk sieht alle. Eine Runde lautet Zähler.Priorität.Kiosk. Bis zum „commit index“ steht alles fest.',
   slots: (first, last) => (first === last ? `Eintrag ${first}` : `die Einträge ${first} bis ${last}`),
   say: {
     nothing: 'Noch keine Nachrichten. Sie erscheinen hier, sobald etwas verkauft wird.',
@@ -96,7 +97,7 @@ export const guide: Catalogue['guide'] = {
     restart: 'Unten rechts „Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',
     plugIn: (kiosk) => `Kiosk ${kiosk} ist nicht verbunden. Ist er vom Netz getrennt, dort „Verbinden“ drücken.`,
     plugInHere: 'Dieser Kiosk ist vom Netz getrennt. Unten „Verbinden“ drücken, um weiterzumachen.',
-    catchUp: 'Alle Kioske sind zurück. Warten, bis sie aufgeholt haben.',
+    catchUp: 'Warten, bis die Kioske einander gefunden und aufgeholt haben.',
     fullSpeed: 'Die Zeitlupe ausschalten.',
     grow: (at, kiosk) => `An Kiosk ${at} unten „Erweitern“ drücken und Kiosk ${kiosk} aufnehmen.`,
     end: 'Ein Verkauf braucht ein Accept. Prepare braucht nur ein neuer Hauptkiosk: Er schließt den alten aus und beendet dessen Arbeit.',

@@ -117,6 +117,7 @@ export const gate: Catalogue['gate'] = {
   byNumber: 'Per Nummer',
   restOfSale: (sale) => `Rest von Verkauf ${formatId(sale)}`,
   manual: {
+    label: 'Ticket- oder Verkaufsnummer',
     title: 'Einlass ohne Code',
     hint: 'Die Ticketnummer eingeben, etwa 12, oder die Verkaufsnummer, etwa 34-1. Der Einlass wird als manuell protokolliert.',
     compare: 'Veranstaltung und Verkaufsnummer mit dem Papier vergleichen.',

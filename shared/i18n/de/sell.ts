@@ -180,7 +180,7 @@ export const reserve: Catalogue['reserve'] = {
   moreSales: (n) => `Das gilt auch für ${n === 1 ? 'einen weiteren Verkauf' : `${n} weitere Verkäufe`}.`,
   alarm: 'Schichtleitung informieren',
   unreported: 'Noch nicht gemeldet',
-  unknownAtGate: 'Das Ticket ist echt, aber der Verkauf ist hier noch nicht bekannt. Preis auf dem Ticket prüfen.',
+  unknownAtGate: 'Das Ticket ist echt, aber der Verkauf ist hier noch nicht bestätigt. Preis auf dem Ticket prüfen.',
   gateOffline: 'Dieser Einlass hat selbst entschieden, weil er getrennt war.',
   scansToReport: (n) => `${n === 1 ? '1 Scan' : `${n} Scans`} noch nicht gemeldet`,
   conflicts: 'Konflikte getrennter Einlässe',

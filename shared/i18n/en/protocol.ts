@@ -27,7 +27,8 @@ export const protocol = {
   chosen: 'chosen',
   accepted: 'accepted',
   votes: (kiosks: string) => `Votes seen here: ${kiosks}`,
-  votesHint: 'Only the leader sees all votes. A ballot reads round.priority.kiosk. All slots up to the commit index are chosen.',
+  votesHint:
+    'A dot is that kiosk’s vote; only the leader sees all. A ballot reads round.priority.kiosk. All slots up to the commit index are chosen.',
   slots: (first: number, last: number) => (first === last ? `slot ${first}` : `slots ${first} to ${last}`),
   say: {
     nothing: 'No messages yet. They appear here as soon as something is sold.',
@@ -99,7 +100,7 @@ export const guide = {
     restart: 'Press Restart, at the bottom right. The kiosks come back, and fetch the slots that they have missed.',
     plugIn: (kiosk: number) => `Kiosk ${kiosk} is not connected. If it is unplugged, press Plug in there.`,
     plugInHere: 'This kiosk is unplugged. Press Plug in, at the bottom, to go on.',
-    catchUp: 'All kiosks are back. Wait until they have caught up.',
+    catchUp: 'Wait until the kiosks have found each other and caught up.',
     fullSpeed: 'Turn off Slow motion.',
     grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`,
     end: 'A sale takes one Accept. Only a new leader needs Prepare, to shut out the old one and finish its work.',

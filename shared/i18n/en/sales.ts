@@ -117,6 +117,7 @@ export const gate = {
   byNumber: 'By number',
   restOfSale: (sale: string) => `Rest of sale ${formatId(sale)}`,
   manual: {
+    label: 'Ticket or sale number',
     title: 'Admit without the code',
     hint: 'Type the ticket’s number, such as 12, or its sale number, such as 34-1. The admission is logged as manual.',
     compare: 'Compare the event and the sale number with the paper.',

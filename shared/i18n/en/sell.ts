@@ -182,7 +182,7 @@ export const reserve = {
   moreSales: (n: number) => `The same goes for ${n === 1 ? 'one more sale' : `${n} more sales`}.`,
   alarm: 'Tell a manager',
   unreported: 'Not yet reported',
-  unknownAtGate: 'The ticket is genuine, but this gate has no record of its sale yet. Check the price on the ticket.',
+  unknownAtGate: 'The ticket is genuine, but its sale is not confirmed here yet. Check the price on the ticket.',
   gateOffline: 'This gate decided by itself, because it was cut off.',
   scansToReport: (n: number) => `${n === 1 ? '1 scan' : `${n} scans`} not yet reported`,
   conflicts: 'Conflicts from offline gates',
