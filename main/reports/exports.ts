@@ -18,7 +18,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['co
   ],
   report: [
     ...(['from', 'to', 'by', 'of', 'name', 'sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
-    ...(['refundedAmount', 'refundedTickets', 'soldAmount', 'soldTickets'] as const),
+    ...(['refundedAmount', 'refundedTickets', 'grossAmount', 'grossTickets'] as const),
     ...(['eventDate', 'admitted', 'noShows', 'eventName', 'approvedBy'] as const),
   ],
   shifts: [
@@ -131,8 +131,8 @@ function toReportRows(report: SalesReport, query: ReportQuery, timeZone: string,
     rounding: { cents: figures.rounding },
     refundedAmount: { cents: figures.refundedCents },
     refundedTickets: figures.refundedTickets,
-    soldAmount: { cents: figures.cents },
-    soldTickets: figures.tickets,
+    grossAmount: { cents: figures.cents },
+    grossTickets: figures.tickets,
   });
   return [
     row('total', '', '', amounts(report.totals)),
