@@ -37,7 +37,8 @@ const doneText = () => messages.commands.done;
 /** The formatters for all commands. To add a command, add an entry here and add its texts to each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    formatCommand: ({ items }, { events }) => messages.commands.buy(describeItems(items, events)),
+    formatCommand: ({ items, guest }, { events }) =>
+      joinParts(guest !== undefined && messages.comps.for(guest), messages.commands.buy(describeItems(items, events))),
     formatResult: (result, site) =>
       `${messages.commands.sale(result.sale)}, ${describePayment(result, site)}, ${formatTicketNumbers(result.tickets)}`,
   },

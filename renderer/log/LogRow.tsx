@@ -42,7 +42,7 @@ interface LogRowProps {
 /** The row for one log slot. For a batch, it shows the first command that matches the filter, and a button that lists all of them. */
 export function LogRow({ slot, entry, filter, site, onPrint, onDetails, onTrace }: LogRowProps) {
   const commands = entry?.commands ?? [];
-  const first = commands.find((command) => filter !== null && commandMatchesFilter(command, filter)) ?? commands[0];
+  const first = commands.find((command) => filter !== null && commandMatchesFilter(command, filter, site)) ?? commands[0];
   return (
     <>
       <span className="log-slot numeric" title={entry === null ? undefined : messages.log.ballot(entry.ballot)}>

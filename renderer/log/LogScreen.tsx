@@ -16,7 +16,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { ErrorText, toDisplayError } from '../ui/errors';
-import { TextField } from '../ui/fields';
+import { SearchBox, TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { HousekeepingRow, LeaderRow, LogDetails, LogRow, PrintRunRow } from './LogRow';
@@ -32,7 +32,7 @@ import {
   type RowSlots,
 } from './rows';
 import type { Freshness } from './useFreshness';
-import { LOG_KINDS, toKindFilter, useLogFilter } from './useLogFilter';
+import { LOG_KINDS, SEARCH_PREFIX, toKindFilter, useLogFilter } from './useLogFilter';
 import { type LogLayout, useLogPages } from './useLogPages';
 
 const OVERSCAN_ROWS = 4;
@@ -66,7 +66,8 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   const [details, setDetails] = useState<readonly LogEntryView[] | null>(null);
   const [logLayout, setLogLayout] = useState<LogLayout>({ firstSlot: 1, folds: [], ballots: [] });
   const section = findLogSection(logLayout.firstSlot, view.applied, anchor);
-  const search = useLogFilter(filter, view.applied, logLayout.firstSlot, matchLimit, targetSlot ?? view.applied);
+  const site = { ...view.site, events: view.events, clerks: view.session.clerks };
+  const search = useLogFilter(filter, site, view.applied, logLayout.firstSlot, matchLimit, targetSlot ?? view.applied);
   const matches = filter === null ? null : (search.scan?.matches ?? []);
   // A candidate has a ballot too, but the kiosk sells only once it has won.
   const isLeaderShown = anchor === null && view.connection === 'selling' && findBallotLeader(view.ballot) === view.leader;
@@ -75,7 +76,6 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
       ? addLeaderRows(createFoldedRows(section, logLayout.folds), section, logLayout.ballots, isLeaderShown ? view.ballot : null)
       : createFilteredRows(matches);
   const { count } = rows;
-  const site = { ...view.site, events: view.events, clerks: view.session.clerks };
 
   const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 24 : 68));
   const virtualizer = useVirtualizer({
@@ -96,7 +96,7 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
   const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(rows.getRowSlots(index)));
-  const pages = useLogPages(neededSlots, logLayout, setLogLayout, view.session.demo);
+  const pages = useLogPages(neededSlots, logLayout, setLogLayout);
   const lastRow = items.at(-1)?.index ?? 0;
   const isAtNewest = missingSlot === null && anchor === null && scrollTop === 0;
   const isAtOldest =
@@ -291,7 +291,7 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
 interface LogToolbarProps {
   readonly events: readonly EventState[];
   readonly timeZone: string;
-  /** The current filter: an event id, a value returned by `toKindFilter`, or null to show all entries. */
+  /** The current filter: an event id, a value returned by `toKindFilter`, a search, or null to show all entries. */
   readonly filter: string | null;
   readonly onFilter: (filter: string | null) => void;
   /** A callback that scrolls to the newest entry, or null if that entry is already visible. */
@@ -302,6 +302,7 @@ interface LogToolbarProps {
 
 function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, onJump }: LogToolbarProps) {
   const [slotText, setSlotText] = useState('');
+  const search = filter?.startsWith(SEARCH_PREFIX) ? filter.slice(SEARCH_PREFIX.length) : '';
   const slot = Number(slotText);
   const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
   const jump = (formEvent: FormEvent) => {
@@ -312,13 +313,21 @@ function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, on
     <form className="log-tools cluster" onSubmit={jump}>
       <Picker
         label={messages.log.filter}
-        value={filter ?? ALL}
+        value={search === '' ? (filter ?? ALL) : ALL}
         all={messages.log.allEntries}
         onChange={(id) => onFilter(id === ALL ? null : id)}
         options={[
           ...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })),
           ...listEventOptions(events, timeZone),
         ]}
+      />
+      <SearchBox
+        label={messages.log.search}
+        className="log-search"
+        value={search}
+        onValue={(text) => onFilter(text.trim() === '' ? null : SEARCH_PREFIX + text)}
+        // Enter would otherwise go to the slot in the other field.
+        onKeyDown={(key) => key.key === 'Enter' && key.preventDefault()}
       />
       <Button icon={ArrowUpToLine} disabled={onNewest === null} onClick={() => onNewest?.()}>
         {messages.log.newest}

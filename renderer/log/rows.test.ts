@@ -25,7 +25,7 @@ it('joins no-ops from pages that come in any order, also twice', () => {
     noOps(5, 6),
     noOps(7, 8),
   ];
-  expect(pages.reduce<Folds>((folds, page) => addFolds(folds, page, false), [])).toEqual([
+  expect(pages.reduce<Folds>((folds, page) => addFolds(folds, page), [])).toEqual([
     { from: 4, to: 8, ballot, group: NO_OPS },
     { from: 2, to: 2, ballot, group: NO_OPS },
   ]);
@@ -41,7 +41,7 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
       kind: 'batch' as const,
       commands: commands as LoggedCommand[],
     }));
-    const rows = createFoldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries, false));
+    const rows = createFoldedRows({ newest: entries.length, oldest: 1 }, addFolds([], entries));
     return Array.from({ length: rows.count }, (_, row) => listNeededSlots(rows.getRowSlots(row)));
   };
   expect(listRows([print], [print, print], [confirm])).toEqual([[1, 2, 3]]);
@@ -59,17 +59,17 @@ it('folds the first print of a sale, but nothing that went wrong and no other sa
 });
 
 it('puts every slot of a section into exactly one row', () => {
-  const rows = createFoldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15), false));
+  const rows = createFoldedRows({ newest: 11, oldest: 2 }, addFolds([], noOps(1, 2, 3, 5, 6, 7, 10, 11, 12, 14, 15)));
   const ranges = Array.from({ length: rows.count }, (_, row) => rows.getRowSlots(row));
   expect(ranges.map(({ from, to }) => `${from}-${to}`)).toEqual(['10-11', '9-9', '8-8', '5-7', '4-4', '2-3']);
   expect([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map(rows.findRowOfSlot)).toEqual([0, 0, 1, 2, 3, 3, 3, 4, 5, 5]);
   expect(createFoldedRows({ newest: 0, oldest: 1 }, []).count).toBe(0);
 });
 
-it('folds what the demo’s kiosks do by themselves, even a single slot, and nothing that a person did', () => {
-  const findGroups = (command: object, isDemo: boolean) => {
+it('folds what the kiosks do by themselves, even a single slot, and nothing that a person did', () => {
+  const findGroups = (command: object) => {
     const commands = [{ requestId: 'w1-a', result: { ok: true, sales: [], notes: [] }, ...command }] as unknown as LoggedCommand[];
-    const folds = addFolds([], [{ slot: 1, ballot, kind: 'batch', commands }], isDemo);
+    const folds = addFolds([], [{ slot: 1, ballot, kind: 'batch', commands }]);
     return createFoldedRows({ newest: 1, oldest: 1 }, folds).getRowSlots(0).group;
   };
   for (const command of [
@@ -78,13 +78,13 @@ it('folds what the demo’s kiosks do by themselves, even a single slot, and not
     { op: 'clerk', requestId: 'demo-clerk' },
     { op: 'shift', requestId: 'demo-shift-1-0' },
   ])
-    expect([findGroups(command, true), findGroups(command, false)]).toEqual([HOUSEKEEPING, undefined]);
+    expect(findGroups(command)).toBe(HOUSEKEEPING);
   for (const command of [
     { op: 'shift' },
     { op: 'settle', result: { ok: true, sales: [{}], notes: [] } },
     { op: 'buy', requestId: 'demo-1' },
   ])
-    expect(findGroups(command, true)).toBeUndefined();
+    expect(findGroups(command)).toBeUndefined();
 });
 
 describe('the rows of leaders', () => {
@@ -92,7 +92,7 @@ describe('the rows of leaders', () => {
   function listRows(ballots: readonly (string | null)[], currentBallot: string | null): string[] {
     const entries = ballots.flatMap((ballot, index) => (ballot === null ? [] : [{ ...noOps(index + 1)[0]!, ballot }]));
     const section = { newest: ballots.length, oldest: 1 };
-    const rows = addLeaderRows(createFoldedRows(section, addFolds([], entries, false)), section, addBallotRuns([], entries), currentBallot);
+    const rows = addLeaderRows(createFoldedRows(section, addFolds([], entries)), section, addBallotRuns([], entries), currentBallot);
     const list = Array.from({ length: rows.count }, (_, row) => rows.getRowSlots(row));
     for (let slot = 1; slot <= ballots.length; slot += 1)
       expect(rows.findRowOfSlot(slot)).toBe(list.findIndex(({ from, to, newBallot }) => !newBallot && from <= slot && slot <= to));

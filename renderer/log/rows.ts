@@ -32,7 +32,7 @@ export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: S
 }
 
 export const NO_OPS = 'no-ops';
-/** The group of what the demo's kiosks do by themselves: taking and returning reserves, and signing in the demo clerk. */
+/** The group of what the kiosks do by themselves: taking and returning reserves, and in the demo signing in its clerk. */
 export const HOUSEKEEPING = 'housekeeping';
 
 /** A range of consecutive slots that have the same ballot. */
@@ -71,17 +71,17 @@ function isHousekeeping(command: LoggedCommand): boolean {
   return command.op === 'lend' || ((command.op === 'clerk' || command.op === 'shift') && command.requestId.startsWith(DEMO_REQUEST_PREFIX));
 }
 
-function findGroup({ kind, commands }: FoldableEntry, isDemo: boolean): string | null {
+function findGroup({ kind, commands }: FoldableEntry): string | null {
   if (kind === 'no-op') return NO_OPS;
-  if (isDemo && commands.length > 0 && commands.every(isHousekeeping)) return HOUSEKEEPING;
+  if (commands.length > 0 && commands.every(isHousekeeping)) return HOUSEKEEPING;
   const [group = null, ...others] = commands.map(findPrintGroup);
   return others.every((other) => other === group) ? group : null;
 }
 
-/** Returns `folds` with the no-ops and routine prints from `entries` added, and in the demo also its housekeeping. */
-export function addFolds(folds: Folds, entries: readonly FoldableEntry[], isDemo: boolean): Folds {
+/** Returns `folds` with the no-ops, routine prints and housekeeping from `entries` added. */
+export function addFolds(folds: Folds, entries: readonly FoldableEntry[]): Folds {
   const newFolds = entries.flatMap((entry) => {
-    const group = findGroup(entry, isDemo);
+    const group = findGroup(entry);
     return group === null ? [] : [{ from: entry.slot, to: entry.slot, ballot: entry.ballot, group }];
   });
   return mergeRanges([...folds, ...newFolds]);

@@ -6,10 +6,13 @@ import {
   LOG_KINDS,
   type LogScan,
   matchesFilter,
+  SEARCH_PREFIX,
   type SlotRange,
   startScan,
   toKindFilter,
 } from './useLogFilter';
+
+const SITE = { currency: 'USD', timeZone: 'UTC', clerks: [{ id: 'zoe', name: 'Zoë Müller' }], events: [] };
 
 /** Returns a fake log entry. Slot 1 founds the site with two events. After that, odd slots buy `match` and even slots buy `final`. */
 function entry(slot: number): LogEntryView {
@@ -39,7 +42,7 @@ function readAll(scan: LogScan, applied: number, firstSlot: number, pageSize: nu
   let pageCount = 0;
   for (let range = findNextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot); range !== null; pageCount += 1) {
     expect(range.to - range.from + 1).toBeLessThanOrEqual(pageSize);
-    scan = advanceScan(scan, range, entries(range));
+    scan = advanceScan(scan, range, entries(range), SITE);
     range = findNextRange(scan, applied, firstSlot, pageSize, minMatches, untilSlot);
   }
   return [scan, pageCount] as const;
@@ -73,8 +76,8 @@ describe('the log filtered by event', () => {
   it('ignores a repeated page', () => {
     const scan = startScan('match', 20);
     const range = findNextRange(scan, 20, 1, 10, 3, 20)!;
-    const updatedScan = advanceScan(scan, range, entries(range));
-    expect(advanceScan(updatedScan, range, entries(range))).toEqual(updatedScan);
+    const updatedScan = advanceScan(scan, range, entries(range), SITE);
+    expect(advanceScan(updatedScan, range, entries(range), SITE)).toEqual(updatedScan);
   });
 
   it('reads nothing in an empty log', () => {
@@ -85,19 +88,19 @@ describe('the log filtered by event', () => {
 
   it('finds an event in any line of a buy', () => {
     const multiEventEntry: LogEntryView = { ...entry(3), commands: [buy('match', 'final')] };
-    expect(matchesFilter(multiEventEntry, 'final')).toBe(true);
-    expect(matchesFilter(entry(3), 'final')).toBe(false);
+    expect(matchesFilter(multiEventEntry, 'final', SITE)).toBe(true);
+    expect(matchesFilter(entry(3), 'final', SITE)).toBe(false);
   });
 
   it('finds voided and cancelled sales', () => {
     const voidEntry = { ...entry(9), commands: [refund('final')] };
-    expect(matchesFilter(voidEntry, 'final')).toBe(true);
-    expect(matchesFilter(voidEntry, 'match')).toBe(false);
+    expect(matchesFilter(voidEntry, 'final', SITE)).toBe(true);
+    expect(matchesFilter(voidEntry, 'match', SITE)).toBe(false);
   });
 });
 
 describe('the log filtered by kind', () => {
-  const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, toKindFilter(kind)));
+  const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, toKindFilter(kind), SITE));
 
   it('tells kinds and results apart, in any command of a batch', () => {
     expect(listKinds(entry(1))).toEqual(['kiosks']);
@@ -121,4 +124,18 @@ describe('the log filtered by kind', () => {
   it('searches the whole log for a rare kind', () => {
     expect(readAll(startScan(toKindFilter('kiosks'), 100), 100, 1, 10, 7, 100)[0].matches).toEqual([1]);
   });
+});
+
+it.each([
+  ['21-1', true],
+  ['1-1', false],
+  ['ticket 32', true],
+  ['3', false],
+  ['mueller refund ', true],
+  ['smith', false],
+])('a search for "%s" finds a refund of tickets 31 to 33: %s', (search, isFound) => {
+  const tickets = [31, 32, 33];
+  const result = { ok: true as const, sale: '21.1', tickets, items: [{ event: 'match', category: 'adult', n: 3, tickets }], total: 0 };
+  const command = { ...refund('match'), clerk: 'zoe', sale: '21.1', result } as LoggedCommand;
+  expect(matchesFilter({ ...entry(2), commands: [command] }, SEARCH_PREFIX + search, SITE)).toBe(isFound);
 });

@@ -2,8 +2,11 @@ import { skipToken, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
+import { matchesSearch } from '../../shared/domain/search';
+import { formatId } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
-import { listNewSales, listSupersededSales } from '../features/commandText';
+import { describeLoggedCommand, describeResult, listNewSales, listSupersededSales, type SiteContext } from '../features/commandText';
+import { findName } from '../features/orderText';
 
 export const LOG_KINDS = ['refused', 'sales', 'refunds', 'gate', 'printing', 'shifts', 'setup', 'kiosks'] as const;
 type LogKind = (typeof LOG_KINDS)[number];
@@ -49,16 +52,35 @@ export function toKindFilter(kind: LogKind): string {
   return `kind:${kind}`;
 }
 
-export function commandMatchesFilter(command: LoggedCommand, filter: string): boolean {
+/** A filter that begins with this is a search for the rest of it. */
+export const SEARCH_PREFIX = 'search:';
+
+/** Reports whether a command's row has every word of `search`. A number must match whole, and also finds a ticket within a range. */
+function hasWords(command: LoggedCommand, search: string, site: SiteContext): boolean {
+  const { result, clerk, approver = '' } = command;
+  const items = 'sales' in result ? result.sales.flatMap((sale) => sale.items) : 'items' in result ? result.items : [];
+  const text = [
+    describeLoggedCommand(command, site),
+    result.ok ? describeResult(command, result, site) : '',
+    ...[clerk, approver].map((id) => findName(site.clerks, id)),
+    ...items.flatMap(({ tickets }) => tickets),
+    ...('sales' in result ? result.sales.map(({ sale }) => formatId(sale)) : []),
+  ].join(' ');
+  const numbers: readonly string[] = text.match(/\d+(?:[-.,:]\d+)*/g) ?? [];
+  return search.split(/\s+/).every((word) => (/^\d/.test(word) ? numbers.includes(word) : matchesSearch(text, word)));
+}
+
+export function commandMatchesFilter(command: LoggedCommand, filter: string, site: SiteContext): boolean {
+  if (filter.startsWith(SEARCH_PREFIX)) return hasWords(command, filter.slice(SEARCH_PREFIX.length), site);
   return (
     listKinds(command).some((kind) => kind !== false && toKindFilter(kind) === filter) ||
     listEventReferences(command).some(({ event }) => event === filter)
   );
 }
 
-export function matchesFilter({ kind, events = [], commands }: LogEntryView, filter: string): boolean {
+export function matchesFilter({ kind, events = [], commands }: LogEntryView, filter: string, site: SiteContext): boolean {
   if (filter === toKindFilter('kiosks') && kind !== 'batch' && kind !== 'no-op') return true;
-  return events.some(({ id }) => id === filter) || commands.some((command) => commandMatchesFilter(command, filter));
+  return events.some(({ id }) => id === filter) || commands.some((command) => commandMatchesFilter(command, filter, site));
 }
 
 /** The progress of a search through the committed log for the entries that match a filter. */
@@ -100,9 +122,9 @@ export function findNextRange(
 }
 
 /** Returns a copy of `scan` with the matches from `range` added. `entries` are the log entries in that range, oldest first. */
-export function advanceScan(scan: LogScan, range: SlotRange, entries: readonly LogEntryView[]): LogScan {
+export function advanceScan(scan: LogScan, range: SlotRange, entries: readonly LogEntryView[], site: SiteContext): LogScan {
   const newMatches = entries
-    .filter((entry) => matchesFilter(entry, scan.filter))
+    .filter((entry) => matchesFilter(entry, scan.filter, site))
     .map(({ slot }) => slot)
     .reverse();
   if (range.from === scan.highestSlot + 1)
@@ -127,7 +149,14 @@ function listEventReferences(command: LoggedCommand): readonly { readonly event:
 const PAGE_SIZE = 500;
 
 /** Finds the matching log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `untilSlot`. */
-export function useLogFilter(filter: string | null, applied: Slot, firstSlot: Slot, minMatches: number, untilSlot: Slot) {
+export function useLogFilter(
+  filter: string | null,
+  site: SiteContext,
+  applied: Slot,
+  firstSlot: Slot,
+  minMatches: number,
+  untilSlot: Slot,
+) {
   const [scan, setScan] = useState<LogScan | null>(null);
   const currentScan = filter === null ? null : scan?.filter === filter ? scan : startScan(filter, applied);
   const range = currentScan && findNextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
@@ -136,7 +165,8 @@ export function useLogFilter(filter: string | null, applied: Slot, firstSlot: Sl
     queryKey: ['log', filter, currentScan?.lowestSlot, currentScan?.highestSlot],
     queryFn:
       currentScan && range
-        ? async () => advanceScan(currentScan, range, (await call('log', { from: range.from, limit: range.to - range.from + 1 })).entries)
+        ? async () =>
+            advanceScan(currentScan, range, (await call('log', { from: range.from, limit: range.to - range.from + 1 })).entries, site)
         : skipToken,
     staleTime: 'static',
   });

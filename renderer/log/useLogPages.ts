@@ -18,7 +18,7 @@ export interface LogLayout {
 /**
  * Loads the pages of the committed log that contain `slots`. As pages arrive, it calls `setLayout` with what they say about the layout.
  */
-export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout: (layout: LogLayout) => void, isDemo: boolean) {
+export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout: (layout: LogLayout) => void) {
   const pageStarts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE_SIZE)));
   const results = useQueries({
     queries: [...pageStarts].map((from) =>
@@ -34,7 +34,7 @@ export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout
   const error = results.find(({ isError }) => isError)?.error ?? null;
   const nextLayout = replaceEqualDeep(layout, {
     firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? layout.firstSlot,
-    folds: addFolds(layout.folds, entries, isDemo),
+    folds: addFolds(layout.folds, entries),
     ballots: addBallotRuns(layout.ballots, entries),
   });
   useEffect(() => {

@@ -140,7 +140,13 @@ export const buy = {
     return `sold ${itemsText} -> sale ${sale}, total ${formatPlainAmount(total, currency)}${formatPayment(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
   logView: defineLogView({
-    command: ({ items, own }: BuyCommand) => ({ n: countTickets(items), event: items[0]!.event, items, ...(own && { own }) }),
+    command: ({ items, own, guest }: BuyCommand) => ({
+      n: countTickets(items),
+      event: items[0]!.event,
+      items,
+      ...(own && { own }),
+      ...(guest !== undefined && { guest }),
+    }),
     result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTicketNumbers(items), total, payment, shift }),
     formatCommand: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
     formatResult({ sale, tickets, items }) {

@@ -29,6 +29,7 @@ export const log: Catalogue['log'] = {
   state: 'Status des Standorts',
   newest: 'Neueste',
   oldest: 'Älteste',
+  search: 'Verkauf, Ticket oder Name',
   jump: 'Gehe zu Nr.',
   go: 'Los',
   allEvents: 'Alle Veranstaltungen',

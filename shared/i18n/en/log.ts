@@ -28,6 +28,7 @@ export const log = {
   state: 'Site status',
   newest: 'Newest',
   oldest: 'Oldest',
+  search: 'Sale, ticket or name',
   jump: 'Go to slot',
   go: 'Go',
   allEvents: 'All events',
