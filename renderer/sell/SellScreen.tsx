@@ -3,7 +3,7 @@ import { findSchoolPrefix } from '../../shared/calendar/games';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { getEventsWithLocalStock } from '../features/offline';
-import { addHoldToStock } from '../features/stock';
+import { addHoldToStock, canBeSold } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { INITIAL_TYPING_STATE, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
@@ -147,7 +147,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
             <ToggleButton
               key={other.id}
               pressed={other.id === category?.id && order.quantity.value > 0}
-              disabled={other.left === 0}
+              disabled={other.left === 0 || !canBeSold(event)}
               onClick={() => order.enterPrice(other)}
             >
               <span className="choice-name">{other.name}</span>
