@@ -5,7 +5,7 @@ import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from 
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
 import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../paxos';
-import { findSignerStanding, listRetiredKiosks, type Tickets } from '../tickets';
+import { findKnownSlot, findSignerStanding, listRetiredKiosks, type Tickets } from '../tickets';
 import type { Effect, EngineDeps, StopReason } from './effects';
 import { RIGHTS, type Standing, type Statement } from './rights';
 
@@ -30,6 +30,9 @@ export interface Bar {
   readonly notice: { readonly isStolen?: true; readonly removedFrom?: Slot };
 }
 
+/** What a snapshot says about who is believed. */
+type SnapshotClaims = Pick<Tickets, 'epochs' | 'memberships'>;
+
 interface Link {
   readonly peer: Peer;
   epochs: EpochList;
@@ -37,8 +40,8 @@ interface Link {
   hearing: Hearing;
   /** Whether the replica has heard from the peer over this link. */
   wasHeard: boolean;
-  /** The epochs of the peer's last refused snapshot. It is then asked for its archive, whose entries can be judged one by one. */
-  refusedEpochs: Tickets['epochs'] | null;
+  /** What the peer's last refused snapshot said. It is then asked for its archive, whose entries can be judged one by one. */
+  refusedSnapshot: SnapshotClaims | null;
   askedAt: Millis;
 }
 
@@ -133,10 +136,10 @@ export class Peers {
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
-    if (this.isInvitedHere(from) || this.isClearedBy(state.epochs, from)) return true;
+    if (this.isInvitedHere(from) || this.isClearedBy(state, from)) return true;
     // The sender may be honest, and have been added again.
     const link = this.links.get(from);
-    if (link !== undefined) link.refusedEpochs = state.epochs;
+    if (link !== undefined) link.refusedSnapshot = { epochs: state.epochs, memberships: state.memberships };
     return false;
   }
 
@@ -145,9 +148,9 @@ export class Peers {
    * is to diverge from the others. Only the end can be forged unnoticed, so if they say that the sender was barred and added again, a peer
    * that they never bar must have the same epochs. They bar only kiosks of the log, and say nothing about a key that such a kiosk has signed.
    */
-  private isClearedBy(epochs: Tickets['epochs'], sender: KioskId): boolean {
+  private isClearedBy({ epochs, memberships }: SnapshotClaims, sender: KioskId): boolean {
     const { keyring } = this.deps.config;
-    const knownSlot = this.goesByKeyring ? keyring.slot : this.deps.tickets().applied;
+    const knownSlot = this.goesByKeyring ? findKnownSlot(memberships, keyring) : this.deps.tickets().applied;
     const isPinned = (kiosk: KioskId) => keyring.trustLevel(kiosk) === 'pinned';
     const isNeverBarred = (kiosk: KioskId) => !epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(kiosk));
     const isWitness = ([kiosk, link]: [KioskId, Link]) =>
@@ -173,7 +176,7 @@ export class Peers {
       relation,
       hearing: 'nothing',
       wasHeard: false,
-      refusedEpochs: null,
+      refusedSnapshot: null,
       askedAt: this.deps.now(),
     };
     this.onDisconnected(kiosk);
@@ -224,10 +227,10 @@ export class Peers {
       case 'log-page': {
         if (!message.entries.every(({ value }) => this.canApply(value))) return null;
         const maySendSnapshot = this.believes(kiosk, 'snapshot-page');
-        if (message.base === undefined || (maySendSnapshot && link.refusedEpochs === null)) return message;
+        if (message.base === undefined || (maySendSnapshot && link.refusedSnapshot === null)) return message;
         this.send(kiosk, { t: 'archive-request', fromSlot: this.deps.tickets().applied + 1 });
         // The archive may lack the oldest entries, so try the snapshot again once a witness has turned up.
-        return maySendSnapshot && this.isClearedBy(link.refusedEpochs!, kiosk) ? message : null;
+        return maySendSnapshot && this.isClearedBy(link.refusedSnapshot!, kiosk) ? message : null;
       }
       case 'forward': {
         // Only a false name proves a lie. While a kiosk joins or leaves, an honest relay may judge the origin differently.
@@ -387,7 +390,8 @@ export class Peers {
 
   /** Whether the keyring knows more than the log. It may know that a kiosk which the log has retired so far was added again. */
   private get goesByKeyring(): boolean {
-    return !this.isLogCurrent && this.deps.tickets().applied < Math.max(1, this.deps.config.keyring.slot);
+    const { applied, memberships } = this.deps.tickets();
+    return !this.isLogCurrent && applied < Math.max(1, findKnownSlot(memberships, this.deps.config.keyring));
   }
 
   /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */

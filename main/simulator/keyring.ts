@@ -1,4 +1,4 @@
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { Incarnation, KioskId, Slot } from '../../shared/ballot';
 import type { TrustLevel } from '../../shared/domain/enrolment';
 
 /** A keyring without keys. It survives crashes and the loss of the data folder. Every kiosk is pinned unless `levels` says otherwise. */
@@ -6,7 +6,7 @@ export class SimulatedKeyring {
   readonly levels = new Map<KioskId, TrustLevel>();
   readonly reportedThefts: KioskId[] = [];
   retired: readonly KioskId[] = [];
-  generation = 0;
+  recoveries: readonly Incarnation[] = [];
   slot: Slot = 0;
 
   get stolen(): KioskId[] {

@@ -178,6 +178,11 @@ describe('after a restore', () => {
     expect(show(restore(), enrol(6, { ...one, keys: generateKeys() }))).toBeNull();
     expect([two, four].map((machine) => show(restore([2]), machine))).toEqual(['2 stolen', null]);
   });
+
+  it.each(['stolen', 'retired'])('nor does a kiosk that joined after the backup, and is known as %s', (list) => {
+    const saved = { enrolments: sitePins, stolen: [], lost: [1, 2, 3], [list]: [5] };
+    expect([four, five].map((machine) => show(new Keyring(UID, [root.enrolment], saved), machine))).toEqual(['2 lost', null]);
+  });
 });
 
 describe('the log', () => {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type KioskId, kioskIdSchema, type Slot } from '../../shared/ballot';
+import { type Incarnation, incarnationSchema, type KioskId, kioskIdSchema, type Slot } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
@@ -18,8 +18,8 @@ export const savedKeyringSchema = z.strictObject({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either, but a kiosk that rejoins may find the true log there. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The generation and slot of the log at which `retired` and `dropped` were last known to be right. */
-  generation: z.int().min(0).optional(),
+  /** The log, named by its recoveries, and the slot at which `retired` and `dropped` were last known to be right. */
+  recoveries: z.array(incarnationSchema).readonly().optional(),
   slot: z.int().min(0).optional(),
   /**
    * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
@@ -51,8 +51,8 @@ export class Keyring {
   private reported: readonly KioskId[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  /** The generation and slot as of which this keyring says who is retired. */
-  generation: number;
+  /** The log and the slot as of which this keyring says who is retired. */
+  recoveries: readonly Incarnation[];
   slot: Slot;
 
   constructor(
@@ -67,7 +67,7 @@ export class Keyring {
     this.reported = saved.reported ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
-    this.generation = saved.generation ?? 0;
+    this.recoveries = saved.recoveries ?? [];
     this.slot = saved.slot ?? 0;
   }
 
@@ -131,7 +131,9 @@ export class Keyring {
     // If the chain leads to a lost kiosk, identify the peer as that kiosk. The peer's own number can't be used, because it may have been
     // given to another kiosk since the restore.
     const pinnedSigner = signers.at(-1)!;
-    if (this.lost.has(pinnedSigner)) return { kiosk: pinnedSigner, unpinnedChain: [] };
+    // The number of a kiosk that is known as stolen or retired is never given again.
+    const isBarred = unpinned.some(({ kiosk }) => this.stolen.has(kiosk) || this.isRetired(kiosk));
+    if (this.lost.has(pinnedSigner)) return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [] };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
     if (repeatsNumber || signers.some((signer) => this.hasLeft(signer)) || unpinned.some((enrolment) => this.isNumberTaken(enrolment)))
@@ -176,11 +178,11 @@ export class Keyring {
     for (const enrolment of enrolments) if (this.getPinned(enrolment.kiosk) === undefined) this.logPins.set(enrolment.kiosk, enrolment);
   }
 
-  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], slot: Slot = 0, generation = 0): void {
+  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], slot: Slot = 0, recoveries: readonly Incarnation[] = []): void {
     this.retired = retired;
     this.dropped = dropped;
     this.slot = slot;
-    this.generation = generation;
+    this.recoveries = recoveries;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -216,7 +218,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { reportedThefts, retired, dropped, generation, slot } = this;
+    const { reportedThefts, retired, dropped, recoveries, slot } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -224,7 +226,7 @@ export class Keyring {
       ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
-      ...(generation === 0 ? {} : { generation }),
+      ...(recoveries.length === 0 ? {} : { recoveries }),
       ...(slot === 0 ? {} : { slot }),
     };
   }
@@ -273,7 +275,8 @@ export class Keyring {
 /** Returns a keyring with the keys that a site file pins, and with everything in the given saved keyrings. */
 export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
   // A kiosk can be added again, so only the newest keyrings say who has left.
-  const isNewer = (a: SavedKeyring, b: SavedKeyring) => ((a.generation ?? 0) - (b.generation ?? 0) || (a.slot ?? 0) - (b.slot ?? 0)) > 0;
+  const isNewer = (a: SavedKeyring, b: SavedKeyring) =>
+    ((a.recoveries?.length ?? 0) - (b.recoveries?.length ?? 0) || (a.slot ?? 0) - (b.slot ?? 0)) > 0;
   const newest = saved.filter((keyring) => !saved.some((other) => isNewer(other, keyring)));
   return new Keyring(site.uid, listPinnedEnrolments(site), {
     enrolments: saved.flatMap(({ enrolments }) => enrolments),
@@ -282,7 +285,7 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     reported: saved.flatMap(({ reported = [] }) => reported),
     retired: newest.flatMap(({ retired = [] }) => retired),
     dropped: newest.flatMap(({ dropped = [] }) => dropped),
-    generation: newest[0]?.generation,
+    recoveries: newest[0]?.recoveries,
     slot: newest[0]?.slot,
   });
 }

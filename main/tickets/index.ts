@@ -12,5 +12,13 @@ export type { Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
 export { formatSaleId, needsPrinting } from './sales';
 export { toShiftView } from './shifts';
-export { checkSigner, type Departures, findSignerStanding, listDepartures, listRetiredKiosks } from './signers';
+export {
+  checkSigner,
+  type Departures,
+  findKnownSlot,
+  findSignerStanding,
+  listDepartures,
+  listRecoveries,
+  listRetiredKiosks,
+} from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

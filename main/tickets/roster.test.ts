@@ -65,10 +65,10 @@ describe('a recovery', () => {
   it('names neither its own kiosk, nor one that was added again after the keyring was saved', () => {
     const { tickets } = openSite().office;
     const { slot } = tickets.memberships.at(-1)!;
-    const list = (generation: number, at: number) =>
-      listDepartures(tickets, { retired: [2, 3, 6], stolen: [2, 7], generation, slot: at }, 2);
-    expect(list(1, slot - 1)).toEqual({ retired: [6], stolen: [7] });
-    for (const newer of [list(1, slot + 1), list(2, 1)]) expect(newer).toEqual({ retired: [3, 6], stolen: [7] });
+    const list = (recoveries: string[], at: number) =>
+      listDepartures(tickets, { retired: [2, 3, 6], stolen: [2, 7], recoveries, slot: at }, 2);
+    expect(list([], slot - 1)).toEqual({ retired: [6], stolen: [7] });
+    for (const newer of [list([], slot + 1), list(['later'], 1)]) expect(newer).toEqual({ retired: [3, 6], stolen: [7] });
   });
 });
 

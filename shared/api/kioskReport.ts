@@ -23,7 +23,7 @@ export const kioskReportSchema = z.object({
     .object({
       label: z.string().max(200).nullable(),
       state: z.enum(PRINTER_STATES),
-      addresses: z.array(z.string().max(300)).readonly().optional(),
+      addresses: z.array(z.string().max(300)).max(100).readonly().optional(),
     })
     .nullable(),
   /** True if the kiosk should currently hold a reserve of tickets for at least one event. */

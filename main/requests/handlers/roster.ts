@@ -10,7 +10,7 @@ import { type LocalizedMessage, localized, messageFields } from '../../../shared
 import { isMember } from '../../paxos';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
-import { checkTheftReport } from '../../tickets';
+import { checkTheftReport, listRecoveries } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -89,7 +89,7 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
     keyring.learnFromLog(enrolments.filter(({ kiosk }) => !files.site.members.includes(kiosk)));
     keyring.pinMembers(memberKeys);
     keyring.markStolen(roster.stolenKiosks);
-    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, gone.slot, memberships.at(-1)!.generation);
+    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, gone.slot, listRecoveries(memberships));
   });
 }
 
