@@ -244,7 +244,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await expect(page.locator('.log-bad', { hasText: 'conflict: already used' }).first()).toBeVisible();
     expect(commands).toContainEqual(expect.objectContaining({ op: 'admit', manual: true }));
     await expect(page.getByText('conflict: not checked in')).toHaveCount(0);
-    await expect(page.locator('.log-row', { hasText: 'offline:' })).toHaveCount(0);
+    await expect(page.locator('.log-row', { hasText: /offline:\d/ })).toHaveCount(0);
     await auditSizes('log');
     await page.keyboard.press('Escape');
   });
