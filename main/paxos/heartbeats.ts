@@ -240,7 +240,7 @@ export class Heartbeats {
   /** Reports whether a wait for the log exceeds a limit. Links that are always slow extend the limit, and so does this node's own disk. */
   isOverdue(ms: Millis, limitMs: Millis): boolean {
     if (ms <= limitMs) return false;
-    const roundTripMs = Math.max(0, ...this.reachableMembers().map(({ roundTrip }) => roundTrip.baseMs));
+    const roundTripMs = Math.max(0, ...this.reachableMembers().map(({ roundTrip }) => roundTrip.latencyMs));
     return ms > limitMs + STALL_ROUND_TRIPS * roundTripMs + 2 * this.core.health.diskMs;
   }
 

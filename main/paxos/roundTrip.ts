@@ -5,6 +5,8 @@ const BASE_WINDOW_MS: Millis = 20_000;
 /** If this many responses in a row differ by less than STEADY_FACTOR, the link's speed has changed, and `baseMs` forgets earlier ones. */
 const STEADY_SAMPLES = 8;
 const STEADY_FACTOR = 1.1;
+/** A `baseMs` above this counts as the link's latency only while it is steady. Otherwise it is a queue on a congested link. */
+const PLAUSIBLE_LATENCY_MS: Millis = 1_500;
 /** Of the responses that arrive within this time, as after a lost packet, only the fastest counts. */
 const BURST_MS: Millis = 100;
 
@@ -25,8 +27,10 @@ export type RoundTripEstimate = Readonly<Pick<RoundTrip, 'baseMs' | 'timeoutMs'>
  * counting them would inflate the timeouts and delay the next election. They are therefore ignored, unless the outages keep recurring.
  */
 export class RoundTrip {
-  /** The shortest recent response time. It is high only on a link that is always slow, and not on one that is lossy or congested. */
+  /** The shortest recent response time. */
   baseMs: Millis = 0;
+  /** Like `baseMs`, but it is high only on a link that is always slow, and not on one that is lossy or congested. */
+  latencyMs: Millis = 0;
   private samples: { readonly at: Millis; ms: Millis }[] = [];
   /** An estimate from all response times, including the late ones. */
   private overall: Estimate = { ms: 0, deviationMs: 0 };
@@ -89,6 +93,7 @@ export class RoundTrip {
     const isSteady = Math.max(...latest) < STEADY_FACTOR * Math.min(...latest);
     this.samples = this.samples.slice(isSteady ? -STEADY_SAMPLES : 0).filter(({ at }) => now - at < BASE_WINDOW_MS);
     this.baseMs = Math.min(...this.samples.map((sample) => sample.ms));
+    this.latencyMs = isSteady || this.baseMs <= PLAUSIBLE_LATENCY_MS ? this.baseMs : 0;
   }
 }
 

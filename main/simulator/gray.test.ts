@@ -26,6 +26,15 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
   it.each([19, 88, 91, 105, 170, 255])(`${describeCell(lossyLeader)}, seed %i`, (seed) => runGray(seed, lossyLeader));
   const twoSlowDisks: Cell = { members: 3, reserves: false, atLeader: true, faults: ['fsync takes 3 s', 'fsync takes 0.7 s'] };
   it(`${describeCell(twoSlowDisks)}, with a sale during the hand-over`, () => runGray(300735, twoSlowDisks));
+  // The only majority needs a narrow link, whose queue of several seconds must not pass for its latency.
+  const narrowLink = (atLeader: boolean, fault: GrayFaultName): Cell => ({
+    members: 3,
+    reserves: false,
+    atLeader,
+    faults: [fault, '56 kbit/s'],
+  });
+  it('a queue behind lost packets', () => runGray(1052228330178, narrowLink(false, '30 % loss')));
+  it('a queue behind a catch-up', () => runGray(56501537140, narrowLink(true, 'far behind, at 1 Mbit/s')));
   it.each(commonFaults.flatMap(withSecond).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) => runGray(1, cell));
 
   const seeds = Array.from({ length: Math.ceil(CELLS.length / CELL_STRIDE) }, (_, index) => index * CELL_STRIDE);
