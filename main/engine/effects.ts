@@ -7,7 +7,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
-import type { EpochList } from '../log/epochs';
+import type { Epoch, EpochList } from '../log/epochs';
 import type { JournalRecord } from '../log/journal';
 import type { LedgerRecord } from '../log/ledger';
 import type { LogStatus, Message } from '../log/messages';
@@ -32,8 +32,8 @@ export interface EngineConfig
   readonly keyring: Departures & {
     trustLevel(kiosk: KioskId): TrustLevel;
     isRetired(kiosk: KioskId): boolean;
-    /** The slot as of which `isRetired` answers. */
-    readonly slot: Slot;
+    /** The epochs as of which `isRetired` answers. */
+    readonly epochs: readonly Epoch[];
     /** The thefts that a manager reported at this kiosk. */
     readonly reportedThefts: readonly KioskId[];
   };

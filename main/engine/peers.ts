@@ -1,11 +1,11 @@
 import { compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { KIOSK_ID_MAX } from '../../shared/constants';
-import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
+import { compareEpochs, countCommonEpochs, type EpochList, findCommonSlot, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
 import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../paxos';
-import { findKnownSlot, findSignerStanding, listRetiredKiosks, type Tickets } from '../tickets';
+import { findSignerStanding, listRetiredKiosks, type Tickets } from '../tickets';
 import type { Effect, EngineDeps, StopReason } from './effects';
 import { RIGHTS, type Standing, type Statement } from './rights';
 
@@ -30,9 +30,6 @@ export interface Bar {
   readonly notice: { readonly isStolen?: true; readonly removedFrom?: Slot };
 }
 
-/** What a snapshot says about who is believed. */
-type SnapshotClaims = Pick<Tickets, 'epochs' | 'memberships'>;
-
 interface Link {
   readonly peer: Peer;
   epochs: EpochList;
@@ -40,8 +37,8 @@ interface Link {
   hearing: Hearing;
   /** Whether the replica has heard from the peer over this link. */
   wasHeard: boolean;
-  /** What the peer's last refused snapshot said. It is then asked for its archive, whose entries can be judged one by one. */
-  refusedSnapshot: SnapshotClaims | null;
+  /** The epochs of the peer's last refused snapshot. It is then asked for its archive, whose entries can be judged one by one. */
+  refusedEpochs: Tickets['epochs'] | null;
   askedAt: Millis;
 }
 
@@ -113,15 +110,14 @@ export class Peers {
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
   }
 
-  /** Returns the kiosks that the keyring should list, and as of which slot, or null while this kiosk's log is too old to say. */
-  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[]; readonly slot: Slot } | null {
+  /** Returns the kiosks that the keyring should list, or null while this kiosk's log is too old to say. */
+  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[] } | null {
     if (this.goesByKeyring) return null;
     const { roster } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
       dropped: kiosks.filter((kiosk) => roster.isDropped(kiosk)),
-      slot: this.deps.tickets().epochs.at(-1)?.slot ?? 0,
     };
   }
 
@@ -136,10 +132,10 @@ export class Peers {
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
-    if (this.isInvitedHere(from) || this.isClearedBy(state, from)) return true;
+    if (this.isInvitedHere(from) || this.isClearedBy(state.epochs, from)) return true;
     // The sender may be honest, and have been added again.
     const link = this.links.get(from);
-    if (link !== undefined) link.refusedSnapshot = { epochs: state.epochs, memberships: state.memberships };
+    if (link !== undefined) link.refusedEpochs = state.epochs;
     return false;
   }
 
@@ -148,16 +144,13 @@ export class Peers {
    * is to diverge from the others. Only the end can be forged unnoticed, so if they say that the sender was barred and added again, a peer
    * that they never bar must have the same epochs. They bar only kiosks of the log, and say nothing about a key that such a kiosk has signed.
    */
-  private isClearedBy({ epochs, memberships }: SnapshotClaims, sender: KioskId): boolean {
+  private isClearedBy(epochs: Tickets['epochs'], sender: KioskId): boolean {
     const { keyring } = this.deps.config;
-    const knownSlot = this.goesByKeyring ? findKnownSlot(memberships, keyring) : this.deps.tickets().applied;
+    const knownSlot = this.goesByKeyring ? findCommonSlot({ epochs }, keyring) : this.deps.tickets().applied;
     const isPinned = (kiosk: KioskId) => keyring.trustLevel(kiosk) === 'pinned';
     const isNeverBarred = (kiosk: KioskId) => !epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(kiosk));
     const isWitness = ([kiosk, link]: [KioskId, Link]) =>
-      isPinned(kiosk) &&
-      !this.isRetired(kiosk) &&
-      isNeverBarred(kiosk) &&
-      countCommonEpochs({ applied: 0, epochs }, link.epochs) === epochs.length;
+      isPinned(kiosk) && !this.isRetired(kiosk) && isNeverBarred(kiosk) && countCommonEpochs({ epochs }, link.epochs) === epochs.length;
     return isPinned(sender) && (isNeverBarred(sender) || (!epochs.at(-1)!.barred.includes(sender) && [...this.links].some(isWitness)));
   }
 
@@ -176,7 +169,7 @@ export class Peers {
       relation,
       hearing: 'nothing',
       wasHeard: false,
-      refusedSnapshot: null,
+      refusedEpochs: null,
       askedAt: this.deps.now(),
     };
     this.onDisconnected(kiosk);
@@ -227,10 +220,10 @@ export class Peers {
       case 'log-page': {
         if (!message.entries.every(({ value }) => this.canApply(value))) return null;
         const maySendSnapshot = this.believes(kiosk, 'snapshot-page');
-        if (message.base === undefined || (maySendSnapshot && link.refusedSnapshot === null)) return message;
+        if (message.base === undefined || (maySendSnapshot && link.refusedEpochs === null)) return message;
         this.send(kiosk, { t: 'archive-request', fromSlot: this.deps.tickets().applied + 1 });
         // The archive may lack the oldest entries, so try the snapshot again once a witness has turned up.
-        return maySendSnapshot && this.isClearedBy(link.refusedSnapshot!, kiosk) ? message : null;
+        return maySendSnapshot && this.isClearedBy(link.refusedEpochs!, kiosk) ? message : null;
       }
       case 'forward': {
         // Only a false name proves a lie. While a kiosk joins or leaves, an honest relay may judge the origin differently.
@@ -388,10 +381,11 @@ export class Peers {
       .some(({ slot, ballot }) => slot >= (replica.configurations.findRemovalSlot(ballot.node) ?? Number.POSITIVE_INFINITY));
   }
 
-  /** Whether the keyring knows more than the log. It may know that a kiosk which the log has retired so far was added again. */
+  /** Whether the keyring has more of this same log. It may know that a kiosk which the log has retired so far was added again. */
   private get goesByKeyring(): boolean {
-    const { applied, memberships } = this.deps.tickets();
-    return !this.isLogCurrent && applied < Math.max(1, findKnownSlot(memberships, this.deps.config.keyring));
+    if (this.isLogCurrent) return false;
+    const [log, { epochs }] = [this.deps.tickets(), this.deps.config.keyring];
+    return log.applied === 0 || compareEpochs(log, { applied: epochs.at(-1)?.slot ?? 0, epochs }).kind === 'ahead';
   }
 
   /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */

@@ -31,9 +31,14 @@ export interface Relation {
   readonly slot: Slot;
 }
 
-export function countCommonEpochs(ours: EpochList, theirs: EpochList): number {
+export function countCommonEpochs(ours: Pick<EpochList, 'epochs'>, theirs: Pick<EpochList, 'epochs'>): number {
   const index = ours.epochs.findIndex(({ slot, hash }, at) => slot !== theirs.epochs[at]?.slot || hash !== theirs.epochs[at].hash);
   return index === -1 ? ours.epochs.length : index;
+}
+
+/** Returns the slot of the last epoch that two logs have in common, or 0. A restore sets the slots back, so slots alone say nothing. */
+export function findCommonSlot(ours: Pick<EpochList, 'epochs'>, theirs: Pick<EpochList, 'epochs'>): Slot {
+  return ours.epochs[countCommonEpochs(ours, theirs) - 1]?.slot ?? 0;
 }
 
 /** Two logs have diverged if one has an epoch in a slot that the other has applied without it. */

@@ -22,6 +22,8 @@ import { type BackupContents, forgeBackup } from './testing/forge';
 import { createTestSite, UID, writeDataFolder } from './testing/sold';
 import { loadTrustAnchor } from './trustAnchor';
 
+const EPOCH = { slot: 50, hash: 'a' };
+
 /** Kiosk 1 sells number 1 offline and makes a backup. Then it is retired, and kiosk 2 audits. */
 
 let office: TestBoxOffice;
@@ -200,7 +202,7 @@ it('lets no text in the trailer of a backup control the terminal, or start a lin
 });
 
 describe('a restore', () => {
-  beforeEach(() => saveKeyring({ retired: [1, 4], stolen: [5], slot: 99 }));
+  beforeEach(() => saveKeyring({ retired: [1, 4], stolen: [5] }));
 
   it('writes what the keyring knows into the log', async () => {
     await cli('restore', tempPath('earlier'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
@@ -214,7 +216,7 @@ describe('a restore', () => {
 
   it("with new keys does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {
     await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
-      Object.assign(header.keyring, { retired: [2], slot: 99 });
+      Object.assign(header.keyring, { retired: [2], generation: 9 });
     });
     expect(await restoreWithNewKeys('forged')).toMatchObject({ status: 0 });
     expect(await findRecovery('new/data')).not.toHaveProperty('retired');
@@ -233,9 +235,9 @@ it('does not forget a retirement because the keyring is damaged', async () => {
 });
 
 it('goes by the newest keyring in the folder, because a kiosk can be added again', async () => {
-  await saveKeyring({ retired: [1], slot: 50 });
-  await saveKeyring({ slot: 90 }, 1);
+  await saveKeyring({ retired: [1], generation: 1, epochs: [EPOCH] });
+  await saveKeyring({ generation: 1, epochs: [EPOCH, { ...EPOCH, slot: 90 }] }, 1);
   expect(await verify()).toMatchObject({ status: 0 });
-  await saveKeyring({ dropped: [1], recoveries: ['0123456789abcdef'], slot: 60 });
+  await saveKeyring({ dropped: [1], generation: 2, epochs: [EPOCH] });
   expect(await verify()).toMatchObject({ status: 1 });
 });

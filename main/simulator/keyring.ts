@@ -1,13 +1,13 @@
-import type { Incarnation, KioskId, Slot } from '../../shared/ballot';
+import type { KioskId } from '../../shared/ballot';
 import type { TrustLevel } from '../../shared/domain/enrolment';
+import type { Epoch } from '../log/epochs';
 
 /** A keyring without keys. It survives crashes and the loss of the data folder. Every kiosk is pinned unless `levels` says otherwise. */
 export class SimulatedKeyring {
   readonly levels = new Map<KioskId, TrustLevel>();
   readonly reportedThefts: KioskId[] = [];
   retired: readonly KioskId[] = [];
-  recoveries: readonly Incarnation[] = [];
-  slot: Slot = 0;
+  epochs: readonly Epoch[] = [];
 
   get stolen(): KioskId[] {
     return [...this.levels.keys()].filter((kiosk) => this.trustLevel(kiosk) === 'stolen');

@@ -10,7 +10,7 @@ import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Member } from '../log/values';
 import type { Identity } from '../paxos';
-import { listRecoveries, Tickets } from '../tickets';
+import { Tickets } from '../tickets';
 import { SimulatedKeyring } from './keyring';
 import type { Random } from './random';
 import type { Scheduler } from './schedule';
@@ -372,7 +372,7 @@ export class SimulatedKiosk {
     for (const kiosk of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
     for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
     const gone = this.engine!.peers.listRetired();
-    if (gone !== null) Object.assign(keyring, { retired: gone.retired, slot: gone.slot, recoveries: listRecoveries(tickets.memberships) });
+    if (gone !== null) Object.assign(keyring, { retired: gone.retired, epochs: tickets.epochs });
   }
 
   private stop(why: StopReason): void {

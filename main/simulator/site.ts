@@ -303,9 +303,9 @@ export class Site implements World {
 
   /** Pairs a machine, which gets what the inviter's keyring says about retirements. */
   enrol(inviter: KioskId, newcomer: KioskId): ClientRequest {
-    const { retired, slot } = this.kiosk(inviter).keyring;
+    const { retired, epochs } = this.kiosk(inviter).keyring;
     // Some scenarios enrol a machine that is never started.
-    if (this.kiosks.has(newcomer)) Object.assign(this.kiosk(newcomer).keyring, { retired, slot });
+    if (this.kiosks.has(newcomer)) Object.assign(this.kiosk(newcomer).keyring, { retired, epochs });
     return this.submit(inviter, { op: 'enrol', ...fakeEnrolment(newcomer, this.newId('machine'), inviter) });
   }
 

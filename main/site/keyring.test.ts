@@ -137,10 +137,11 @@ describe('a retirement', () => {
     expect([four, five].map((machine) => show(makeKeyring({ retired: [4] }), machine))).toEqual(['4 vouched', null]);
   });
 
-  it('is saved, and given to a joining kiosk, with the slot as of which it is known', () => {
+  it('is saved, and given to a joining kiosk, with the epochs as of which it is known', () => {
     const keyring = makeKeyring();
-    keyring.setRetired([2], [], 40);
-    expect([makeKeyring(keyring.serialize()).slot, makeKeyring(keyring.export()).slot]).toEqual([40, 40]);
+    const epochs = [{ slot: 40, hash: 'a' }];
+    keyring.setRetired([2], [], epochs);
+    expect([makeKeyring(keyring.serialize()).epochs, makeKeyring(keyring.export()).epochs]).toEqual([epochs, epochs]);
   });
 
   it('spares the members that it has enrolled', () => {

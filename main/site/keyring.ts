@@ -1,8 +1,9 @@
 import { z } from 'zod';
-import { type Incarnation, incarnationSchema, type KioskId, kioskIdSchema, type Slot } from '../../shared/ballot';
+import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
+import { type Epoch, epochListSchema } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
 /**
@@ -18,9 +19,9 @@ export const savedKeyringSchema = z.strictObject({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either, but a kiosk that rejoins may find the true log there. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The log, named by its recoveries, and the slot at which `retired` and `dropped` were last known to be right. */
-  recoveries: z.array(incarnationSchema).readonly().optional(),
-  slot: z.int().min(0).optional(),
+  /** The generation and the epochs of the log from which `retired` and `dropped` were taken. */
+  generation: z.int().min(0).optional(),
+  epochs: epochListSchema.shape.epochs.optional(),
   /**
    * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
    */
@@ -51,9 +52,9 @@ export class Keyring {
   private reported: readonly KioskId[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  /** The log and the slot as of which this keyring says who is retired. */
-  recoveries: readonly Incarnation[];
-  slot: Slot;
+  private generation: number;
+  /** The epochs of the log from which this keyring knows who is retired. */
+  epochs: readonly Epoch[];
 
   constructor(
     readonly uid: string,
@@ -67,8 +68,8 @@ export class Keyring {
     this.reported = saved.reported ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
-    this.recoveries = saved.recoveries ?? [];
-    this.slot = saved.slot ?? 0;
+    this.generation = saved.generation ?? 0;
+    this.epochs = saved.epochs ?? [];
   }
 
   /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
@@ -178,11 +179,11 @@ export class Keyring {
     for (const enrolment of enrolments) if (this.getPinned(enrolment.kiosk) === undefined) this.logPins.set(enrolment.kiosk, enrolment);
   }
 
-  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], slot: Slot = 0, recoveries: readonly Incarnation[] = []): void {
+  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], epochs: readonly Epoch[] = [], generation = 0): void {
     this.retired = retired;
     this.dropped = dropped;
-    this.slot = slot;
-    this.recoveries = recoveries;
+    this.epochs = epochs;
+    this.generation = generation;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -218,7 +219,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { reportedThefts, retired, dropped, recoveries, slot } = this;
+    const { reportedThefts, retired, dropped, generation, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -226,8 +227,8 @@ export class Keyring {
       ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
-      ...(recoveries.length === 0 ? {} : { recoveries }),
-      ...(slot === 0 ? {} : { slot }),
+      ...(generation === 0 ? {} : { generation }),
+      ...(epochs.length === 0 ? {} : { epochs }),
     };
   }
 
@@ -276,7 +277,7 @@ export class Keyring {
 export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
   // A kiosk can be added again, so only the newest keyrings say who has left.
   const isNewer = (a: SavedKeyring, b: SavedKeyring) =>
-    ((a.recoveries?.length ?? 0) - (b.recoveries?.length ?? 0) || (a.slot ?? 0) - (b.slot ?? 0)) > 0;
+    ((a.generation ?? 0) - (b.generation ?? 0) || (a.epochs?.length ?? 0) - (b.epochs?.length ?? 0)) > 0;
   const newest = saved.filter((keyring) => !saved.some((other) => isNewer(other, keyring)));
   return new Keyring(site.uid, listPinnedEnrolments(site), {
     enrolments: saved.flatMap(({ enrolments }) => enrolments),
@@ -285,8 +286,8 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     reported: saved.flatMap(({ reported = [] }) => reported),
     retired: newest.flatMap(({ retired = [] }) => retired),
     dropped: newest.flatMap(({ dropped = [] }) => dropped),
-    recoveries: newest[0]?.recoveries,
-    slot: newest[0]?.slot,
+    generation: newest[0]?.generation,
+    epochs: newest[0]?.epochs,
   });
 }
 

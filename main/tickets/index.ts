@@ -15,10 +15,8 @@ export { toShiftView } from './shifts';
 export {
   checkSigner,
   type Departures,
-  findKnownSlot,
   findSignerStanding,
   listDepartures,
-  listRecoveries,
   listRetiredKiosks,
 } from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

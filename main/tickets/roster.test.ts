@@ -63,12 +63,15 @@ describe('a recovery', () => {
   });
 
   it('names neither its own kiosk, nor one that was added again after the keyring was saved', () => {
-    const { tickets } = openSite().office;
-    const { slot } = tickets.memberships.at(-1)!;
-    const list = (recoveries: string[], at: number) =>
-      listDepartures(tickets, { retired: [2, 3, 6], stolen: [2, 7], recoveries, slot: at }, 2);
-    expect(list([], slot - 1)).toEqual({ retired: [6], stolen: [7] });
-    for (const newer of [list([], slot + 1), list(['later'], 1)]) expect(newer).toEqual({ retired: [3, 6], stolen: [7] });
+    const { office } = openSite();
+    office.setMembers(1, 2);
+    const before = office.tickets.epochs;
+    office.setMembers(1, 2, 3);
+    const { tickets } = office;
+    const list = (epochs: typeof before) => listDepartures(tickets, { retired: [2, 3, 6], stolen: [2, 7], epochs }, 2);
+    const later = { ...before[0]!, slot: tickets.applied + 1, hash: 'later' };
+    for (const older of [before, [...before, later]]) expect(list(older)).toEqual({ retired: [6], stolen: [7] });
+    expect(list([...tickets.epochs, later])).toEqual({ retired: [3, 6], stolen: [7] });
   });
 });
 

@@ -1,5 +1,6 @@
-import type { Incarnation, KioskId, Slot } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
+import { type Epoch, findCommonSlot } from '../log/epochs';
 import { getFirstGovernedSlot, type MembershipEntry } from '../log/snapshot';
 import type { Recovery } from '../log/values';
 import type { State } from './commands/handler';
@@ -33,31 +34,21 @@ export function listRetiredKiosks(state: State): KioskId[] {
   return [...new Set(known)].filter((kiosk) => findSignerStanding(state, kiosk) === 'retired').sort((a, b) => a - b);
 }
 
-/** What a keyring knows of the kiosks that have left. `retired` was right at that slot of the log that has those recoveries. */
+/** What a keyring knows of the kiosks that have left. `retired` was right at the last of those epochs. */
 export interface Departures {
   readonly stolen: Iterable<KioskId>;
   readonly retired?: readonly KioskId[] | undefined;
-  readonly recoveries?: readonly Incarnation[] | undefined;
-  readonly slot?: Slot | undefined;
-}
-
-/** Names a log by the incarnations that have recovered it, oldest first. */
-export function listRecoveries(memberships: readonly MembershipEntry[]): Incarnation[] {
-  return memberships.flatMap(({ kind, members }) => (kind === 'recovery' ? members[0]!.incarnation : []));
-}
-
-/** Returns the last slot of a log that a keyring has heard of. A restore sets the slots back, so that ends before an unknown recovery. */
-export function findKnownSlot(memberships: readonly MembershipEntry[], { recoveries = [], slot = 0 }: Departures): Slot {
-  const unknown = memberships.find(({ kind, members }) => kind === 'recovery' && !recoveries.includes(members[0]!.incarnation));
-  return unknown === undefined ? slot : Math.min(slot, unknown.slot - 1);
+  readonly epochs?: readonly Epoch[] | undefined;
 }
 
 /** Returns the fields by which a recovery at kiosk `self` passes on what its keyring knows. Empty lists are omitted. */
 export function listDepartures(state: State, known: Departures, self: KioskId): Pick<Recovery, 'retired' | 'stolen'> {
   // The log may be newer than the keyring, and have added a kiosk again.
-  const isOlder = (known.recoveries?.length ?? 0) > listRecoveries(state.memberships).length;
-  const later = isOlder ? [] : state.memberships.filter(({ slot }) => slot > findKnownSlot(state.memberships, known));
-  const isBack = (kiosk: KioskId) => later.some(({ members }) => members.some(({ node }) => node === kiosk));
+  const { memberships } = state;
+  const knownSlot = findCommonSlot(state, { epochs: known.epochs ?? [] });
+  const isMemberAt = (index: number, kiosk: KioskId) => memberships[index]!.members.some(({ node }) => node === kiosk);
+  const isBack = (kiosk: KioskId) =>
+    memberships.some(({ slot }, index) => index > 0 && slot > knownSlot && isMemberAt(index, kiosk) && !isMemberAt(index - 1, kiosk));
   const retired = (known.retired ?? []).filter((kiosk) => kiosk !== self && !isBack(kiosk));
   const stolen = [...known.stolen].filter((kiosk) => kiosk !== self && !state.roster.isStolen(kiosk));
   return { ...(retired.length === 0 ? {} : { retired: [...new Set(retired)] }), ...(stolen.length === 0 ? {} : { stolen }) };

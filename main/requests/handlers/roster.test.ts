@@ -160,7 +160,7 @@ describe('a key that a thief has signed', () => {
     const { deps, keyring, office } = openKiosk();
     keyring.learnFromLog([planted]);
     Object.assign(deps.engine.config.self, office.tickets.members[0]);
-    vi.spyOn(deps.engine.peers, 'listRetired').mockReturnValue({ retired: [], dropped: [], slot: 1 });
+    vi.spyOn(deps.engine.peers, 'listRetired').mockReturnValue({ retired: [], dropped: [] });
     await syncKeyringWithLog(deps);
     expect(keyring.trustLevel(9)).toBe('unknown');
   });

@@ -10,7 +10,7 @@ import { type LocalizedMessage, localized, messageFields } from '../../../shared
 import { isMember } from '../../paxos';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
-import { checkTheftReport, listRecoveries } from '../../tickets';
+import { checkTheftReport } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -73,6 +73,7 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
   const { roster, memberships, epochs } = engine.tickets;
   const { self } = engine.config;
   const gone = engine.peers.listRetired();
+  const known = epochs.map(({ slot, hash }) => ({ slot, hash }));
   const members = memberships.flatMap((entry) => entry.members);
   const enrolments = roster.enrolledKiosks.map(({ enrolment }) => enrolment);
   const memberKeys = members.flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []);
@@ -89,7 +90,7 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
     keyring.learnFromLog(enrolments.filter(({ kiosk }) => !files.site.members.includes(kiosk)));
     keyring.pinMembers(memberKeys);
     keyring.markStolen(roster.stolenKiosks);
-    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, gone.slot, listRecoveries(memberships));
+    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, known, memberships.at(-1)!.generation);
   });
 }
 

@@ -386,7 +386,7 @@ it('a kiosk that rejoins after a restore goes by the new log, although its keyri
   for (const kiosk of [1, 3]) site.crash(kiosk);
   site.wipe(2);
   const victim = site.kiosk(2);
-  victim.keyring.slot = 10_000;
+  victim.keyring.epochs = [{ slot: 10_000, hash: 'of the old log' }];
   site.start(2);
   expect([3, 1].map((sender) => victim.engine!.peers.acceptsSnapshot(truth, sender))).toEqual([false, true]);
 });
