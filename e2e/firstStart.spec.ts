@@ -197,6 +197,8 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     await tapButtons(kioskPage.getByRole('region', { name: 'This site' }), 'Backups');
     await tapButtons(kioskPage, 'Recovery sheet');
     await enterManagerPin(kioskPage, '8316');
+    // The dialog grows when the sheet arrives, which moves its buttons.
+    await expect(kioskPage.getByTestId('sheet-backupCode')).toHaveText(sheet.backupCode);
     await tapButtons(kioskPage, 'New reset code', 'Continue');
     const code = (await kioskPage.getByTestId('sheet-resetCode').textContent())!;
     await auditScreen(kioskPage, 'new reset code');

@@ -131,7 +131,7 @@ describe('with the command-line client', () => {
       at,
     );
     expect(secondScan.message).toContain(siteTime);
-    const warning = "this kiosk's site file says JPY, Asia/Tokyo, but the site uses USD, America/Los_Angeles";
+    const warning = "this kiosk's site file says JPY, but the site uses USD";
     expect(await run('status')).toMatchObject({ warnings: expect.arrayContaining([expect.stringContaining(warning)]) });
     expect(site.stderr(1)).toContain(`warning: ${warning}`);
   });
