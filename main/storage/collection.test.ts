@@ -91,12 +91,18 @@ it('waits on Windows for a program that keeps NeDB from replacing the file', asy
   expect(await open().load()).toEqual(['one']);
 });
 
-it('repeats a write on Windows if another program kept NeDB from opening the file', async () => {
+it('waits on Windows for a program that keeps it from opening the file', async (context) => {
+  skipOnWindows(context, 'the simulated disk needs folders to be synced');
+  mount(new Disk(new Random(1)));
+  file = `${MOUNT_POINT}/values.db`;
   const collection = open();
   await collection.set('a', 'one');
   vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
-  vi.spyOn(Datastore.prototype, 'insert').mockRejectedValueOnce(Object.assign(new Error('busy'), { code: 'EBUSY' }));
+  const openFile = vi.spyOn(Disk.prototype, 'openFile').mockImplementationOnce(() => {
+    throw Object.assign(new Error('busy'), { code: 'EBUSY' });
+  });
   await collection.insert([['b', 'two']]);
+  expect(openFile).toHaveBeenCalledTimes(2);
   expect(await open().load()).toEqual(['one', 'two']);
 });
 

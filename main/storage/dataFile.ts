@@ -6,9 +6,9 @@ import { invariant } from '../../shared/invariant';
 import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, retryWhileBusy } from './files';
 import { decodeLine, encodeLine, escapeNonAscii, lineBytes } from './line';
-import { makeNedbLoadSafely } from './nedbStorage';
+import { appendThrough, replaceNedbStorage } from './nedbStorage';
 
-makeNedbLoadSafely();
+replaceNedbStorage();
 
 /** A plain JSON document. The `_id` must not be 0 or empty, because NeDB drops such documents. */
 export interface Document {
@@ -40,7 +40,6 @@ export class DataFile {
   lines = 0;
   private store!: ReturnType<typeof Datastore.create>;
   private inode = 0;
-  /** This handle is used only for fsync, because NeDB opens the file by its name for each write. */
   private handle: FileHandle | null = null;
   /** The file offset at which the append group of the latest `insert` ends. */
   private groupEnd = 0;
@@ -67,10 +66,8 @@ export class DataFile {
   /** Adds new documents with one write and one fsync. Their lines form one append group (see `line.ts`). */
   insert(documents: readonly Document[]): Promise<void> {
     const storedDocuments = documents.map(toStoredDocument);
-    return this.commit(() => {
-      this.groupEnd = storedDocuments.reduce((end, { json }) => end + lineBytes(json), this.bytes);
-      return this.store.insert(storedDocuments);
-    });
+    this.groupEnd = storedDocuments.reduce((end, { json }) => end + lineBytes(json), this.bytes);
+    return this.commit(() => this.store.insert(storedDocuments));
   }
 
   update(document: Document): Promise<void> {
@@ -90,7 +87,6 @@ export class DataFile {
 
   private async load(): Promise<void> {
     const { file } = this;
-    await this.close();
     [this.bytes, this.lines, this.groupEnd] = [0, 0, 0];
     this.store = Datastore.create({
       filename: file,
@@ -115,21 +111,10 @@ export class DataFile {
     return encodeLine(payload, remainingBytes);
   }
 
-  private commit(change: () => Promise<unknown>): Promise<void> {
-    let attempts = 0;
-    return retryWhileBusy(async () => {
-      attempts += 1;
-      // On Windows, another program may keep NeDB from opening the file. Reload before retrying, so that NeDB forgets the failed change.
-      if (attempts > 1) await this.load();
-      await this.writeAndSync(change);
-    });
-  }
-
-  private async writeAndSync(change: () => Promise<unknown>): Promise<void> {
-    // Open the handle before the write, because fsync may not report errors that occurred before its descriptor was opened.
-    this.handle ??= await open(this.file, 'r+');
+  private async commit(change: () => Promise<unknown>): Promise<void> {
+    this.handle ??= await retryWhileBusy(() => open(this.file, constants.O_WRONLY | constants.O_APPEND));
     const sizeBefore = this.bytes;
-    await change();
+    await appendThrough(this.file, this.handle, change);
     if (this.bytes === sizeBefore) return;
     await this.handle.datasync();
     // Check that the synced file has not been replaced. A blocking call is acceptable here, because the sync has just shown that the disk
