@@ -22,10 +22,20 @@ const BETWEEN_TAPS_MS = 200;
 const WARM_UP_SALES = 20;
 const PRINT_DRAIN_MS = 2_000;
 
-async function startClusters(folder: string): Promise<readonly Cluster[]> {
+/** Starts this checkout's kiosks, etcd, and the baseline's kiosks if there is one. */
+async function startClusters(folder: string, baseline: string | undefined): Promise<readonly Cluster[]> {
   const clusters: Cluster[] = [await Site.create(folder, KIOSK_COUNT), await Etcd.create(folder)];
+  if (baseline !== undefined) clusters.push(await Site.create(path.join(folder, 'baseline'), KIOSK_COUNT, baseline));
   await Promise.all(clusters.flatMap((cluster) => cluster.nodes.map((node) => cluster.start(node))));
   return clusters;
+}
+
+/** Returns a function that makes a figure's row next to etcd, and a second one next to the baseline if that was measured. */
+function compareClusters<R>([ours, etcd, baseline]: readonly R[][]) {
+  return (row: Omit<Row, 'samples'>, pick: (result: R) => number): Row[] => [
+    { ...row, ...compareSamples('etcd', [ours!, etcd!])(pick) },
+    ...(baseline === undefined ? [] : [{ what: row.what, unit: row.unit, ...compareSamples('baseline', [ours!, baseline])(pick) }]),
+  ];
 }
 
 function measureNodes(cluster: Cluster): () => ProcessorTime[] {
@@ -34,8 +44,8 @@ function measureNodes(cluster: Cluster): () => ProcessorTime[] {
 }
 
 /** Measures the latency and the rate of sales with one client and with many, compared with etcd. */
-export async function measureLatency(folder: string, { passes, seconds }: Options): Promise<Row[]> {
-  const clusters = await startClusters(folder);
+export async function measureLatency(folder: string, { passes, seconds, baseline }: Options): Promise<Row[]> {
+  const clusters = await startClusters(folder, baseline);
   const passMs = 1_000 * seconds;
   const measureClients = async (clientCount: number, role: 'leader' | 'follower') => {
     logProgress(`  ${clientCount} at the ${role}`);
@@ -50,27 +60,27 @@ export async function measureLatency(folder: string, { passes, seconds }: Option
     };
     // The first pass does not count, because V8 compiles a kiosk's code while it runs.
     for (const cluster of clusters) await runPass(cluster, 3 * passMs);
-    return compareSamples('etcd', await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
+    return compareClusters(await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
   };
   const manyClients = await measureClients(MANY_CLIENTS, 'leader');
   const follower = await measureClients(1, 'follower');
   const oneClient = await measureClients(1, 'leader');
   for (const cluster of clusters) await cluster.kill();
   return [
-    { what: '1 client at the leader, p50', unit: 'ms', ...oneClient((pass) => pass.p50), atMost: 2 },
-    { what: '1 client at the leader, p99', unit: 'ms', ...oneClient((pass) => pass.p99), atMost: 3 },
-    { what: '1 client at a follower, p50', unit: 'ms', ...follower((pass) => pass.p50), atMost: 2 },
-    { what: '1 client at a follower, p99', unit: 'ms', ...follower((pass) => pass.p99), atMost: 3 },
-    { what: '64 clients, sales per second', unit: '/s', ...manyClients((pass) => pass.perSecond), atLeast: 1 },
-    { what: '64 clients, p99', unit: 'ms', ...manyClients((pass) => pass.p99) },
-    { what: 'processor time per sale, 1 client', unit: 'ms', ...oneClient((pass) => pass.processorMs) },
-    { what: 'processor time per sale, 64 clients', unit: 'ms', ...manyClients((pass) => pass.processorMs) },
+    ...oneClient({ what: '1 client at the leader, p50', unit: 'ms', atMost: 2 }, (pass) => pass.p50),
+    ...oneClient({ what: '1 client at the leader, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
+    ...follower({ what: '1 client at a follower, p50', unit: 'ms', atMost: 2 }, (pass) => pass.p50),
+    ...follower({ what: '1 client at a follower, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
+    ...manyClients({ what: '64 clients, sales per second', unit: '/s', atLeast: 1 }, (pass) => pass.perSecond),
+    ...manyClients({ what: '64 clients, p99', unit: 'ms' }, (pass) => pass.p99),
+    ...oneClient({ what: 'processor time per sale, 1 client', unit: 'ms' }, (pass) => pass.processorMs),
+    ...manyClients({ what: 'processor time per sale, 64 clients', unit: 'ms' }, (pass) => pass.processorMs),
   ];
 }
 
 /** Measures how long nothing can be sold after the leader is killed or paused, compared with etcd. */
-export async function measureFailover(folder: string, { rounds, seconds }: Options): Promise<Row[]> {
-  const clusters = await startClusters(folder);
+export async function measureFailover(folder: string, { rounds, seconds, baseline }: Options): Promise<Row[]> {
+  const clusters = await startClusters(folder, baseline);
   // Fill the log first, so that the failover does not happen in an empty cluster.
   for (const cluster of clusters) await sell(cluster, await cluster.waitForLeader(), MANY_CLIENTS, { ms: 1_000 * seconds });
   const measure = async (signal: NodeJS.Signals, count: number) => {
@@ -85,17 +95,17 @@ export async function measureFailover(folder: string, { rounds, seconds }: Optio
       return ms;
     });
     const singlePass = outages.map((samplesMs) => [samplesMs]);
-    return compareSamples('etcd', singlePass);
+    return compareClusters(singlePass);
   };
   const afterKill = await measure('SIGKILL', rounds);
   const afterPause = await measure('SIGSTOP', Math.ceil(rounds / 2));
   for (const cluster of clusters) await cluster.kill();
   const worst = (samplesMs: number[]) => Math.max(...samplesMs);
   return [
-    { what: 'leader killed, median', unit: 'ms', ...afterKill(median), atMost: 0.25 },
-    { what: `leader killed, worst of ${rounds}`, unit: 'ms', ...afterKill(worst), atMost: 1 },
-    { what: 'leader paused, median', unit: 'ms', ...afterPause(median), atMost: 0.8 },
-    { what: 'leader paused, worst', unit: 'ms', ...afterPause(worst) },
+    ...afterKill({ what: 'leader killed, median', unit: 'ms', atMost: 0.25 }, median),
+    ...afterKill({ what: `leader killed, worst of ${rounds}`, unit: 'ms', atMost: 1 }, worst),
+    ...afterPause({ what: 'leader paused, median', unit: 'ms', atMost: 0.8 }, median),
+    ...afterPause({ what: 'leader paused, worst', unit: 'ms' }, worst),
   ];
 }
 
