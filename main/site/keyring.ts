@@ -47,6 +47,8 @@ export class Keyring {
   private readonly logPins: Map<KioskId, Enrolment>;
   /** Enrolments from the chains that peers have sent. They are not saved, because a peer presents them again whenever it connects. */
   private readonly vouched = new Map<KioskId, Enrolment>();
+  /** The signer against which each enrolment has been verified. Every status follows all chains, and must not verify them again. */
+  private readonly verifiedSigners = new WeakMap<Enrolment, Enrolment>();
   readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
   private reported: readonly KioskId[];
@@ -264,7 +266,10 @@ export class Keyring {
   }
 
   private hasValidSignature(enrolment: Enrolment, signer: Enrolment | undefined): boolean {
-    return signer?.kiosk === enrolment.by && verifyEnrolment(this.uid, enrolment, signer);
+    if (signer?.kiosk !== enrolment.by) return false;
+    if (this.verifiedSigners.get(enrolment) !== signer && !verifyEnrolment(this.uid, enrolment, signer)) return false;
+    this.verifiedSigners.set(enrolment, signer);
+    return true;
   }
 
   private findSigner(enrolment: Enrolment): Enrolment | undefined {
