@@ -3,6 +3,7 @@ name: Test and package
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
   workflow_dispatch:
 
@@ -44,9 +45,62 @@ jobs:
         run: node -e "import('./scripts/setup/runtime.mjs').then((runtime) => process.exit(Number(runtime.isFallbackRuntime())))"
       - run: npm test
       - run: npm run dist
+        id: dist
         if: ${{ !cancelled() && steps.electron.outcome == 'success' }}
+      - name: Start the packaged app, and sell a ticket
+        if: ${{ !cancelled() && steps.dist.outcome == 'success' }}
+        shell: bash
+        run: |
+          if [ "$RUNNER_OS" = Linux ]; then
+            # Ubuntu denies user namespaces to a program that is not installed, so the sandbox needs its helper.
+            sudo chown root:root release/linux-unpacked/chrome-sandbox
+            sudo chmod 4755 release/linux-unpacked/chrome-sandbox
+            xvfb-run -a npx playwright test unpacked.spec --output test-results/packaged
+          else
+            npx playwright test unpacked.spec --output test-results/packaged
+          fi
+      - uses: actions/upload-artifact@v6
+        if: ${{ !cancelled() && steps.dist.outcome == 'success' }}
+        with:
+          name: installers-${{ matrix.os }}
+          if-no-files-found: error
+          compression-level: 0
+          path: |
+            release/*.deb
+            release/*.tar.gz
+            release/*.AppImage
+            release/*.exe
+            release/*.dmg
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: test-results-${{ matrix.os }}
           path: test-results
+
+  release:
+    if: github.event_name == 'push' && github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: installers-*
+          merge-multiple: true
+          path: installers
+      - name: Publish the installers, with this version's section of the changelog
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          version=$(node -p "require('./package.json').version")
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "The tag is $GITHUB_REF_NAME, but package.json has version $version." >&2
+            exit 1
+          fi
+          awk -v version="$version" '$1 == "##" { isWanted = $2 == version; next } isWanted' CHANGELOG.md > notes.md
+          gh release create "$GITHUB_REF_NAME" installers/* --verify-tag --title "Quorum Kiosk $version" --notes-file notes.md

@@ -1,9 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { APP_VERSION } from '../../main/version';
 import { ROOT } from '../../scripts/setup/paths.mjs';
 import { ACTIONLINT, findTool } from '../../scripts/setup/tools.mjs';
+import { tempPath } from '../../shared/testing/folder';
 import { skipBecause } from '../../shared/testing/skip';
 
 const FOLDER = path.join(ROOT, '.github', 'workflows');
@@ -17,4 +19,18 @@ it('actionlint accepts the GitHub Actions workflows', (context) => {
 it('the inline script of the test workflow runs without an error', () => {
   const script = /node -e "(.*)"/.exec(readFileSync(path.join(FOLDER, 'test.yml'), 'utf8'))![1]!;
   expect(spawnSync(process.execPath, ['-e', script], { cwd: ROOT, encoding: 'utf8' }).stderr).toBe('');
+});
+
+it("a tag publishes the installers with its section of the changelog, unless it is not the program's version", () => {
+  const script = readFileSync(path.join(FOLDER, 'test.yml'), 'utf8').split('run: |').at(-1)!;
+  const cwd = tempPath('checkout');
+  for (const file of ['package.json', 'CHANGELOG.md']) cpSync(path.join(ROOT, file), path.join(cwd, file));
+  cpSync(path.join(ROOT, 'LICENSE'), path.join(cwd, 'installers/a.deb'));
+  const publish = (tag: string) =>
+    spawnSync('bash', ['-ec', `gh() { echo "$@"; }; GITHUB_REF_NAME=${tag}; ${script}`], { cwd, encoding: 'utf8' });
+  expect(publish('v99.0.0')).toMatchObject({ status: 1, stdout: '' });
+  expect(publish(`v${APP_VERSION}`).stdout).toContain(`release create v${APP_VERSION} installers/a.deb `);
+  const notes = readFileSync(path.join(cwd, 'notes.md'), 'utf8');
+  expect(notes).toMatch(/^- /m);
+  expect(notes).not.toMatch(/^##? /m);
 });
