@@ -14,7 +14,16 @@ import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
 import { checkBound, drawChart, formatGrid, formatTable, type Row } from './report';
 import { ensureInstalled, logProgress } from './system';
-import { measureFirstByte, measureFrames, measureMemory, measureScrolling, measureStart, measureTaps, withBaseline } from './window';
+import {
+  measureFirstByte,
+  measureFrames,
+  measureMemory,
+  measureScrolling,
+  measureStart,
+  measureTaps,
+  measureWatching,
+  withBaseline,
+} from './window';
 
 /** One part of a bench. `folder` is an empty folder for its files. If a part throws, the bench kills the part's programs and exits. */
 type Part = (folder: string, options: Options) => Promise<Row[]>;
@@ -28,6 +37,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
     gate: measureGate,
     memory: measureMemory,
     frames: measureFrames,
+    protocol: measureWatching,
     scroll: measureScrolling,
   },
   growth: { growth: measureGrowth },

@@ -50,12 +50,18 @@ export async function sell(cluster: Cluster, node: number, clientCount: number, 
   return { latencies, perSecond: (1_000 * latencies.length) / (performance.now() - start) };
 }
 
-/** Starts sales at a constant rate, without waiting for earlier ones to complete. */
-export async function sellAtRate(cluster: Cluster, node: number, perSecond: number, seconds: number): Promise<void> {
+/** Starts sales at a constant rate, without waiting for earlier ones to complete. Returns their latencies in ms. */
+export async function sellAtRate(cluster: Cluster, node: number, perSecond: number, seconds: number): Promise<number[]> {
   const client = await cluster.openClient(node);
-  const sellLater = (index: number) => sleep((1_000 * index) / perSecond).then(() => sellOrThrow(client));
-  await Promise.all(Array.from({ length: perSecond * seconds }, (_, index) => sellLater(index)));
+  const sellLater = async (index: number) => {
+    await sleep((1_000 * index) / perSecond);
+    const start = performance.now();
+    await sellOrThrow(client);
+    return performance.now() - start;
+  };
+  const latencies = await Promise.all(Array.from({ length: perSecond * seconds }, (_, index) => sellLater(index)));
   client.close();
+  return latencies;
 }
 
 /**

@@ -28,6 +28,7 @@ Benches and their parts:
               gate      from a scanner's first key to the verdict at 5, 10 and 20 ms a key, for --rounds tickets each
               memory    before and after --count sales
               frames    dropped frames on each screen while others sell
+              protocol  a sale's latency at 200 a second, with the leader's Protocol screen open and closed
               scroll    scrolling a log with --count entries
   growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
@@ -58,7 +59,12 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     .addHelpText('after', BENCHES_HELP)
     .addArgument(new Argument('[bench]', 'the bench to run').choices(benches).default('compare'))
     .option('--only <part>', 'run one part of compare, window, gray or flood')
-    .option('--passes <n>', 'how often latency, evening, growth and flood repeat a measurement', createIntegerParser('--passes', 1, 100), 5)
+    .option(
+      '--passes <n>',
+      'how often latency, evening, protocol, growth and flood repeat a measurement',
+      createIntegerParser('--passes', 1, 100),
+      5,
+    )
     .option(
       '--seconds <n>',
       'the length of a pass; the warm-up of latency, a pass of the evening and a fault of gray take three times as long',

@@ -9,6 +9,7 @@ import type { Options } from './options';
 import { Page, PRINTED_SELECTOR, SOLD_SELECTOR } from './page';
 import { compareSamples, measureInterleaved, median, quantile, type Row, sum } from './report';
 import { Site } from './site';
+import { waitFor } from './system';
 
 /** The kiosk that is measured, and the kiosk at which the background sales are made. */
 const [KIOSK, OTHER_KIOSK] = [1, 2];
@@ -186,6 +187,33 @@ export async function measureFrames(folder: string, { seconds }: Options): Promi
   }
   await site.kill();
   return rows;
+}
+
+/** Measures sales while the leader, which has the most messages to draw, shows the Protocol screen, and while it shows Sell. */
+export async function measureWatching(folder: string, { passes, seconds }: Options): Promise<Row[]> {
+  const site = await prepareSite(folder);
+  const page = await Page.open(site, KIOSK);
+  const measure = async (screen: string) => {
+    await waitFor(`kiosk ${KIOSK} to lead`, async () => {
+      if ((await site.waitForLeader()) === KIOSK) return true;
+      await site.files.ask(KIOSK, { op: 'change', change: 'leader', kiosk: KIOSK });
+      return false;
+    });
+    await page.goToScreen(screen);
+    await page.waitFor(screen === 'Protocol' ? '.diagram-row' : '.sell-button');
+    await sleep(1_000);
+    return sellAtRate(site, OTHER_KIOSK, SALES_PER_SECOND, seconds);
+  };
+  const screens = ['Protocol', 'Sell'];
+  // The first pass only warms up.
+  await measureInterleaved(screens, 1, measure);
+  const pickSamples = compareSamples('closed', await measureInterleaved(screens, passes, measure));
+  await site.kill();
+  const what = `a sale with Protocol open, at ${SALES_PER_SECOND} per second`;
+  return [
+    { what: `${what}, p50`, unit: 'ms', ...pickSamples(median), atMost: 1.2 },
+    { what: `${what}, p99`, unit: 'ms', ...pickSamples((latencies) => quantile(latencies, 0.99)), atMost: 1.5 },
+  ];
 }
 
 /** Measures a fast scroll through a log of `count` entries. The page's work per frame must allow 60 frames per second. */
