@@ -49,7 +49,7 @@ import { addReceiptPrinter, readTickets, savePaper } from './helpers/receiptPrin
 /**
  * Plays a whole evening at a box office with three windows, while many things go wrong. The test keeps its own record of each drawer. At
  * the end, cash, tickets, log, reports and printed pages must match that record. Kiosks 1 and 3 have emulated receipt printers with cash
- * drawers, and kiosk 2 prints through CUPS. The paper is saved among the test's results. `docs/clerks.md` uses this test's screenshots.
+ * drawers, and kiosk 2 prints through CUPS. The paper is saved among the test's results.
  */
 
 const SALE_COUNT = 40;
@@ -173,7 +173,6 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     day.recordSale(2, order, await sellCart(page(2)));
     const dialog = printDialog(page(2));
     await expect(dialog.getByRole('button', { name: 'Print', exact: true })).toBeFocused();
-    await screenshot(2, 'print');
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
     await expect(dialog.getByTestId('print-job')).toContainText('Stopped: The front printer. Check the printer');
     await goToScreen(page(1), 'Kiosks');
@@ -370,7 +369,6 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await page(1).getByTestId('refunds').getByRole('button').click();
     const dueRefunds = page(1).getByTestId('due-refund');
     await expect(dueRefunds).toHaveCount(concertSales.length);
-    await screenshot(1, 'refunds');
     for (const [index, refundedSale] of concertSales.entries()) {
       await dueRefunds.first().getByRole('button').click();
       await page(1)
@@ -407,7 +405,6 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     const { code } = (await readPaper(3)).find(({ sale, isCopy }) => sale === reprintedSale && isCopy)!;
     await goToScreen(page(3), 'Gate');
     await expect(await scan(page(3), code)).toContainText('Checked in');
-    await screenshot(3, 'gate');
     await goToScreen(page(1), 'Gate');
     const secondVerdict = await scan(page(1), code);
     await expect(secondVerdict).toContainText('Already used');
@@ -418,7 +415,6 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
 
   await test.step('each drawer is counted and closed with a Z report', async () => {
     for (const kiosk of KIOSKS) day.tills[kiosk].z = await closeShift(page(kiosk), day.tills[kiosk].cash);
-    await screenshot(1, 'shift');
     for (const kiosk of [1, 3] as const) await printReport(kiosk);
   });
 

@@ -1,41 +1,49 @@
 import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
-import type { Request } from '../shared/api/requests';
 import type { BuyResponse } from '../shared/commands/buy';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
-import { call, execute } from './helpers/api';
-import { createManager, goToScreen, openShift, openSoloKiosk, print, SCREEN_NAMES, sell } from './helpers/clerk';
+import { call, execute, executeOk } from './helpers/api';
+import { closeShift, scan } from './helpers/boxOffice';
+import {
+  button,
+  createManager,
+  goToScreen,
+  openShift,
+  openSoloKiosk,
+  press,
+  print,
+  printDialog,
+  runInConsole,
+  SCREEN_NAMES,
+  sell,
+} from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
+import { keyboard, tap } from './helpers/touch';
+import { createCampus, type Venue } from './helpers/venues';
 
 // Checks every screen in all themes with axe's rules. layout.spec.ts has the sizes and languages.
 
 test.use({ site: SEASON_ARGS });
 
-/** Creates the data of a busy evening: large amounts, a hold, a check-in, a partial refund and a pay-out. */
-async function fillWithSales(page: Page): Promise<void> {
-  await createManager(page, 'Maria Lopez', '4711');
+/** Creates the data of a busy evening: large amounts, every price, holds and a partial refund. Returns the codes of some valid tickets. */
+async function fillWithSales(page: Page, { events, clerks, customers }: Venue): Promise<string[]> {
+  await createManager(page, clerks[0]!, '4711');
   await openShift(page, 10_000);
-  await goToScreen(page, 'Sell');
-  for (const [event, n] of [
-    ['UCLA', 2],
-    ['Cal Poly', 6],
-    ['UCLA', 4],
-    ['Long Beach', 10],
-  ] as const) {
-    await sell(page, n, event);
-    await print(page);
-  }
-  for (let sale = 0; sale < 10; sale += 1) await execute(page, { op: 'buy', items: [{ n: 100 }], payment: { kind: 'card' } });
-  const { sale, event, tickets } = (await execute(page, { op: 'buy', items: [{ n: 3 }] })) as BuyResponse;
+  const { id: event, categories } = events[0]!;
+  for (let sale = 0; sale < 10; sale += 1)
+    await executeOk(page, { op: 'buy', items: [{ event: events[sale % 2]!.id, n: 100 }], payment: { kind: 'card' } });
+  for (const [index, { id: category }] of categories.entries())
+    await executeOk(page, { op: 'buy', items: [{ event: events[index % 3]!.id, category, n: 2 * index || 1 }] });
+  const items = [0, 2].map((index) => ({ event, category: categories[index]!.id, n: 2 }));
+  const { sale, tickets } = (await execute(page, { op: 'buy', items })) as BuyResponse;
+  const codes = (await call(page, 'tickets', sale)).map(({ code }) => code);
   const until = new Date(Date.now() + 600_000).toISOString();
-  const requests: Request[] = [
-    { op: 'hold', action: { kind: 'make', event, n: 12, for: 'Santa Barbara Youth Soccer', until } },
-    { op: 'admit', code: (await call(page, 'tickets', sale))[0]!.code, gate: event },
-    { op: 'void', sale, tickets: [{ number: tickets[1]! }], reason: 'One child is ill' },
-    { op: 'shift', action: { kind: 'out', cents: 5_000, reason: 'Safe drop' } },
-  ];
-  for (const request of requests) expect(await execute(page, request)).toMatchObject({ ok: true });
+  for (const customer of customers) await executeOk(page, { op: 'hold', action: { kind: 'make', event, n: 12, for: customer, until } });
+  await executeOk(page, { op: 'void', sale, tickets: [{ number: tickets[3]! }], reason: 'One child is ill' });
+  await executeOk(page, { op: 'shift', action: { kind: 'out', cents: 5_000, reason: 'Safe drop' } });
+  await executeOk(page, { op: 'admit', code: codes[0]!, gate: event });
+  return codes.slice(1, 3);
 }
 
 async function* visitScreens(page: Page): AsyncGenerator<string> {
@@ -53,13 +61,46 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
   }
   await page.locator('.tab-menu').click();
   yield 'manage';
+  await page.keyboard.press('Escape');
 }
 
-test('axe finds nothing on any screen of an office, in three themes', async ({ soloSite }) => {
+/** Plays the other scenes that docs/clerks.md shows. They have their own tests, so only `npm run pictures` needs this. */
+async function* visitScenes(page: Page, { events }: Venue, codes: readonly string[]): AsyncGenerator<string> {
+  await goToScreen(page, 'Sell');
+  await press(page, /^Adult/);
+  await sell(page, 2);
+  await expect(button(printDialog(page), 'Print')).toBeFocused();
+  yield 'print';
+  await print(page);
+  await goToScreen(page, 'Gate');
+  for (const code of codes) await expect(await scan(page, code)).toContainText('Checked in');
+  yield 'gate';
+  await goToScreen(page, 'Console');
+  await runInConsole(page, `event cancel ${events[2]!.id}`);
+  await goToScreen(page, 'Sales');
+  await page.getByTestId('refunds').getByRole('button').click();
+  await page.getByTestId('due-refund').first().waitFor();
+  yield 'refunds';
+  await page.keyboard.press('Escape');
+  await goToScreen(page, 'Holds');
+  await tap(button(page, 'New hold'));
+  await page.getByRole('dialog').getByLabel('Name').fill('Zoë Müller-Peña');
+  await expect(keyboard(page)).toBeVisible();
+  yield 'keyboard';
+  await press(page, 'Cancel');
+  await closeShift(page, 61_400);
+  yield 'shift';
+}
+
+test('axe finds nothing on any screen of an office, in three themes', async ({ soloSite }, info) => {
+  const campus = createCampus();
+  await soloSite.editSite((file) => ({ ...file, events: [...campus.events] }));
   const { page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await fillWithSales(page);
+  const codes = await fillWithSales(page, campus);
   for await (const name of visitScreens(page)) await auditScreen(page, name);
+  if (process.env.QK_PICTURES === undefined) return;
+  for await (const name of visitScenes(page, campus, codes)) await page.screenshot({ path: info.outputPath(`${name}.png`) });
 });
 
 test.describe(() => {

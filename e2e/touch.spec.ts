@@ -9,7 +9,7 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const name of keys) await tap(keyboard(page).getByRole('button', { name, exact: true }));
 }
 
-test('a finger is enough to type, and the on-screen keyboard gives way to a real one', async ({ soloSite }, info) => {
+test('a finger is enough to type, and the on-screen keyboard gives way to a real one', async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await goToScreen(page, 'Holds');
   await tap(page.getByRole('button', { name: 'New hold' }));
@@ -18,7 +18,6 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await press(page, ...'Zox', 'Delete', 'àé', 'ë', 'Space', ...'Mc', 'Shift key', ...'Coy');
   await press(page, 'Space', 'M', 'àé', ...'üller-Pe', 'àé', ...'ña');
   await expect(nameField).toHaveValue('Zoë McCoy Müller-Peña');
-  await page.screenshot({ path: info.outputPath('keyboard.png') });
   await checkThemes(page, 'keyboard');
   for (const [width, height] of VIEWPORT_SIZES) {
     await resize(app, page, width, height);

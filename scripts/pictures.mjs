@@ -13,11 +13,21 @@ npm run pictures -- demo.gif    update only these, for example the animation of 
 
 /** The pictures in docs/pictures, keyed by the title of the end-to-end test that takes them. A name without an extension is a PNG. */
 const PICTURES_BY_TEST = {
-  'axe finds nothing on any screen': ['sell', 'sales', 'reports', 'events', 'kiosks', 'log'],
-  'an evening with': ['print', 'refunds', 'gate', 'shift'],
-  'held tickets are sold': ['holds'],
+  'axe finds nothing on any screen': [
+    'sell',
+    'sales',
+    'reports',
+    'events',
+    'kiosks',
+    'log',
+    'holds',
+    'print',
+    'refunds',
+    'gate',
+    'shift',
+    'keyboard',
+  ],
   'the guide leads': ['demo.gif'],
-  'a finger is enough': ['keyboard'],
   'from the first start': ['first-screen', 'create', 'recovery-sheet', 'add-kiosk', 'join', 'backups', 'ready', 'stolen', 'restore'].map(
     (name) => `install-${name}`,
   ),
