@@ -67,11 +67,11 @@ function demoButton(page: Page, name: string) {
 
 /**
  * Checks that each window has its tile of the desktop, and shows all its tabs, demo buttons and keys at the given zoom factor.
- * @param pages the windows of kiosks 1, 2 and so on
+ * @param pages the windows of kiosks 1 to 3, or 1 to 5
  */
 async function expectTiled(pages: readonly Page[], width: number, height: number, zoom: number): Promise<void> {
   for (const [index, page] of pages.entries()) {
-    const isHalf = index >= 3 || index + 3 < pages.length;
+    const isHalf = pages.length === 5 && index !== 1;
     const bounds = computeTileBounds({ x: 0, y: 0, width, height }, index + 1, isHalf);
     await expect
       .poll(() => page.evaluate(() => ({ x: screenX, y: screenY, width: outerWidth, height: outerHeight, zoom: devicePixelRatio })))
@@ -140,13 +140,15 @@ test(
       const addButton = kiosksPage.getByRole('button', { name: `Add kiosk ${kiosk}` });
       await expect(addButton).toBeInViewport({ ratio: 0.99 });
       await addButton.click();
-      await expect(activity).toContainText(`Kiosk ${kiosk} joined`, { timeout: START_TIMEOUT_MS });
+      await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} is a member`, { timeout: START_TIMEOUT_MS });
       windows.push(await windowOf(kiosk));
     }
     await expectTiled(windows, 1366, 768, 0.81);
-    await expect(restartedPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
-    await expect(restartedPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
-    await checkThemes(restartedPage, 'the log in a half window');
+    await demoButton(kiosksPage, 'Show').click();
+    await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
+    await expect(kiosksPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
+    await checkThemes(kiosksPage, 'the log in a half window');
+    await demoButton(kiosksPage, 'Add kiosk').click();
     const fifthPage = windows[4]!;
     await sell(fifthPage, 1);
     await expect(resultPanel(fifthPage)).toContainText('Ticket 4');
@@ -232,15 +234,15 @@ test('the guide leads through the story, and the diagram has what the other kios
   await sell(buyPage, 3);
   await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
   await expect(guide).toContainText('Watch the election');
-  await animation.addFrame('In slow motion: the leader proposes a sale, and crashes.', 3.5, [page, buyPage], 0);
+  await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 5, page, buyPage);
   await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
   await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 3, accepted in \d+\.2\.3/);
-  await animation.addFrame('The others hold an election. A promise reports the open sale …', 4, [page, buyPage], 0);
+  await animation.addCloseUp('The others hold an election. A promise reports the open sale …', 5, page, buyPage);
   await expectTicks(2);
   await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
   await expect(resultPanel(buyPage)).toContainText('Tickets 3');
   await press(buyPage, 'Later');
-  await animation.addFrame('… and the new leader finishes it. No sale is lost.', 4, [page, buyPage], 0);
+  await animation.addCloseUp('… and the new leader finishes it. No sale is lost.', 5, page, buyPage);
   await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
 
   await expectTicks(2);
@@ -248,12 +250,14 @@ test('the guide leads through the story, and the diagram has what the other kios
   await demoButton(buyPage, 'Crash').click();
   await confirmCrash(buyPage);
   await expectTicks(3);
+  await expect(page.locator('.diagram-lane[data-lost=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
   await expect(sentence).toHaveText('This kiosk reaches 1 of 3 kiosks. Without a majority, nothing can be chosen.');
   await animation.addFrame('One kiosk of three is no majority, and chooses nothing.', 3, [page]);
 
   await demoButton(page, 'Restart').click();
   const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
   await expectTicks(4);
+  await expect(guide).toContainText(/All have caught up, to slot \d+/);
   await expect(thirdPage.locator('.log-state')).toContainText('1,195 of 1,200 left');
   // A window that has restarted finds the ticks and the switch as they are.
   await demoButton(firstPage, 'Watch').click();
@@ -275,9 +279,7 @@ test('the guide leads through the story, and the diagram has what the other kios
     for (const other of [firstPage, thirdPage]) await expect(button(other, `Add kiosk ${kiosk}`)).toBeInViewport({ ratio: 0.99 });
     await demoButton(firstPage, 'Buy').click();
     await press(thirdPage, `Add kiosk ${kiosk}`);
-    await expect(thirdPage.getByRole('region', { name: 'Latest activity' })).toContainText(`Kiosk ${kiosk} joined`, {
-      timeout: START_TIMEOUT_MS,
-    });
+    await expect(thirdPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} is a member`, { timeout: START_TIMEOUT_MS });
     windows.push(await windowOf(kiosk));
   }
   await expectTicks(5);
@@ -285,7 +287,13 @@ test('the guide leads through the story, and the diagram has what the other kios
   await expect.poll(async () => (await call(thirdPage, 'actions')).actions).toEqual([]);
   await expect(guide).toContainText('That was Multi-Paxos');
   await expect(sentence).toContainText('makes kiosks 1, 2, 3, 4, 5 the members');
-  await checkThemes(page, 'the guide in a half window');
+  await demoButton(thirdPage, 'Watch').click();
+  await expect(thirdPage.locator('.diagram-lane')).toHaveCount(5);
+  await checkThemes(thirdPage, 'the guide in a half window');
+  for (const watcher of [page, thirdPage])
+    for (const part of await watcher.locator('.diagram-lane, .protocol-sentence, .protocol-slot:last-child, .diagram-row:last-child').all())
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+  await demoButton(thirdPage, 'Show').click();
   await animation.addFrame('Kiosks 4 and 5 join, by an entry in the log.', 3, windows);
   await press(page, 'Hide the guide');
   await expect(guide).toBeHidden();
@@ -295,8 +303,6 @@ test('the guide leads through the story, and the diagram has what the other kios
   await press(windows[4]!, 'Later');
   await expect(sentence).toContainText(/[345] of 5 accepted it/);
   await compareWith(windows.slice(1), ': buy 4');
-  for (const part of await page.locator('.diagram-lane, .protocol-sentence, .protocol-slot:last-child, .diagram-row:last-child').all())
-    await expect(part).toBeInViewport({ ratio: 0.99 });
   await animation.addFrame('Kiosk 5 sells. A majority is now three of five.', 4, windows);
   await animation.save(info.outputPath('demo.gif'), page);
   await press(page, 'Guide');

@@ -23,15 +23,23 @@ export class Animation {
   private readonly frames: { caption: string; seconds: number; windows: CapturedWindow[] }[] = [];
   private readonly isRecording = process.env.QK_PICTURES !== undefined;
 
-  /**
-   * Adds a picture of the windows at their places on the desktop. The first window is outlined.
-   * @param waitMs a kiosk's view reaches its page up to a second late, and the picture should show all windows in the same state
-   */
-  async addFrame(caption: string, seconds: number, pages: readonly Page[], waitMs = 1_200): Promise<void> {
+  /** Adds a picture of the windows at their places on the desktop. The first window is outlined. */
+  async addFrame(caption: string, seconds: number, pages: readonly Page[]): Promise<void> {
     if (!this.isRecording) return;
-    await pages[0]!.waitForTimeout(waitMs);
-    const windows = await Promise.all(pages.map(captureWindow));
-    this.frames.push({ caption, seconds, windows });
+    // A kiosk's view reaches its page up to a second late, and the picture should show all windows in the same state.
+    await pages[0]!.waitForTimeout(1_200);
+    this.frames.push({ caption, seconds, windows: await Promise.all(pages.map((page) => captureWindow(page))) });
+  }
+
+  /** Adds the middle window's diagram and sentence at twice their size, which can be read at the README's width, beside the left window. */
+  async addCloseUp(caption: string, seconds: number, middle: Page, left: Page): Promise<void> {
+    if (!this.isRecording) return;
+    const clip = await middle.evaluate(() => {
+      const bottom = (document.querySelector('.protocol-sentence')!.getBoundingClientRect().bottom + 6) * devicePixelRatio;
+      const top = (document.querySelector('.diagram')!.getBoundingClientRect().top - 6) * devicePixelRatio;
+      return { x: 0, y: top, width: outerWidth, height: bottom - top, scale: 2 };
+    });
+    this.frames.push({ caption, seconds, windows: await Promise.all([captureWindow(middle, { clip }), captureWindow(left)]) });
   }
 
   /** Draws the frames in the given page, and writes them as a GIF that loops. */
@@ -63,9 +71,9 @@ interface CapturedWindow {
   readonly y: number;
 }
 
-async function captureWindow(page: Page): Promise<CapturedWindow> {
+async function captureWindow(page: Page, options = {}): Promise<CapturedWindow> {
   // Playwright's own screenshots ignore the zoom.
-  const { data } = await (await page.context().newCDPSession(page)).send('Page.captureScreenshot');
+  const { data } = await (await page.context().newCDPSession(page)).send('Page.captureScreenshot', options);
   return { data, ...(await page.evaluate(() => ({ x: screenX, y: screenY }))) };
 }
 

@@ -15,7 +15,7 @@ function startGuide() {
   const onChange = vi.fn();
   const guide = new Guide({ folder: tempPath(), listEvents, onChange, log: expect.unreachable });
   onTestFinished(() => guide.close());
-  const see = ({ linked = 3, members = 3, isUnplugged = false, behind = 0 }, ...newEvents: object[]) => {
+  const see = ({ linked = 3, members = 3, isUnplugged = false, behind = 0, role = 'follower' }, ...newEvents: object[]) => {
     events.push(...newEvents);
     const kiosks = Array.from({ length: members }, (_, n) => ({
       membership: 'member',
@@ -23,7 +23,7 @@ function startGuide() {
       commitIndex: n >= linked ? null : n === 1 ? 9 - behind : 9,
     }));
     const connection = 2 * linked > members ? 'selling' : 'cut_off';
-    return guide.onView({ kiosks, isUnplugged, connection, applied: 9 } as unknown as KioskView);
+    return guide.onView({ kiosks, isUnplugged, connection, role, applied: 9 } as unknown as KioskView);
   };
   return { guide, see, onChange };
 }
@@ -38,6 +38,7 @@ it('ticks off each step when it happens, for all windows', async () => {
   // A majority is not enough: all kiosks must be back, and have caught up.
   await first.see({ linked: 2 });
   await first.see({ behind: 1 });
+  await first.see({ role: 'leader' });
   expect(second.guide.view().done).toEqual(['buy', 'rescue', 'majority']);
   await startGuide().see({});
   await first.see({ linked: 4, members: 4 });

@@ -64,7 +64,8 @@ export class Guide {
     // An unplugged kiosk knows nothing about the others, which may well have a majority.
     if (view.isUnplugged) this.wasSelling = false;
     if (this.wasSelling && !isSelling && 2 * linkedCount <= members.length) steps.add('majority');
-    if (isSelling && members.every(({ commitIndex }) => commitIndex === view.applied)) steps.add('restart');
+    // A new leader sells before the others hear of it, when their windows still show the election.
+    if (isSelling && view.role === 'follower' && members.every(({ commitIndex }) => commitIndex === view.applied)) steps.add('restart');
     if (members.length >= GROWN_MEMBER_COUNT) steps.add('grow');
     const { done } = this.view();
     const open = GUIDE_STEPS.filter((step) => !done.includes(step));

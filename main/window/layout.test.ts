@@ -14,14 +14,14 @@ it.each([
   expect(computeZoomFactor({ width, height })).toBeCloseTo(zoom);
 });
 
-it('a fourth and a fifth window take the lower halves of the first two columns', () => {
+it('a fourth and a fifth window take the lower halves of the outer columns', () => {
   const screen = { x: 70, y: 32, width: 1296, height: 736 };
-  expect([1, 2, 3, 4, 5].map((tile) => computeTileBounds(screen, tile, tile < 3, { top: 37, border: 1 }))).toEqual([
+  expect([1, 2, 3, 4, 5].map((tile) => computeTileBounds(screen, tile, tile !== 2, { top: 37, border: 1 }))).toEqual([
     { x: 71, y: 69, width: 430, height: 330 },
-    { x: 503, y: 69, width: 430, height: 330 },
-    { x: 935, y: 69, width: 430, height: 698 },
+    { x: 503, y: 69, width: 430, height: 698 },
+    { x: 935, y: 69, width: 430, height: 330 },
     { x: 71, y: 437, width: 430, height: 330 },
-    { x: 503, y: 437, width: 430, height: 330 },
+    { x: 935, y: 437, width: 430, height: 330 },
   ]);
 });
 

@@ -16,6 +16,8 @@ const COMPACT_VIEWPORT = { width: 560, height: 400, maxHeight: 580 };
 /** The smallest landscape viewport in which the regular layout has room for the demo's buttons. */
 const DEMO_VIEWPORT: Size = { width: 861, height: 665 };
 export const COLUMN_COUNT = 3;
+/** The columns of tiles 4, 5 and 6. The middle one is shared last, because its window shows the protocol and the guide. */
+export const LOWER_COLUMNS: readonly number[] = [0, 2, 1];
 /**
  * The space to leave for a window's frame, in pixels. On Linux a window's bounds exclude its frame, and Electron doesn't report the frame's
  * size. These values fit GNOME, which has the tallest title bar of the common desktops.
@@ -46,10 +48,11 @@ export function computeTileZoomFactor(size: Size): number {
  */
 export function computeTileBounds(screen: Rectangle, tile: number, isHalfHeight: boolean, frame = FRAME): Rectangle {
   const isLower = tile > COLUMN_COUNT;
+  const column = isLower ? LOWER_COLUMNS[(tile - 1) % COLUMN_COUNT]! : tile - 1;
   const width = Math.floor(screen.width / COLUMN_COUNT);
   const height = isLower || isHalfHeight ? Math.floor(screen.height / 2) : screen.height;
   return {
-    x: screen.x + ((tile - 1) % COLUMN_COUNT) * width + frame.border,
+    x: screen.x + column * width + frame.border,
     y: screen.y + (isLower ? height : 0) + frame.top,
     width: width - 2 * frame.border,
     height: height - frame.top - frame.border,

@@ -27,8 +27,8 @@ it('a window makes room for the one below it, also after a restart, unless the u
   moved.bounds = { ...whole(1), x: 200 };
   open(4);
   open(5);
-  await expect.poll(() => [open(1).bounds, second.bounds]).toEqual([half(1), half(2)]);
-  expect([moved.bounds, third.bounds]).toEqual([{ ...whole(1), x: 200 }, whole(3)]);
+  await expect.poll(() => [open(1).bounds, third.bounds]).toEqual([half(1), half(3)]);
+  expect([moved.bounds, second.bounds]).toEqual([{ ...whole(1), x: 200 }, whole(2)]);
 });
 
 it('a window that was open in an earlier run takes no room', () => {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { BrowserWindow, Rectangle } from 'electron';
 import { log } from '../kiosk/failStop';
 import { writeDurably } from '../storage/files';
-import { COLUMN_COUNT, computeTileBounds } from './layout';
+import { COLUMN_COUNT, computeTileBounds, LOWER_COLUMNS } from './layout';
 
 /** How far, in pixels, a window manager may misplace a window. A larger difference means that the user has moved it. */
 const PLACEMENT_TOLERANCE_PX = 48;
@@ -27,7 +27,7 @@ export function keepTiled(window: TiledWindow, tile: number, screen: Rectangle, 
     writeDurably(pidFile(tile), String(process.pid)).catch((error: Error) => log(`could not make room for the window: ${error.message}`));
     return;
   }
-  const isLowerOpen = () => isProcessRunning(pidFile(tile + COLUMN_COUNT));
+  const isLowerOpen = () => isProcessRunning(pidFile(COLUMN_COUNT + 1 + LOWER_COLUMNS.indexOf(tile - 1)));
   const watcher = watch(folder, { persistent: false }, () => {
     if (!window.isDestroyed() && isLowerOpen() && hasSimilarBounds(window.getBounds(), fullBounds)) halve();
   });

@@ -29,6 +29,7 @@ interface DiagramProps {
   readonly lanes: readonly KioskId[];
   readonly self: KioskId;
   readonly leader: KioskId | null;
+  readonly lostKiosks: readonly KioskId[];
   readonly isPaused: boolean;
   /** The slot or election whose rows are highlighted, if any. */
   readonly topic: TraceTopic | null;
@@ -36,10 +37,11 @@ interface DiagramProps {
   /** The element that scrolls. Its `scrollTop` is 0 at the newest row, and negative above it. */
   readonly ref: Ref<HTMLElement>;
   readonly onScroll: () => void;
+  readonly onScrollEnd: () => void;
 }
 
 /** A sequence diagram: a line for each kiosk, and time running down. */
-export function Diagram({ rows, lanes, self, leader, isPaused, topic, timeZone, ref, onScroll }: DiagramProps) {
+export function Diagram({ rows, lanes, self, leader, lostKiosks, isPaused, topic, timeZone, ...scrollProps }: DiagramProps) {
   const texts = messages.protocol;
   const laneList = lanes.join();
   return (
@@ -47,13 +49,13 @@ export function Diagram({ rows, lanes, self, leader, isPaused, topic, timeZone, 
       <p className="diagram-scope">{isPaused ? texts.paused : texts.scope(self)}</p>
       <div className="diagram-head">
         {lanes.map((kiosk) => (
-          <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self}>
+          <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self} data-lost={lostKiosks.includes(kiosk)}>
             {kiosk === leader && <Crown role="img" aria-label={texts.leads} />}
             {lanes.length > 5 ? kiosk : messages.common.kiosk(kiosk)}
           </span>
         ))}
       </div>
-      <ScrollRegion ref={ref} className="diagram-scroll scroll" aria-label={texts.diagram} onScroll={onScroll}>
+      <ScrollRegion className="diagram-scroll scroll" aria-label={texts.diagram} {...scrollProps}>
         <div className="diagram-rows">
           <svg className="diagram-lines" aria-hidden="true">
             {lanes.map((kiosk) => {

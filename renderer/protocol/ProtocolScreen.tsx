@@ -13,7 +13,7 @@ import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
-import { findLeader, findOutcome, listLanes, toRows } from './rows';
+import { findLeader, findOutcome, listLanes, listLostKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
 
@@ -43,6 +43,8 @@ interface Paused {
   readonly trace: LiveTrace;
   readonly leader: KioskId | null;
   readonly topic: TraceTopic | null;
+  /** Set until the scroll that paused it ends. A smooth scroll aims at a distance from the top, so adding older rows would make it jump. */
+  readonly isScrolling?: boolean;
 }
 
 function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { live: LiveTrace }) {
@@ -58,7 +60,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   const { trace, leader, topic } = paused ?? current;
   const { events, kiosk: self } = trace;
   const allRows = useMemo(() => toRows(events), [events]);
-  const rows = paused === null ? allRows.slice(-LIVE_ROWS) : allRows;
+  const rows = paused === null || paused.isScrolling ? allRows.slice(-LIVE_ROWS) : allRows;
   const lanes = listLanes([self, ...view.kiosks.filter(isMember).map(({ id }) => id)], rows);
 
   const outcome = topic === null ? undefined : findOutcome(events, topic);
@@ -74,7 +76,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
     const element = scroller.current!;
     if (lastSeenSeq === null && Math.abs(element.scrollTop - topicScrollTop.current) < SCROLL_TOLERANCE_PX) return;
     if (element.scrollTop > -SCROLL_TOLERANCE_PX) return setLastSeenSeq(Number.POSITIVE_INFINITY);
-    setPaused(paused ?? current);
+    setPaused((old) => old ?? { ...current, isScrolling: true });
     const bottom = element.getBoundingClientRect().bottom + SCROLL_TOLERANCE_PX;
     const lastRow = [...element.querySelectorAll('li')].findLast((row) => row.getBoundingClientRect().bottom <= bottom);
     setLastSeenSeq(Number(lastRow?.dataset.seq ?? 0));
@@ -126,10 +128,12 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         lanes={lanes}
         self={self}
         leader={seenSeq === Number.POSITIVE_INFINITY ? leader : findLeader(seenEvents, self)}
+        lostKiosks={listLostKiosks(seenEvents)}
         isPaused={paused !== null}
         topic={topic}
         timeZone={view.site.timeZone}
         onScroll={onScroll}
+        onScrollEnd={() => setPaused((old) => old && { ...old, isScrolling: false })}
       />
       <div className="protocol-sentence flex-column" data-testid="protocol-sentence">
         {[...new Set(describe())].map((sentence) => (

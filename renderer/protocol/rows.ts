@@ -43,6 +43,17 @@ export function listLanes(kiosks: readonly KioskId[], rows: readonly Row[]): Kio
   return [...new Set([...kiosks, ...others])].sort((a, b) => a - b);
 }
 
+/** Returns the kiosks whose links are known to be closed after the last of the events. */
+export function listLostKiosks(events: readonly TraceEvent[]): KioskId[] {
+  const lost = new Set<KioskId>();
+  for (const [index, event] of events.entries()) {
+    if (events[index - 1]?.seq !== event.seq - 1) lost.clear();
+    if (event.kind === 'disconnected') lost.add(event.peer);
+    if (event.kind === 'connected') lost.delete(event.peer);
+  }
+  return [...lost];
+}
+
 /** Reports whether an event is about one of some slots, or belongs to the election of a ballot. */
 export function isAbout(event: TraceEvent, topic: TraceTopic): boolean {
   if (typeof topic === 'string')

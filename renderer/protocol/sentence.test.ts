@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
-import { findLeader, listLanes, toRows } from './rows';
+import { findLeader, listLanes, listLostKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { addToTrace } from './useTrace';
 
@@ -20,6 +20,12 @@ describe('the sentence', () => {
     expect(say(message(3, 2, 'accepted', SLOT), chosen(2), message(2, 3, 'commit'), message(1, 2, 'accepted', SLOT))).toBe(
       'Slot 7 is chosen: 2 of 3 accepted it. With a stable leader, one round of Accept is enough.',
     );
+  });
+
+  it('returns to the story when a missed heartbeat is answered', () => {
+    const story = [chosen(1), message(2, 3, 'ping', { isMissed: true })];
+    expect(say(...story, message(1, 2, 'pong'))).toMatch(/^Kiosk 3 has not answered/);
+    expect(say(...story, message(3, 2, 'pong'))).toMatch(/^Slot 7 is chosen/);
   });
 
   it('counts no votes at a follower', () => {
@@ -54,7 +60,7 @@ describe('the sentence', () => {
     const change = (slot: number, ...members: number[]) => chosen(2, { change: { slot, members } });
     const steps = [message(2, 3, 'barrier'), chosen(2, { slots: [8, 23] })];
     expect(sayAll(change(7, 1, 2, 3, 4), ...steps, change(24, 1, 2, 3, 4, 5), ...steps)).toEqual([
-      'Slot 24 makes kiosks 1, 2, 3, 4, 5 the members, so a majority is 3. The log itself decides who votes.',
+      'An entry in the log, chosen like any sale, makes kiosks 1, 2, 3, 4, 5 the members. A majority of them is 3.',
     ]);
   });
 
@@ -79,7 +85,18 @@ describe('the sentence', () => {
   });
 
   it('does not call a kiosk behind that has been sent its slots', () => {
-    expect(say(message(1, 2, 'log-request'), message(2, 1, 'log-page', SLOT))).toBe('Kiosk 2 has sent slot 7, already chosen, to kiosk 1.');
+    expect(say(message(1, 2, 'log-request'), message(2, 1, 'log-page', SLOT))).toBe(
+      'Kiosk 1 had missed slot 7. Kiosk 2 has sent it a copy.',
+    );
+  });
+
+  it('keeps a catch-up in sight during an election, but not after the next crash', () => {
+    const [page, election] = [
+      message(2, 1, 'log-page', { ...SLOT, ballot: undefined }),
+      [message(3, 2, 'prepare'), message(3, 2, 'commit')],
+    ];
+    expect(sayAll(page, ...election).join(' ')).toMatch(/^Kiosk 1 had missed slot 7.* Kiosk 3 leads/);
+    expect(sayAll(page, { kind: 'disconnected', peer: 1 }, ...election)[0]).toMatch(/^Kiosk 3 sends Prepare/);
   });
 });
 
@@ -106,6 +123,12 @@ describe('the rows', () => {
       { kind: 'follower', ballot: '3.0.2' },
     );
     expect(events.map(({ seq }) => findLeader(events.slice(0, seq), 2))).toEqual([1, null, 3, null, 2, null]);
+  });
+
+  it('show whose link was closed at the time, unless the event that opened it again may be left out', () => {
+    const link = (kind: string, peer: number) => ({ kind, peer });
+    const events = toEvents(link('disconnected', 1), link('disconnected', 3), link('connected', 1), chosen(2, { seq: 9 }));
+    expect(events.map((_, index) => listLostKiosks(events.slice(0, index + 1)))).toEqual([[1], [1, 3], [3], []]);
   });
 
   it('come from responses that may overlap or skip', () => {

@@ -12,11 +12,12 @@ const ROLES: readonly string[] = ['follower', 'candidate', 'leader'];
  * Says in one or two sentences what the newest of the events mean. It passes over those that add nothing, such as a vote that came too
  * late. The sentence about a key event stays above those that follow within STORY_MS, so that there is time to read it.
  */
-export function describeNewest(events: readonly TraceEvent[], self: KioskId): string[] {
+export function describeNewest(allEvents: readonly TraceEvent[], self: KioskId): string[] {
+  const events = allEvents.filter((event) => !isLateHeartbeat(event, allEvents));
   const since = (events.at(-1)?.at ?? 0) - STORY_MS;
   const keyEvents = events.filter((event) => event.at > since && isKey(event, events));
   const key = keyEvents.at(-1);
-  const describeEvent = (event: TraceEvent) => describe(event, events.slice(0, events.indexOf(event)), self);
+  const describeEvent = (event: TraceEvent) => describe(event, allEvents.slice(0, allEvents.indexOf(event)), self);
   // The outcome of a story is followed by its housekeeping, which is not worth a word.
   const isNews = (event: TraceEvent) =>
     key?.kind !== 'chosen' || event.seq <= key.seq || (event.kind === 'chosen' ? event.hasSale : isLoss(event));
@@ -25,6 +26,9 @@ export function describeNewest(events: readonly TraceEvent[], self: KioskId): st
   // A sale with a stable leader has nothing to do with the election before it.
   const isOver = key?.kind !== 'chosen' && events.some((event) => event.kind === 'chosen' && event.hasSale && event.seq > (key?.seq ?? 0));
   if (isOver) return [describeEvent(newest)!];
+  // Kiosks that come back catch up during their election, whose messages soon push that out of sight.
+  const catchUp = key?.kind === 'chosen' ? undefined : findCatchUp(events, self);
+  if (catchUp !== undefined && catchUp.at > since && catchUp.seq < newest.seq) return [describeEvent(catchUp)!, describeEvent(newest)!];
   const context =
     newest !== key ? key : key.kind === 'chosen' && key.finished ? keyEvents.findLast(({ kind }) => kind !== 'chosen') : undefined;
   return [context, newest].flatMap((event) => (event && describeEvent(event)) ?? []);
@@ -36,6 +40,21 @@ function isKey(event: TraceEvent, events: readonly TraceEvent[]): boolean {
   if (event.kind !== 'message' || event.type !== 'prepare') return event.kind === 'candidate';
   const ofBallot = events.filter((other) => 'ballot' in other && other.ballot === event.ballot);
   return ofBallot[0] === event && !ofBallot.some((other) => other.kind === 'message' && other.type === 'reject');
+}
+
+/** Returns the last message in which this kiosk sent missed slots to another, unless a kiosk has been lost since. */
+function findCatchUp(events: readonly TraceEvent[], self: KioskId): TraceEvent | undefined {
+  const last = events.findLast(
+    (event) => isLoss(event) || (event.kind === 'message' && event.type === 'log-page' && event.from === self && event.slots !== undefined),
+  );
+  return last === undefined || isLoss(last) ? undefined : last;
+}
+
+/** Reports whether an event is a missed heartbeat that was answered after all, or that answer. A busy machine has many of them. */
+function isLateHeartbeat(event: TraceEvent, events: readonly TraceEvent[]): boolean {
+  if (event.kind !== 'message') return false;
+  if (!event.isMissed) return event.type === 'pong';
+  return events.some((other) => other.seq > event.seq && other.kind === 'message' && other.type === 'pong' && other.from === event.to);
 }
 
 function isLoss(event: TraceEvent): boolean {
@@ -105,8 +124,6 @@ function describeMessage(event: MessageEvent & TraceEvent, earlier: readonly Tra
       return from === self && slots !== undefined ? say.served(from, to, what) : null;
     case 'ping':
       return say.missed(to);
-    case 'pong':
-      return say.answers(from);
     default:
       return null;
   }
@@ -129,7 +146,7 @@ function describeChosen(event: ChosenEvent & TraceEvent, earlier: readonly Trace
   const { say } = messages.protocol;
   const { finished, change } = event;
   if (finished && event.leader !== null) return (finished.isSale ? say.finishedSale : say.finished)(finished.slot, event.leader);
-  if (change) return say.members(change.slot, change.members.join(', '), Math.floor(change.members.length / 2) + 1);
+  if (change) return say.members(change.members.join(', '), Math.floor(change.members.length / 2) + 1);
   const previous = earlier.at(-1);
   const isFromPage = previous?.kind === 'message' && previous.type === 'log-page' && previous.to === self && isAbout(previous, event.slots);
   if (event.leader === null || isFromPage)

@@ -34,9 +34,11 @@ export function describeStep(step: GuideStep | undefined, view: KioskView, canRe
     case 'restart':
       return bringBack;
     case 'grow': {
-      // The window of kiosk 3 keeps its height when the others make room.
+      // The window of kiosk 3 keeps its height until the fifth opens.
       const grow = how.grow(self === 3 ? 2 : 3, view.kiosks.find((kiosk) => !isMember(kiosk))?.id ?? members.length);
-      return view.isSlowMotion ? `${how.fullSpeed} ${grow}` : grow;
+      // This window may not have seen the outcome of the step before: a kiosk can fetch its slots from any other.
+      const isCaughtUp = members.length === 3 && members.every(({ lag }) => lag === 0);
+      return [isCaughtUp && how.caughtUp(view.applied), view.isSlowMotion && how.fullSpeed, grow].filter(Boolean).join(' ');
     }
   }
 }

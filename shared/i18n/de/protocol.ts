@@ -28,7 +28,7 @@ export const protocol: Catalogue['protocol'] = {
   accepted: 'akzeptiert',
   votes: (kiosks) => `Hier gesehene Stimmen: ${kiosks}`,
   votesHint:
-    'Ein Punkt ist die Stimme dieses Kiosks; nur der Hauptkiosk sieht alle. Eine Runde lautet Zähler.Priorität.Kiosk. Bis zum „commit index“ steht alles fest.',
+    'Ein „slot“ ist ein Eintrag; bis zum „commit index“ steht alles fest. Ein „ballot“ ist eine Runde (Zähler.Priorität.Kiosk); die höchste gewinnt. Ein Punkt nennt, wer zugestimmt hat; nur der Hauptkiosk sieht alle.',
   slots: (first, last) => (first === last ? `Eintrag ${first}` : `die Einträge ${first} bis ${last}`),
   say: {
     nothing: 'Noch keine Nachrichten. Sie erscheinen hier, sobald etwas verkauft wird.',
@@ -42,13 +42,13 @@ export const protocol: Catalogue['protocol'] = {
     chosenByVotes: (slot, votes, members) => `Eintrag ${slot} ist beschlossen: ${votes} von ${members} haben ihn akzeptiert.`,
     chosen: (slot) => `Eintrag ${slot} ist beschlossen: Der Hauptkiosk meldet eine Mehrheit.`,
     stable: 'Solange der Hauptkiosk bleibt, genügt ein Accept.',
-    members: (slot, members, majority) =>
-      `Eintrag ${slot} macht die Kioske ${members} zu Mitgliedern, die Mehrheit ist also ${majority}. Das Protokoll bestimmt, wer abstimmt.`,
+    members: (members, majority) =>
+      `Ein Eintrag, beschlossen wie jeder Verkauf, macht die Kioske ${members} zu Mitgliedern. Ihre Mehrheit ist ${majority}.`,
     finishedSale: (slot, leader) =>
       `Der Verkauf in Eintrag ${slot} ist gerettet. Er war noch offen; Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
     finished: (slot, leader) => `Eintrag ${slot} war noch offen. Kiosk ${leader} hat ihn mit Prepare gefunden und abgeschlossen.`,
     fetching: (kiosk, from) => `Kiosk ${kiosk} hat Kiosk ${from} um beschlossene Einträge gebeten.`,
-    served: (kiosk, to, what) => `Kiosk ${kiosk} hat ${what}, schon beschlossen, an Kiosk ${to} gesendet.`,
+    served: (kiosk, to, what) => `Kiosk ${to} hatte ${what} verpasst. Kiosk ${kiosk} hat ihm eine Kopie gesendet.`,
     fetched: (kiosk, what) => `Kiosk ${kiosk} hat ${what} nachgeholt.`,
     prepare: (candidate, ballot) =>
       `Kiosk ${candidate} sendet Prepare für Runde ${ballot}, um frühere Hauptkioske auszuschließen und zu erfahren, was offen blieb.`,
@@ -66,7 +66,6 @@ export const protocol: Catalogue['protocol'] = {
     handOver: (from, to) => `Kiosk ${from} bittet Kiosk ${to}, Hauptkiosk zu werden.`,
     barrier: 'Die Mitglieder wechseln. Zuvor braucht eine Mehrheit der neuen das ganze Protokoll.',
     missed: (kiosk) => `Kiosk ${kiosk} hat ein Lebenszeichen nicht rechtzeitig beantwortet.`,
-    answers: (kiosk) => `Kiosk ${kiosk} antwortet wieder.`,
     connected: (kiosk) => `Die Verbindung zu Kiosk ${kiosk} steht.`,
     disconnected: (kiosk) => `Die Verbindung zu Kiosk ${kiosk} ist getrennt.`,
   },
@@ -98,6 +97,7 @@ export const guide: Catalogue['guide'] = {
     plugIn: (kiosk) => `Kiosk ${kiosk} ist nicht verbunden. Ist er vom Netz getrennt, dort „Verbinden“ drücken.`,
     plugInHere: 'Dieser Kiosk ist vom Netz getrennt. Unten „Verbinden“ drücken, um weiterzumachen.',
     catchUp: 'Warten, bis die Kioske einander gefunden und aufgeholt haben.',
+    caughtUp: (slot) => `Alle haben bis Eintrag ${slot} aufgeholt.`,
     fullSpeed: 'Die Zeitlupe ausschalten.',
     grow: (at, kiosk) => `An Kiosk ${at} unten „Erweitern“ drücken und Kiosk ${kiosk} aufnehmen.`,
     end: 'Ein Verkauf braucht ein Accept. Prepare braucht nur ein neuer Hauptkiosk: Er schließt den alten aus und beendet dessen Arbeit.',

@@ -28,7 +28,7 @@ export const protocol = {
   accepted: 'accepted',
   votes: (kiosks: string) => `Votes seen here: ${kiosks}`,
   votesHint:
-    'A dot is that kiosk’s vote; only the leader sees all. A ballot reads round.priority.kiosk. All slots up to the commit index are chosen.',
+    'A slot is a place in the log. Those up to the commit index are chosen: final. A ballot is a bid to lead (round.priority.kiosk); the highest wins. A dot names a kiosk that voted; only the leader sees all votes.',
   slots: (first: number, last: number) => (first === last ? `slot ${first}` : `slots ${first} to ${last}`),
   say: {
     nothing: 'No messages yet. They appear here as soon as something is sold.',
@@ -43,19 +43,19 @@ export const protocol = {
     chosenByVotes: (slot: number, votes: number, members: number) => `Slot ${slot} is chosen: ${votes} of ${members} accepted it.`,
     chosen: (slot: number) => `Slot ${slot} is chosen: the leader reports a majority.`,
     stable: 'With a stable leader, one round of Accept is enough.',
-    members: (slot: number, members: string, majority: number) =>
-      `Slot ${slot} makes kiosks ${members} the members, so a majority is ${majority}. The log itself decides who votes.`,
+    members: (members: string, majority: number) =>
+      `An entry in the log, chosen like any sale, makes kiosks ${members} the members. A majority of them is ${majority}.`,
     finishedSale: (slot: number, leader: number) =>
       `The sale in slot ${slot} is saved. The old leader left it open; kiosk ${leader} found it with Prepare, and finished it.`,
     finished: (slot: number, leader: number) =>
       `The old leader left slot ${slot} open. Kiosk ${leader} found it with Prepare, and finished it.`,
     fetching: (kiosk: number, from: number) => `Kiosk ${kiosk} has asked kiosk ${from} for chosen slots.`,
-    served: (kiosk: number, to: number, what: string) => `Kiosk ${kiosk} has sent ${what}, already chosen, to kiosk ${to}.`,
+    served: (kiosk: number, to: number, what: string) => `Kiosk ${to} had missed ${what}. Kiosk ${kiosk} has sent it a copy.`,
     fetched: (kiosk: number, what: string) => `Kiosk ${kiosk} has fetched ${what}, already chosen.`,
     prepare: (candidate: number, ballot: string) =>
       `Kiosk ${candidate} sends Prepare for ballot ${ballot}, to shut out older leaders and learn what they left open.`,
     prepareAfterLoss: (candidate: number, lost: number, ballot: string) =>
-      `Kiosk ${candidate} stopped hearing kiosk ${lost}. It sends Prepare for ballot ${ballot}, to shut that one out and learn what it left open.`,
+      `Kiosk ${candidate} stopped hearing kiosk ${lost}. It sends Prepare for ballot ${ballot}, to shut out the old leader and learn what it left open.`,
     prepareAgain: (leader: number, kiosk: number) =>
       `Kiosk ${leader} already leads, and asks kiosk ${kiosk} for its promise too. An unanswered Prepare is sent again.`,
     promise: (voter: number, candidate: number, ballot: string) =>
@@ -69,7 +69,6 @@ export const protocol = {
     handOver: (from: number, to: number) => `Kiosk ${from} asks kiosk ${to} to take over as the leader.`,
     barrier: 'The members change. First a majority of the new ones must have the whole log.',
     missed: (kiosk: number) => `Kiosk ${kiosk} has not answered a heartbeat in time.`,
-    answers: (kiosk: number) => `Kiosk ${kiosk} answers again.`,
     connected: (kiosk: number) => `The link to kiosk ${kiosk} is open.`,
     disconnected: (kiosk: number) => `The link to kiosk ${kiosk} has closed.`,
   },
@@ -101,6 +100,7 @@ export const guide = {
     plugIn: (kiosk: number) => `Kiosk ${kiosk} is not connected. If it is unplugged, press Plug in there.`,
     plugInHere: 'This kiosk is unplugged. Press Plug in, at the bottom, to go on.',
     catchUp: 'Wait until the kiosks have found each other and caught up.',
+    caughtUp: (slot: number) => `All have caught up, to slot ${slot}.`,
     fullSpeed: 'Turn off Slow motion.',
     grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`,
     end: 'A sale takes one Accept. Only a new leader needs Prepare, to shut out the old one and finish its work.',
