@@ -30,7 +30,9 @@ export function listMessages({ events }: TraceResponse): string[] {
  * @param since a text in the first message to compare, in both lists
  */
 export async function expectSameMessages(page: Page, self: number, other: TraceResponse, since: string): Promise<void> {
-  const [drawn, recorded] = [await readArrows(page), listMessages(other)];
+  // A late heartbeat is recorded only by the kiosk that has waited for it.
+  const dropHeartbeats = (lines: string[]) => lines.filter((line) => !/^\d+ -> \d+ (ping|pong) /.test(line));
+  const [drawn, recorded] = [dropHeartbeats(await readArrows(page)), dropHeartbeats(listMessages(other))];
   for (const direction of [`${self} -> ${other.kiosk} `, `${other.kiosk} -> ${self} `]) {
     const pick = (lines: string[]) =>
       lines.slice(lines.findIndex((line) => line.includes(since))).filter((line) => line.startsWith(direction));
