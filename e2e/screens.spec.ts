@@ -27,9 +27,12 @@ import { createCampus, type Venue } from './helpers/venues';
 test.use({ site: SEASON_ARGS });
 
 /** Creates the data of a busy evening: large amounts, every price, holds and a partial refund. Returns the codes of some valid tickets. */
-async function fillWithSales(page: Page, { events, clerks, customers }: Venue): Promise<string[]> {
-  await createManager(page, clerks[0]!, '4711');
+async function fillWithSales(page: Page, { events, customers }: Venue): Promise<string[]> {
+  await createManager(page, 'Maria Lopez', '4711');
   await openShift(page, 10_000);
+  await goToScreen(page, 'Sell');
+  await sell(page, 2);
+  await print(page);
   const { id: event, categories } = events[0]!;
   for (let sale = 0; sale < 10; sale += 1)
     await executeOk(page, { op: 'buy', items: [{ event: events[sale % 2]!.id, n: 100 }], payment: { kind: 'card' } });
@@ -50,6 +53,7 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
   for (const screen of SCREEN_NAMES) {
     await goToScreen(page, screen);
     if (screen === 'Sell') {
+      await page.locator('.choice').first().click();
       await page.locator('.key').first().click();
       await page.locator('.choice').nth(1).click();
       await page.locator('.key').nth(1).click();
@@ -88,13 +92,21 @@ async function* visitScenes(page: Page, { events }: Venue, codes: readonly strin
   await expect(keyboard(page)).toBeVisible();
   yield 'keyboard';
   await press(page, 'Cancel');
-  await closeShift(page, 61_400);
+  await closeShift(page, 64_400);
   yield 'shift';
 }
 
 test('axe finds nothing on any screen of an office, in three themes', async ({ soloSite }, info) => {
   const campus = createCampus();
-  await soloSite.editSite((file) => ({ ...file, events: [...campus.events] }));
+  // In the pictures it is afternoon, whenever they are taken, and games begin on the hour or half hour.
+  const hoursBehind = ((new Date().getUTCHours() + 21) % 24) - 12;
+  const timeZone = `Etc/GMT${hoursBehind < 0 ? '' : '+'}${hoursBehind}`;
+  const events = campus.events.map((event, index) => {
+    const starts = new Date(event.starts!);
+    starts.setUTCMinutes(starts.getUTCMinutes() < 30 ? 30 : 60, 0, 0);
+    return { ...event, starts: starts.toISOString(), ...(index === 1 && { keep: 10 }) };
+  });
+  await soloSite.editSite((file) => ({ ...file, timeZone, events }));
   const { page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const codes = await fillWithSales(page, campus);

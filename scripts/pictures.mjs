@@ -44,7 +44,7 @@ async function main() {
   const display = await startDisplay();
   const resultsFolder = path.join(ROOT, 'test-results', 'e2e');
   try {
-    execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', pictures.map(({ testTitle }) => testTitle).join('|')], {
+    execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', [...new Set(pictures.map(({ testTitle }) => testTitle))].join('|')], {
       cwd: ROOT,
       stdio: 'inherit',
       env: { ...windowEnvironment(display), QK_PICTURES: '1' },
