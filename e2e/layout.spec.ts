@@ -68,6 +68,7 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     }
     if (screen === 'Sales') await page.getByTestId('sales').getByRole('button').nth(1).click();
     if (screen === 'Reports') await expect(page.getByTestId('report')).toBeVisible();
+    if (screen === 'Protocol') await expect(page.getByTestId('protocol-sentence')).toBeVisible();
     yield screen.toLowerCase();
     if (screen === 'Log' || screen === 'Events') {
       await page.locator('.log-open, .event-card-actions .button').first().click();

@@ -60,6 +60,7 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     }
     if (screen === 'Sales') await page.getByTestId('sales').getByRole('button').first().click();
     if (screen === 'Reports') await expect(page.getByTestId('report')).toBeVisible();
+    if (screen === 'Protocol') await expect(page.getByTestId('protocol-sentence')).toBeVisible();
     yield screen.toLowerCase();
     if (screen === 'Sell') await page.keyboard.press('Escape');
   }
