@@ -1,4 +1,4 @@
-import type { Slot } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import { isClearlyAfter } from '../../shared/clocks';
 import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
@@ -13,6 +13,11 @@ const BATCH_BYTES_MAX = 64 * 1024;
 /** The capacity of `Batcher.recent` and of `Batcher.older`. */
 const RECENT_REQUESTS_MAX = 5_000;
 
+interface BatcherDeps extends ChangeDeps {
+  /** Reports whether a peer may still submit commands. */
+  readonly mayPropose: (kiosk: KioskId) => boolean;
+}
+
 /** The fields that distinguish a resent command from a client's new attempt with the same id. */
 type Attempt = Pick<Command, 'kiosk' | 'issued' | 'at'>;
 
@@ -24,6 +29,8 @@ export function isSameAttempt(a: Attempt, b: Attempt): boolean {
 export class Batcher {
   private readonly commands = new Map<RequestId, Command>();
   private readonly changes = new Map<RequestId, ChangeCommand>();
+  /** The peers through which a queued command came: its origin, and its relay if it had one. */
+  private readonly senders = new WeakMap<Command, readonly KioskId[]>();
   /**
    * The recently committed requests, by which late duplicates are dropped. When `recent` is full, it becomes `older` and a new map is
    * started. This is faster than deleting the oldest entries of one large Map.
@@ -35,15 +42,17 @@ export class Batcher {
 
   /** @param onProposed called when a command has entered this kiosk's log, and so may take effect */
   constructor(
-    private readonly deps: ChangeDeps,
+    private readonly deps: BatcherDeps,
     private readonly onProposed: (command: Command) => void,
   ) {}
 
   /**
    * Queues a command, unless it is a duplicate of one that is in flight, or of a committed one that its origin has yet to see.
    * @param applied the last slot that the origin had applied. If that includes the command, the origin waits for another commit of it
+   * @param senders are omitted for this kiosk's own commands
    */
-  enqueue(command: Command, applied: Slot): void {
+  enqueue(command: Command, applied: Slot, senders?: readonly KioskId[]): void {
+    if (senders !== undefined) this.senders.set(command, senders);
     const id = command.requestId;
     const committed = this.recent.get(id) ?? this.older.get(id);
     if (committed !== undefined && committed.slot > applied && isSameAttempt(committed, command)) return;
@@ -85,6 +94,7 @@ export class Batcher {
   /** The replica calls this when it has a free slot, and proposes the result at once. */
   nextProposal(): Proposal<Shop> | null {
     this.leadsSince ??= this.deps.now();
+    for (const [id, command] of this.changes) if (!this.isStillBelieved(command)) this.changes.delete(id);
     const value = this.nextValue(this.deps.replica.leadership!);
     if (value === null) return null;
     const commands = commandsIn(value);
@@ -93,6 +103,11 @@ export class Batcher {
     // another kiosk sees whether the sale has been cancelled or voided.
     const hasOnlyBuys = value.kind === 'batch' && commands.every(({ op }) => op === 'buy');
     return { value, waiting: hasOnlyBuys ? commands.map(({ kiosk }) => kiosk) : undefined };
+  }
+
+  /** A sender may be stolen or retired while its command waits. If it was only an honest relay, the origin sends the command again. */
+  private isStillBelieved(command: Command): boolean {
+    return this.senders.get(command)?.every(this.deps.mayPropose) ?? true;
   }
 
   /** A new version goes first, then a membership change, then a batch of commands. */
@@ -109,7 +124,7 @@ export class Batcher {
       bytes += JSON.stringify(command).length;
       if (commands.length > 0 && (commands.length >= BATCH_COMMANDS_MAX || bytes > BATCH_BYTES_MAX)) break;
       this.commands.delete(id);
-      commands.push(command);
+      if (this.isStillBelieved(command)) commands.push(command);
     }
     // An empty batch sets the log's time. One is due if that time is wrong, or if something in the state is due to end.
     const tickets = this.deps.tickets();

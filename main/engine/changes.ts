@@ -11,10 +11,7 @@ const ADDITIONS_GRACE_MS = 2 * RETRY_MS;
 /** A kiosk can become a member once it is at most this many slots behind the leader. */
 const JOIN_LAG_SLOTS_MAX = 64;
 
-export interface ChangeDeps extends Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'now' | 'enqueueInput'> {
-  /** Reports whether a peer may still submit commands. */
-  readonly mayPropose: (kiosk: KioskId) => boolean;
-}
+export type ChangeDeps = Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'now' | 'enqueueInput'>;
 
 /**
  * What the leader proposes for a change command. If the membership changes, this is a new configuration. Otherwise it is a list of commands
@@ -53,8 +50,7 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
         const hasLostData = neighbour !== undefined && !isSameIdentity(neighbour.peer, member);
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
-      const veto = members.length >= MEMBERS_MAX ? 'not_allowed' : findVeto(deps, command);
-      if (veto !== null) return withOutcome(veto);
+      if (members.length >= MEMBERS_MAX || tickets.roster.isStolen(change.kiosk)) return withOutcome('not_allowed');
       const newcomer = findReadyKiosk(deps, change.kiosk);
       return isChangePending || newcomer === null ? null : toConfigurationEntry(command, [...members, newcomer]);
     }
@@ -70,8 +66,7 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
     }
     case 'readmit': {
       if (member === undefined) return withOutcome('unknown_kiosk');
-      const veto = findVeto(deps, command);
-      if (veto !== null) return withOutcome(veto);
+      if (tickets.roster.isStolen(change.kiosk)) return withOutcome('not_allowed');
       const newcomer = findReadyKiosk(deps, change.kiosk);
       if (newcomer !== null && newcomer.incarnation === member.incarnation) return withOutcome('already');
       if (isChangePending || newcomer === null) return member.node === config.self.node ? withOutcome('already') : null;
@@ -93,16 +88,6 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
       ]);
     }
   }
-}
-
-/** Returns why a kiosk may not be added or readmitted, or null if it may. */
-function findVeto(
-  { config, tickets, mayPropose }: ChangeDeps,
-  { kiosk: issuer, change }: ChangeCommand,
-): 'not_allowed' | 'withdrawn' | null {
-  if (tickets().roster.isStolen(change.kiosk)) return 'not_allowed';
-  // An addition may wait for a long time, during which its issuer may be stolen or retired.
-  return issuer === config.self.node || mayPropose(issuer) ? null : 'withdrawn';
 }
 
 /** Plans the removal of a kiosk that is not a member. This withdraws all queued `add` commands for it, whoever submitted them. */

@@ -104,7 +104,8 @@ export class Forwarder {
     const { replica, config, emit } = this.deps;
     const { route } = replica;
     if (route?.isLeader !== true || replica.isSuspended) return;
-    if (route.via === config.self.node) for (const command of message.commands) this.batcher.enqueue(command, message.applied);
+    if (route.via === config.self.node)
+      for (const command of message.commands) this.batcher.enqueue(command, message.applied, [from, message.origin ?? from]);
     // A new leader would take its own commands for forgeries if they came back.
     else if (message.origin === undefined && route.via !== from)
       emit({ type: 'send', to: route.via, message: { ...message, origin: from } });

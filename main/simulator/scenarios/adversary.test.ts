@@ -5,6 +5,7 @@ import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
+import { ALPHA } from '../../paxos';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, toBatch } from '../attacks';
@@ -341,6 +342,49 @@ it('a kiosk remembers a retirement over a power cut, even if that was the last t
   site.start(2);
   site.run(500);
   expect(site.kiosk(2).engine!.peers.standing(3)).toBe('retired');
+});
+
+it.each<CommandBody>([
+  { op: 'stolen', kiosks: [3] },
+  { op: 'change', change: { kind: 'remove', kiosk: 3 } },
+])('the leader forgets a request that a kiosk has left with it in a false name, once $op bars that kiosk', (barring) => {
+  const site = openSite(1, { initialMembers: 4, kiosks: 4 });
+  execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 1 } });
+  site.crash(4);
+  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 4 } });
+  site.run(500);
+  const leader = site.kiosk(1);
+  const command: Command = {
+    op: 'change',
+    change: { kind: 'add', kiosk: 4 },
+    requestId: FORGED,
+    kiosk: 2,
+    clerk: 'operator',
+    issued: 1,
+    at: 0,
+  };
+  leader.input({ type: 'message', from: site.kiosk(3).identity, message: { t: 'forward', commands: [command], applied: 1, origin: 2 } });
+  site.run(100);
+  expect(leader.engine!.peers.standing(4)).toBe('invited');
+  execute(site, 1, barring);
+  site.run(500);
+  expect(leader.engine!.peers.standing(4)).toBe('retired');
+});
+
+it('the leader proposes nothing that a thief has queued, once it knows of the theft', () => {
+  const site = openSite(1);
+  execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 1 } });
+  site.run(500);
+  const leader = site.kiosk(1);
+  const send = (command: Command) =>
+    leader.input({ type: 'message', from: site.kiosk(3).identity, message: { t: 'forward', commands: [command], applied: 1, origin: 2 } });
+  // He fills the pipeline first, so that the last command has to wait.
+  for (let index = 0; index < ALPHA; index += 1)
+    send({ op: 'site', place: 'Mine', requestId: `filler-${index}`, kiosk: 2, clerk: 'operator', issued: 1, at: 0 });
+  send(addManager(2));
+  leader.keyring.reportStolen(3);
+  site.run(500);
+  expect([leader.tickets.venueSettings!.place, leader.tickets.clerks.size]).toEqual(['Mine', 0]);
 });
 
 it('a follower does not relay commands back to the leader that sent them before its election', () => {
