@@ -9,6 +9,8 @@ it.each([
   { op: 'change', change: { kind: 'remove', kiosk: 1 }, outcome: 'done' },
   { op: 'event', action: { kind: 'close', event: 'match' } },
   { op: 'shift', action: { kind: 'open', float: 0 } },
+  { op: 'reset-code', hash: 'a'.repeat(64) },
+  { op: 'replace', sale: '9.1', seed: 'a'.repeat(32) },
 ])('saves that a $op is chosen, so that a restart without a network applies it', (contents) => {
   const rig = new EscrowRig();
   rig.apply(command('x', contents));

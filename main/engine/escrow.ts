@@ -14,20 +14,10 @@ import { Recalls } from './recalls';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
- * The commands that affect how a kiosk works offline. After applying one, the kiosk saves its commit index in the journal, so that it can
- * replay the command after a power cut without contacting a peer.
+ * After applying a command, the kiosk saves its commit index in the journal, so that it can replay the command after a power cut without
+ * contacting a peer. Only the routine commands of counters and gates are not worth that write.
  */
-const OPS_NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set([
-  'lend',
-  'write-off',
-  'stolen',
-  'import',
-  'change',
-  'event',
-  'clerk',
-  'shift',
-  'void',
-]);
+const ROUTINE_OPS: ReadonlySet<Command['op']> = new Set(['buy', 'cancel', 'hold', 'payment', 'print', 'confirm', 'admit', 'settle']);
 
 /** Coordinates this kiosk's offline work (docs/reserves.md). It sees every event before the replica does, and every applied command. */
 export class Escrow {
@@ -113,7 +103,7 @@ export class Escrow {
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
     const slot = this.deps.tickets().applied;
-    if (OPS_NEEDED_OFFLINE.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index', slot });
+    if (!ROUTINE_OPS.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index', slot });
     if (command.op === 'buy' && command.kiosk === this.deps.config.self.node) this.lastSaleSlot = slot;
     this.isUpkeepDue ||= !result.ok || result.op !== 'buy';
   }
