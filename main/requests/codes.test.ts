@@ -242,10 +242,12 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(results).toEqual(['admitted', 'used_before', 'used_before', 'used_before', 'admitted']);
   });
 
-  it('acts on a theft or a restore that only its keyring knows of', async () => {
+  it('acts on a theft, a retirement or a restore that only its keyring knows of', async () => {
     const site = runSite(() => {});
     const scan = (kind: Kind, saved: Partial<SavedKeyring>) => openGate(site, mode, saved).scan(sign(site.tickets[kind], 1));
-    for (const kind of NEWS) for (const saved of [{ stolen: [1] }, { lost: [1] }]) expect(await scan(kind, saved)).not.toBe('admitted');
+    for (const kind of NEWS)
+      for (const saved of [{ stolen: [1] }, { retired: [1] }, { dropped: [1] }, { lost: [1] }])
+        expect(await scan(kind, saved)).not.toBe('admitted');
     expect(await scan('its own sale', { stolen: [1] })).toBe('admitted');
     expect(await scan('its offline sale', { stolen: [1] })).toBe('ticket_of_thief');
     expect(await scan('its offline sale', { lost: [1] })).toBe('admitted');

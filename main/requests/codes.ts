@@ -17,10 +17,10 @@ export function readCode(text: string, keyring: Keyring, tickets: Tickets, ledge
   const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null);
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
-  // The keyring may know of a theft or a restore that is not in the log.
+  // The keyring may know of a theft, a retirement or a restore that is not in the log.
   const trust = keyring.trustLevel(signer);
   const logged = trust === 'stolen' ? trust : findSignerStanding(tickets, signer);
-  const standing = logged === 'trusted' && trust === 'lost' ? 'retired' : logged;
+  const standing = logged === 'trusted' && !keyring.isInGoodStanding(signer) ? 'retired' : logged;
   const refusal = checkSigner(tickets, ticket, signer, standing);
   return refusal === null ? { ok: true, ...ticket, signer } : { ok: false, why: refusal.said };
 }
