@@ -7,8 +7,10 @@ import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { writeKioskFiles } from '../site/create';
 import { readKeys } from '../site/keyFiles';
+import { buildKeyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
-import { locateKiosk, siteFilePath } from '../site/load';
+import { loadSite, locateKiosk, siteFilePath } from '../site/load';
+import { signTicketCode, verifyCode } from '../site/ticketCode';
 import { quarantine } from '../storage/quarantine';
 import { writeBackup } from './backup';
 import { findBackups } from './findBackups';
@@ -64,6 +66,16 @@ describe('a site whose keys are lost', () => {
       generation: 3,
       keyring: { lost: [1, 2, 3] },
     });
+  });
+
+  it('is restored with keys that can neither link with the old kiosks nor sign for them', async () => {
+    const { folder, kiosk } = await restoreIn('copy', sheet.file, sheet.code);
+    const { chain, signing } = unwrap(readKeys(folder, kiosk));
+    const keyring = buildKeyring(unwrap(await loadSite(siteFilePath(tempPath('old/one')))));
+    expect(keyring.identify(chain[0]!.link, [...chain, ...keyring.listPinned()])).toBeNull();
+    const ticket = { event: 'match', number: 1, sale: '2.1', secret: 1 };
+    const verdicts = [1, kiosk].map((signer) => verifyCode(signTicketCode(ticket, { uid: UID, kiosk: signer, key: signing }), keyring));
+    expect(verdicts).toMatchObject([{ reason: 'forged' }, { reason: 'unknown_signer' }]);
   });
 
   it('shows no signer for a data folder, which anybody could have written', async () => {

@@ -9,7 +9,7 @@ import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
 import type { KioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
-import { Keyring, type SavedKeyring } from '../site/keyring';
+import { buildKeyring, Keyring, type SavedKeyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
@@ -63,7 +63,10 @@ export async function inspectBackup(
   const oldSiteFolder = findSiteFolder(backup);
   const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
-  const ownKeyring = (header !== null || oldSite === null ? anchor : loadTrustAnchor(oldSiteFolder, oldSite)).keyring;
+  const ownKeyring =
+    header !== null || oldSite === null
+      ? anchor.keyring
+      : buildKeyring(oldSite, anchor.keyring, loadTrustAnchor(oldSiteFolder, oldSite).keyring).export();
   const keyring = new Keyring(uid, metadata.enrolments, header?.keyring ?? ownKeyring);
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);

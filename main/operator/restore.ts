@@ -68,10 +68,11 @@ export async function restore(
   if (!reopened.ok) return reopened;
   const { id: kiosk, name, host, port, priority } = spec;
   const self = { node: kiosk, name, host, port, priority };
+  const departures = { ...anchor.keyring, enrolled: anchor.enrolled };
   try {
     return {
       ok: true,
-      value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, soldUpTo, departures: anchor.keyring }),
+      value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, soldUpTo, departures }),
     };
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;

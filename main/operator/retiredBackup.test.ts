@@ -1,4 +1,4 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -212,6 +212,20 @@ describe('a restore', () => {
   it('with new keys does so too on an installed kiosk, and names the signer', async () => {
     expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 0, stdout: expect.stringContaining('signer: kiosk 1;') });
     expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
+  });
+
+  it('with new keys does so too from the data folder of a kiosk that has missed the news', async () => {
+    await cp(siteFile, tempPath('other/site.json'));
+    await writeDataFolder(tempPath('other/data'), office.entries);
+    expect(await restoreWithNewKeys('other/data', siteFile)).toMatchObject({ status: 0 });
+    expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
+  });
+
+  it('retires a kiosk that joined after the backup, whose key would otherwise count as vouched for', async () => {
+    const fields = { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 };
+    await saveKeyring({ enrolments: [signEnrolment(UID, fields, unwrap(readKeys(siteFolder(), 2)).signing)] });
+    await cli('restore', tempPath('earlier'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
+    expect(await findRecovery('new')).toMatchObject({ retired: [6] });
   });
 
   it("with new keys does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {

@@ -13,6 +13,8 @@ import { findDataFolder, listLocalKiosks } from './localKiosks';
 export interface TrustAnchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
+  /** The kiosks whose keys came from the log, without those from before a restore with new keys. */
+  readonly enrolled: readonly KioskId[];
   /**
    * The kiosks whose signature is enough. Anybody else's backup must agree with the log in one of `dataFolders`. It is null on a machine
    * that has no kiosk, and therefore can't know who belongs to the site now.
@@ -29,6 +31,7 @@ export interface TrustAnchor {
 export const NO_TRUST_ANCHOR: TrustAnchor = {
   uid: null,
   keyring: EMPTY_KEYRING,
+  enrolled: [],
   believed: null,
   dataFolders: [],
   fingerprint: null,
@@ -42,9 +45,11 @@ export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor
   const pinned = saved.every(({ ok }) => ok) ? keyring.listPinned() : [];
   const believed = pinned.map(({ kiosk }) => kiosk).filter((kiosk) => keyring.isInGoodStanding(kiosk));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
+  const { enrolments, lost } = keyring.serialize();
   return {
     uid: site.uid,
     keyring: keyring.export(),
+    enrolled: enrolments.map(({ kiosk }) => kiosk).filter((kiosk) => !lost.includes(kiosk)),
     believed: saved.length === 0 ? null : believed,
     dataFolders: believed.flatMap((kiosk) => findDataFolder(siteFolder, kiosk) ?? []),
     fingerprint: null,

@@ -54,7 +54,7 @@ export class Keyring {
   private reported: readonly KioskId[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  private generation: number;
+  generation: number;
   /** The epochs of the log from which this keyring knows who is retired. */
   epochs: readonly Epoch[];
 

@@ -39,17 +39,25 @@ export interface Departures {
   readonly stolen: Iterable<KioskId>;
   readonly retired?: readonly KioskId[] | undefined;
   readonly epochs?: readonly Epoch[] | undefined;
+  readonly generation?: number | undefined;
+  /** The kiosks that its log had enrolled. Those that a restored log lacks are retired, or their keys would count as vouched for. */
+  readonly enrolled?: readonly KioskId[];
 }
 
 /** Returns the fields by which a recovery at kiosk `self` passes on what its keyring knows. Empty lists are omitted. */
 export function listDepartures(state: State, known: Departures, self: KioskId): Pick<Recovery, 'retired' | 'stolen'> {
   // The log may be newer than the keyring, and have added a kiosk again.
   const { memberships } = state;
-  const knownSlot = findCommonSlot(state, { epochs: known.epochs ?? [] });
+  const { epochs = [], generation = 0, enrolled = [] } = known;
+  const knownSlot = findCommonSlot(state, { epochs });
+  const isLogNewer = knownSlot === (epochs.at(-1)?.slot ?? 0) || memberships.some((entry) => entry.generation > generation);
   const isMemberAt = (index: number, kiosk: KioskId) => memberships[index]!.members.some(({ node }) => node === kiosk);
   const isBack = (kiosk: KioskId) =>
     memberships.some(({ slot }, index) => index > 0 && slot > knownSlot && isMemberAt(index, kiosk) && !isMemberAt(index - 1, kiosk));
-  const retired = (known.retired ?? []).filter((kiosk) => kiosk !== self && !isBack(kiosk));
+  const retired = [
+    ...(known.retired ?? []).filter((kiosk) => !(isLogNewer && isBack(kiosk))),
+    ...enrolled.filter((kiosk) => !state.wasEverMember(kiosk) && state.roster.get(kiosk) === undefined),
+  ].filter((kiosk) => kiosk !== self);
   const stolen = [...known.stolen].filter((kiosk) => kiosk !== self && !state.roster.isStolen(kiosk));
   return { ...(retired.length === 0 ? {} : { retired: [...new Set(retired)] }), ...(stolen.length === 0 ? {} : { stolen }) };
 }
