@@ -73,6 +73,13 @@ describe('a recovery', () => {
     for (const older of [before, [...before, later]]) expect(list(older)).toEqual({ retired: [6], stolen: [7] });
     expect(list([...tickets.epochs, later])).toEqual({ retired: [3, 6], stolen: [7] });
   });
+
+  it('names a kiosk that joined in the restored log, if the keyring is from an earlier restore of an older backup', () => {
+    const { office } = openSite();
+    const epochs = [...office.tickets.epochs, { slot: office.tickets.applied + 1, hash: 'the earlier restore' }];
+    office.setMembers(1, 2, 3, 4);
+    expect(listDepartures(office.tickets, { retired: [4], stolen: [], epochs, generation: 2 }, 2)).toEqual({ retired: [4] });
+  });
 });
 
 describe('enrol', () => {
@@ -126,6 +133,20 @@ describe('stolen', () => {
     office.settle();
     expect(office.lend(RESERVE_ID)).toMatchObject({ reserve: null });
     expect(office.matchEvent).toMatchObject({ heldBack: 10, remaining: 90 });
+  });
+
+  it('ends the reset code, and takes no new one that the thief may have sent', () => {
+    const { office, steal } = openSite();
+    const hash = 'a'.repeat(64);
+    const setCode = (kiosk: number) => office.execute({ op: 'reset-code', kiosk, hash });
+    setCode(2);
+    steal([3]);
+    expect(office.tickets.resetCodeHash).toBeNull();
+    expect(setCode(2)).toMatchObject(refusal('change_pending'));
+    office.setMembers(1, 2);
+    expect([setCode(3), setCode(2)]).toMatchObject([refusal('kiosk_stolen'), { ok: true }]);
+    steal([3], 1);
+    expect(office.tickets.resetCodeHash).toBe(hash);
   });
 
   it('always leaves a member that is not stolen', () => {

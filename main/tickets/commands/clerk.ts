@@ -49,7 +49,11 @@ export const clerk: CommandHandler<ClerkCommand> = {
 export const resetCode: CommandHandler<ResetCodeCommand> = {
   fingerprint: ({ hash }) => [hash],
 
-  apply(state, { hash }, slot) {
+  apply(state, { kiosk, hash }, slot) {
+    const { roster, members } = state;
+    // A thief's last commands may follow the entry that bars him, and a member can send them in any name.
+    if (roster.isStolen(kiosk)) return refuse('reset-code', 'not_allowed', 'kiosk_stolen', kiosk);
+    if (members.some(({ node }) => roster.isStolen(node))) return refuse('reset-code', 'not_allowed', 'change_pending');
     state.resetCodeHash = hash;
     return { ok: true, op: 'reset-code', slot };
   },

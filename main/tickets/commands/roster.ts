@@ -29,11 +29,19 @@ export const enrol: CommandHandler<EnrolCommand> = {
   },
 };
 
-/** Records a theft. The reconciler later removes those kiosks from the membership. */
+/**
+ * Records a theft. The reconciler later removes those kiosks from the membership.
+ *
+ * The reset code ends, because the thief may have set it, or have its PDF. A recovery that names a theft keeps the code, because the only
+ * manager's new PIN may still depend on it; see `PinReset`.
+ */
 export const stolen: CommandHandler<StolenCommand> = {
   fingerprint: ({ kiosks }) => kiosks,
   apply(state, { kiosk: issuer, kiosks }, slot) {
-    return checkTheftReport(state, issuer, kiosks) ?? { ok: true, op: 'stolen', reserves: recordThefts(state, kiosks), slot };
+    const refusal = checkTheftReport(state, issuer, kiosks);
+    if (refusal !== null) return refusal;
+    if (kiosks.some((kiosk) => !state.roster.isStolen(kiosk))) state.resetCodeHash = null;
+    return { ok: true, op: 'stolen', reserves: recordThefts(state, kiosks), slot };
   },
 };
 

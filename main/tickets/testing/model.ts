@@ -227,6 +227,8 @@ export class Model {
       case 'site':
         return this.succeed({});
       case 'reset-code':
+        if ([...this.stolen].some((kiosk) => kiosk === command.kiosk || this.members.get(kiosk) !== undefined))
+          return refuse('not_allowed');
         this.resetCodeHash = command.hash;
         return this.succeed({});
       case 'shift':
@@ -259,6 +261,7 @@ export class Model {
 
   private recordTheft({ kiosk: issuer, kiosks }: CommandOf<'stolen'>): ExpectedResult {
     if (!this.isTrusted(issuer) || kiosks.includes(issuer)) return refuse('not_allowed');
+    if (kiosks.some((kiosk) => !this.stolen.has(kiosk))) this.resetCodeHash = undefined;
     this.markStolen(kiosks);
     return { ok: true };
   }

@@ -121,7 +121,7 @@ export const flows: Catalogue['flows'] = {
       'Jener Rechner hat den alten Sicherungscode. Schließen Sie die Sicherungen aus der Zeit vor der Wiederherstellung weg oder vernichten Sie sie. Die neuen kann er nicht öffnen.',
     changePins: 'PINs ändern',
     showShifts: 'Schichten anzeigen',
-    pins: 'Ein Dieb kann die PINs aus der Festplatte ermitteln. Geben Sie daher unter „Mitarbeiter“ allen eine neue PIN.',
+    pins: 'Ein Dieb kann die PINs aus der Festplatte ermitteln. Geben Sie daher unter „Mitarbeiter“ allen eine neue PIN. Erstellen Sie dann unter „Sicherungen“ einen neuen Rücksetzcode.',
     shift:
       'Ist dort noch eine Schicht offen, wählen Sie sie unter „Schicht“ und schließen Sie sie ab. Zählen Sie 0, wenn das Bargeld weg ist.',
   },

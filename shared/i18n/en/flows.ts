@@ -116,7 +116,7 @@ export const flows = {
       'That machine has the old backup code. Lock away or destroy the backups from before the restore. It can’t open the new ones.',
     changePins: 'Change the PINs',
     showShifts: 'Show the shifts',
-    pins: 'A thief can work out the PINs from its disk, so give everybody a new PIN under Clerks.',
+    pins: 'A thief can work out the PINs from its disk, so give everybody a new PIN under Clerks. Then make a new reset code under Backups.',
     shift: 'If a shift is still open there, select it under Shift and close it. Count 0 if its cash is gone.',
   },
 
