@@ -140,6 +140,8 @@ export class Attack {
       30_000,
       'the victim has not rejoined',
     );
+    // It may lead now, and so be the first to apply the sale. The checker must see that.
+    kiosk.isExposed = false;
     sell(site, victim);
   }
 
