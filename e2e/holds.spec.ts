@@ -35,6 +35,9 @@ test('a hold is sold at any price, stays with the cart, and is found by name', a
   await expect(page.locator('.sale-row')).toHaveCount(2);
   await page.getByRole('textbox', { name: 'Ticket or sale number' }).fill('mueller');
   await expect(page.locator('.sale-row')).toHaveText([/Zoë Müller.*\$46\.00/]);
+  await goToScreen(page, 'Log');
+  await page.getByLabel('Sale, ticket or name').fill('mueller');
+  await expect(page.locator('.log-row')).toHaveText([/\$46\.00/, /Hold for Zoë Müller/]);
 });
 
 test('held tickets are sold to whoever they are held for', async ({ soloSite }) => {

@@ -151,7 +151,23 @@ export function describeLoggedCommand(command: LoggedCommand, site: SiteContext)
   return joinParts(
     messages.commands.soldOffline(sales.map(formatId).join(', ')),
     ...listSupersededSales(command).map(messages.commands.superseded),
+    'sales' in command.result &&
+      describeItems(
+        command.result.sales.flatMap(({ items }) => items),
+        site.events,
+      ),
   );
+}
+
+/** Describes the result of a logged command, or why it was refused. */
+export function describeOutcome(command: LoggedCommand, site: SiteContext): string {
+  const { op, result } = command;
+  if (result.ok) return describeResult(command, result, site);
+  const reason = messages.log.reasons[result.reason];
+  if (result.reason === 'lent') return reason;
+  // A refused offline admission is a conflict, because the gate had already let the guest in.
+  const isConflict = op === 'admit' && command.change === 'in' && command.offline !== undefined;
+  return isConflict ? messages.log.conflict(reason) : messages.log.refused(reason);
 }
 
 /** Describes a sale's total and its payment, for example "$45.00 by card". */

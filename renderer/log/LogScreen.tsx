@@ -32,7 +32,7 @@ import {
   type RowSlots,
 } from './rows';
 import type { Freshness } from './useFreshness';
-import { LOG_KINDS, SEARCH_PREFIX, toKindFilter, useLogFilter } from './useLogFilter';
+import { LOG_KINDS, type LogFilter, toKindFilter, useFilterOf, useLogFilter } from './useLogFilter';
 import { type LogLayout, useLogPages } from './useLogPages';
 
 const OVERSCAN_ROWS = 4;
@@ -47,6 +47,8 @@ function watchCompactWindow(onChange: () => void): () => void {
   return () => compactWindow.removeEventListener('change', onChange);
 }
 
+type FilterChoice = Pick<LogFilter, 'scope' | 'search'>;
+
 interface LogScreenProps {
   readonly view: KioskView;
   readonly freshness: Freshness | null;
@@ -58,7 +60,8 @@ interface LogScreenProps {
 /** The Log screen: the state of the site, followed by the committed log, newest first. Only the visible rows are rendered. */
 export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps) {
   const list = useRef<HTMLElement>(null);
-  const [filter, setFilter] = useState<string | null>(null);
+  const [choice, setChoice] = useState<FilterChoice>({ scope: null, search: '' });
+  const filter = useFilterOf(choice.scope, choice.search);
   const [anchor, setAnchor] = useState<Slot | null>(null);
   const [targetSlot, setTargetSlot] = useState<Slot | null>(null);
   const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
@@ -169,13 +172,13 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
 
   return (
     <div className="log pane stack-wide">
-      <SiteStatus view={view} freshness={freshness} event={filter} />
+      <SiteStatus view={view} freshness={freshness} event={choice.scope} />
       <LogToolbar
         events={view.events}
         timeZone={view.site.timeZone}
-        filter={filter}
+        filter={choice}
         onFilter={(next) => {
-          setFilter(next);
+          setChoice(next);
           setMatchLimit(PREFETCH_MATCH_COUNT);
           jumpToNewest();
         }}
@@ -291,9 +294,8 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
 interface LogToolbarProps {
   readonly events: readonly EventState[];
   readonly timeZone: string;
-  /** The current filter: an event id, a value returned by `toKindFilter`, a search, or null to show all entries. */
-  readonly filter: string | null;
-  readonly onFilter: (filter: string | null) => void;
+  readonly filter: FilterChoice;
+  readonly onFilter: (filter: FilterChoice) => void;
   /** A callback that scrolls to the newest entry, or null if that entry is already visible. */
   readonly onNewest: (() => void) | null;
   readonly onOldest: (() => void) | null;
@@ -302,7 +304,6 @@ interface LogToolbarProps {
 
 function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, onJump }: LogToolbarProps) {
   const [slotText, setSlotText] = useState('');
-  const search = filter?.startsWith(SEARCH_PREFIX) ? filter.slice(SEARCH_PREFIX.length) : '';
   const slot = Number(slotText);
   const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
   const jump = (formEvent: FormEvent) => {
@@ -313,9 +314,9 @@ function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, on
     <form className="log-tools cluster" onSubmit={jump}>
       <Picker
         label={messages.log.filter}
-        value={search === '' ? (filter ?? ALL) : ALL}
+        value={filter.scope ?? ALL}
         all={messages.log.allEntries}
-        onChange={(id) => onFilter(id === ALL ? null : id)}
+        onChange={(id) => onFilter({ ...filter, scope: id === ALL ? null : id })}
         options={[
           ...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })),
           ...listEventOptions(events, timeZone),
@@ -324,8 +325,8 @@ function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, on
       <SearchBox
         label={messages.log.search}
         className="log-search"
-        value={search}
-        onValue={(text) => onFilter(text.trim() === '' ? null : SEARCH_PREFIX + text)}
+        value={filter.search}
+        onValue={(search) => onFilter({ ...filter, search })}
         // Enter would otherwise go to the slot in the other field.
         onKeyDown={(key) => key.key === 'Enter' && key.preventDefault()}
       />

@@ -4,15 +4,17 @@ import {
   advanceScan,
   findNextRange,
   LOG_KINDS,
+  type LogFilter,
   type LogScan,
   matchesFilter,
-  SEARCH_PREFIX,
   type SlotRange,
   startScan,
   toKindFilter,
 } from './useLogFilter';
 
 const SITE = { currency: 'USD', timeZone: 'UTC', clerks: [{ id: 'zoe', name: 'Zoë Müller' }], events: [] };
+
+const within = (scope: string | null, search = ''): LogFilter => ({ scope, search, guestSales: [] });
 
 /** Returns a fake log entry. Slot 1 founds the site with two events. After that, odd slots buy `match` and even slots buy `final`. */
 function entry(slot: number): LogEntryView {
@@ -50,22 +52,22 @@ function readAll(scan: LogScan, applied: number, firstSlot: number, pageSize: nu
 
 describe('the log filtered by event', () => {
   it('stops reading when there are enough matches, newest first', () => {
-    const [scan, pageCount] = readAll(startScan('match', 100), 100, 1, 10, 7, 100);
+    const [scan, pageCount] = readAll(startScan(within('match'), 100), 100, 1, 10, 7, 100);
     expect(pageCount).toBe(2);
     expect(scan.matches).toEqual([99, 97, 95, 93, 91, 89, 87, 85, 83, 81]);
   });
 
   it('reads down to the slot of a jump, but not below the first slot', () => {
-    expect(readAll(startScan('match', 100), 100, 1, 10, 1, 42)[0].lowestSlot).toBe(41);
-    const [scan] = readAll(startScan('final', 100), 100, 1, 30, 1_000, 100);
+    expect(readAll(startScan(within('match'), 100), 100, 1, 10, 1, 42)[0].lowestSlot).toBe(41);
+    const [scan] = readAll(startScan(within('final'), 100), 100, 1, 30, 1_000, 100);
     expect(scan.lowestSlot).toBe(1);
     expect(scan.matches).toHaveLength(51);
     expect(scan.matches.at(-1)).toBe(1);
-    expect(readAll(startScan('final', 100), 100, 61, 30, 1_000, 1)[0].lowestSlot).toBe(61);
+    expect(readAll(startScan(within('final'), 100), 100, 61, 30, 1_000, 1)[0].lowestSlot).toBe(61);
   });
 
   it('adds new entries once, at the top', () => {
-    const [before] = readAll(startScan('match', 20), 20, 1, 10, 3, 20);
+    const [before] = readAll(startScan(within('match'), 20), 20, 1, 10, 3, 20);
     const [after] = readAll(before, 45, 1, 10, 3, 45);
     expect(after.matches.slice(0, 4)).toEqual([45, 43, 41, 39]);
     expect(new Set(after.matches).size).toBe(after.matches.length);
@@ -74,33 +76,33 @@ describe('the log filtered by event', () => {
   });
 
   it('ignores a repeated page', () => {
-    const scan = startScan('match', 20);
+    const scan = startScan(within('match'), 20);
     const range = findNextRange(scan, 20, 1, 10, 3, 20)!;
     const updatedScan = advanceScan(scan, range, entries(range), SITE);
     expect(advanceScan(updatedScan, range, entries(range), SITE)).toEqual(updatedScan);
   });
 
   it('reads nothing in an empty log', () => {
-    const scan = startScan('match', 0);
+    const scan = startScan(within('match'), 0);
     expect(findNextRange(scan, 0, 1, 10, 3, 0)).toBeNull();
     expect(readAll(scan, 1, 1, 10, 3, 1)[0].matches).toEqual([1]);
   });
 
   it('finds an event in any line of a buy', () => {
     const multiEventEntry: LogEntryView = { ...entry(3), commands: [buy('match', 'final')] };
-    expect(matchesFilter(multiEventEntry, 'final', SITE)).toBe(true);
-    expect(matchesFilter(entry(3), 'final', SITE)).toBe(false);
+    expect(matchesFilter(multiEventEntry, within('final'), SITE)).toBe(true);
+    expect(matchesFilter(entry(3), within('final'), SITE)).toBe(false);
   });
 
   it('finds voided and cancelled sales', () => {
     const voidEntry = { ...entry(9), commands: [refund('final')] };
-    expect(matchesFilter(voidEntry, 'final', SITE)).toBe(true);
-    expect(matchesFilter(voidEntry, 'match', SITE)).toBe(false);
+    expect(matchesFilter(voidEntry, within('final'), SITE)).toBe(true);
+    expect(matchesFilter(voidEntry, within('match'), SITE)).toBe(false);
   });
 });
 
 describe('the log filtered by kind', () => {
-  const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, toKindFilter(kind), SITE));
+  const listKinds = (logged: LogEntryView) => LOG_KINDS.filter((kind) => matchesFilter(logged, within(toKindFilter(kind)), SITE));
 
   it('tells kinds and results apart, in any command of a batch', () => {
     expect(listKinds(entry(1))).toEqual(['kiosks']);
@@ -122,7 +124,7 @@ describe('the log filtered by kind', () => {
   });
 
   it('searches the whole log for a rare kind', () => {
-    expect(readAll(startScan(toKindFilter('kiosks'), 100), 100, 1, 10, 7, 100)[0].matches).toEqual([1]);
+    expect(readAll(startScan(within(toKindFilter('kiosks')), 100), 100, 1, 10, 7, 100)[0].matches).toEqual([1]);
   });
 });
 
@@ -133,9 +135,30 @@ it.each([
   ['3', false],
   ['mueller refund ', true],
   ['smith', false],
+  ['21.1', true],
+  ['$45', true],
+  ['$32', false],
+  ['kiosk 1 refund', true],
+  ['kiosk 12', false],
+  ['1', false],
+  ['12:00', true],
+  ["men's", false],
+  ['connor oconnor wom', true],
 ])('a search for "%s" finds a refund of tickets 31 to 33: %s', (search, isFound) => {
   const tickets = [31, 32, 33];
-  const result = { ok: true as const, sale: '21.1', tickets, items: [{ event: 'match', category: 'adult', n: 3, tickets }], total: 0 };
-  const command = { ...refund('match'), clerk: 'zoe', sale: '21.1', result } as LoggedCommand;
-  expect(matchesFilter({ ...entry(2), commands: [command] }, SEARCH_PREFIX + search, SITE)).toBe(isFound);
+  const result = { ok: true as const, sale: '21.1', tickets, items: [{ event: 'match', category: 'adult', n: 3, tickets }], total: 4_500 };
+  const command = { ...refund('match'), clerk: 'zoe', sale: '21.1', reason: "Women's game, O'Connor", result } as LoggedCommand;
+  expect(matchesFilter({ ...entry(2), commands: [command] }, within(null, search), SITE)).toBe(isFound);
+});
+
+it('searches within the scope, and finds refusals, the sales of a guest, and who sold what offline', () => {
+  const isFound = (command: LoggedCommand, filter: LogFilter) => matchesFilter({ ...entry(2), commands: [command] }, filter, SITE);
+  expect(isFound(buy('match'), within('match', 'sold out'))).toBe(true);
+  expect(isFound(buy('match'), within('final', 'sold out'))).toBe(false);
+  expect(isFound(refund('match'), within('match', 'smith'))).toBe(false);
+  expect(isFound(refund('match'), { ...within('match', 'smith'), guestSales: ['3.1'] })).toBe(true);
+  const sales = [{ sale: '2.1001', requestId: 'o', items: [{ event: 'match', category: 'senior', n: 1, tickets: [4] }], total: 0 }];
+  const result = { ok: true as const, sales, notes: [] };
+  const report: LoggedCommand = { requestId: 'i', kiosk: 1, clerk: 'operator', at: 0, op: 'import', sellers: ['zoe'], result };
+  expect(isFound(report, within(null, 'zoe senior 2-1001'))).toBe(true);
 });

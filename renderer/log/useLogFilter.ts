@@ -1,12 +1,18 @@
-import { skipToken, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { hashKey, skipToken, useQuery } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import { SEARCH_SALES_MAX } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
-import { matchesSearch } from '../../shared/domain/search';
+import { SYSTEM_CLERK } from '../../shared/constants';
+import { matchesWordStarts } from '../../shared/domain/search';
 import { formatId } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
-import { describeLoggedCommand, describeResult, listNewSales, listSupersededSales, type SiteContext } from '../features/commandText';
+import { routeQuery } from '../api/queries';
+import { describeLoggedCommand, describeOutcome, listNewSales, listSupersededSales, type SiteContext } from '../features/commandText';
 import { findName } from '../features/orderText';
+import { parseTypedAmount } from '../input/amount';
+import { messages } from '../messages';
+import { formatMoney, formatTime } from '../ui/format';
 
 export const LOG_KINDS = ['refused', 'sales', 'refunds', 'gate', 'printing', 'shifts', 'setup', 'kiosks'] as const;
 type LogKind = (typeof LOG_KINDS)[number];
@@ -52,40 +58,85 @@ export function toKindFilter(kind: LogKind): string {
   return `kind:${kind}`;
 }
 
-/** A filter that begins with this is a search for the rest of it. */
-export const SEARCH_PREFIX = 'search:';
-
-/** Reports whether a command's row has every word of `search`. A number must match whole, and also finds a ticket within a range. */
-function hasWords(command: LoggedCommand, search: string, site: SiteContext): boolean {
-  const { result, clerk, approver = '' } = command;
-  const items = 'sales' in result ? result.sales.flatMap((sale) => sale.items) : 'items' in result ? result.items : [];
-  const text = [
-    describeLoggedCommand(command, site),
-    result.ok ? describeResult(command, result, site) : '',
-    ...[clerk, approver].map((id) => findName(site.clerks, id)),
-    ...items.flatMap(({ tickets }) => tickets),
-    ...('sales' in result ? result.sales.map(({ sale }) => formatId(sale)) : []),
-  ].join(' ');
-  const numbers: readonly string[] = text.match(/\d+(?:[-.,:]\d+)*/g) ?? [];
-  return search.split(/\s+/).every((word) => (/^\d/.test(word) ? numbers.includes(word) : matchesSearch(text, word)));
+/** Selects the entries that are in the scope and match the search. */
+export interface LogFilter {
+  /** An event id, a value returned by `toKindFilter`, or null for all entries. */
+  readonly scope: string | null;
+  readonly search: string;
+  /** The sales to the guests whom the search names. Their entries match too, although most do not carry the name. */
+  readonly guestSales: readonly string[];
 }
 
-export function commandMatchesFilter(command: LoggedCommand, filter: string, site: SiteContext): boolean {
-  if (filter.startsWith(SEARCH_PREFIX)) return hasWords(command, filter.slice(SEARCH_PREFIX.length), site);
-  return (
-    listKinds(command).some((kind) => kind !== false && toKindFilter(kind) === filter) ||
-    listEventReferences(command).some(({ event }) => event === filter)
+/** Returns the filter for what the user has chosen and typed, or null if that selects everything. */
+export function useFilterOf(scope: string | null, text: string): LogFilter | null {
+  const search = text.trim();
+  const { data: guestSales } = useQuery({
+    ...routeQuery('search', { text: search, limit: SEARCH_SALES_MAX }),
+    enabled: /^\D{3,}$/.test(search),
+    select: ({ sales }) => sales.map(({ sale }) => sale),
+  });
+  return useMemo(
+    () => (scope === null && search === '' ? null : { scope, search, guestSales: guestSales ?? [] }),
+    [scope, search, guestSales],
   );
 }
 
-export function matchesFilter({ kind, events = [], commands }: LogEntryView, filter: string, site: SiteContext): boolean {
-  if (filter === toKindFilter('kiosks') && kind !== 'batch' && kind !== 'no-op') return true;
-  return events.some(({ id }) => id === filter) || commands.some((command) => commandMatchesFilter(command, filter, site));
+function listNumbers(text: string): readonly string[] {
+  return text.match(/\d+(?:[-.,:]\d+)*/g) ?? [];
+}
+
+/** Returns the ways in which a row may write a typed number: "$45" is "45.00", and the command line's sale "35.1" is "35-1". */
+function spellNumber(word: string, currency: string): readonly string[] {
+  const [number = ''] = listNumbers(word);
+  const cents = /\p{Sc}/u.test(word) ? parseTypedAmount(number, currency) : null;
+  return cents === null ? [number, formatId(number)] : listNumbers(formatMoney(cents, currency));
+}
+
+/** Reports whether a command's row has every word of `search`. A number must match whole, and also finds a ticket within a range. */
+function hasWords(command: LoggedCommand, search: string, site: SiteContext): boolean {
+  const { result, kiosk, at, clerk, approver = '' } = command;
+  const items = 'sales' in result ? result.sales.flatMap((sale) => sale.items) : 'items' in result ? result.items : [];
+  const text = [
+    describeLoggedCommand(command, site),
+    describeOutcome(command, site),
+    formatTime(new Date(at), site.timeZone),
+    ...[clerk, approver, ...('sellers' in command ? command.sellers : [])]
+      .filter((id) => id !== SYSTEM_CLERK)
+      .map((id) => findName(site.clerks, id)),
+    ...items.flatMap(({ tickets }) => tickets),
+  ].join(' ');
+  const numbers = listNumbers(text);
+  // The kiosk matches only as "kiosk 2", or a search for ticket 2 would find all of its rows.
+  const words = search.replace(new RegExp(`${messages.common.kiosk(kiosk)}\\b`, 'i'), '').split(/\s+/);
+  const isNumber = (word: string) => /^[#\p{Sc}]?\d/u.test(word);
+  return (
+    words.filter(isNumber).every((word) => spellNumber(word, site.currency).some((number) => numbers.includes(number))) &&
+    matchesWordStarts(text, words.filter((word) => !isNumber(word)).join(' '))
+  );
+}
+
+function isInScope(command: LoggedCommand, scope: string): boolean {
+  return (
+    listKinds(command).some((kind) => kind !== false && toKindFilter(kind) === scope) ||
+    listEventReferences(command).some(({ event }) => event === scope)
+  );
+}
+
+export function commandMatchesFilter(command: LoggedCommand, { scope, search, guestSales }: LogFilter, site: SiteContext): boolean {
+  if (scope !== null && !isInScope(command, scope)) return false;
+  const sales = 'sale' in command ? [command.sale] : listNewSales(command);
+  return search === '' || sales.some((sale) => guestSales.includes(sale)) || hasWords(command, search, site);
+}
+
+export function matchesFilter({ kind, events = [], commands }: LogEntryView, filter: LogFilter, site: SiteContext): boolean {
+  const isEntryInScope =
+    filter.scope === toKindFilter('kiosks') ? kind !== 'batch' && kind !== 'no-op' : events.some(({ id }) => id === filter.scope);
+  return (isEntryInScope && filter.search === '') || commands.some((command) => commandMatchesFilter(command, filter, site));
 }
 
 /** The progress of a search through the committed log for the entries that match a filter. */
 export interface LogScan {
-  readonly filter: string;
+  readonly filter: LogFilter;
   /** Matching slots, newest first. */
   readonly matches: readonly Slot[];
   /** The search has read the slots from `lowestSlot` to `highestSlot`, inclusive. If `lowestSlot` > `highestSlot`, it has read none yet. */
@@ -99,7 +150,7 @@ export interface SlotRange {
   readonly to: Slot;
 }
 
-export function startScan(filter: string, applied: Slot): LogScan {
+export function startScan(filter: LogFilter, applied: Slot): LogScan {
   return { filter, matches: [], lowestSlot: applied + 1, highestSlot: applied };
 }
 
@@ -150,7 +201,7 @@ const PAGE_SIZE = 500;
 
 /** Finds the matching log entries, newest first. It keeps searching until it has `minMatches` matches and has reached slot `untilSlot`. */
 export function useLogFilter(
-  filter: string | null,
+  filter: LogFilter | null,
   site: SiteContext,
   applied: Slot,
   firstSlot: Slot,
@@ -158,7 +209,7 @@ export function useLogFilter(
   untilSlot: Slot,
 ) {
   const [scan, setScan] = useState<LogScan | null>(null);
-  const currentScan = filter === null ? null : scan?.filter === filter ? scan : startScan(filter, applied);
+  const currentScan = filter === null ? null : hashKey([scan?.filter]) === hashKey([filter]) ? scan : startScan(filter, applied);
   const range = currentScan && findNextRange(currentScan, applied, firstSlot, PAGE_SIZE, minMatches, untilSlot);
   // The query key leaves out `applied`, so that a fetch in flight is not restarted each time the log grows.
   const { data, error, refetch } = useQuery({

@@ -6,7 +6,7 @@ import type { Comp } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import type { SaleView } from './service';
 
-const SEARCH_SALES_MAX = 200;
+export const SEARCH_SALES_MAX = 200;
 export const searchQuerySchema = z.strictObject({
   /** A sale id (12.1), a request id, a ticket number, a ticket code, or words of the name on a hold or on comps. */
   text: z.string().trim().max(512).optional(),

@@ -33,7 +33,7 @@ export const importLedger = {
   },
   formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${formatSalesReport(response)} (${response.requestId})`,
   logView: defineLogView({
-    command: (_: ImportCommand) => ({}),
+    command: ({ sale }: ImportCommand) => ({ sellers: [sale.clerk] }),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
     formatCommand: () => 'import',
     formatResult: formatSalesReport,

@@ -53,7 +53,7 @@ export const settle = {
   refusalPhrase: 'changed',
   commandSchema,
   logView: defineLogView({
-    command: ({ reserve }: SettleCommand) => ({ reserve }),
+    command: ({ reserve, sales }: SettleCommand) => ({ reserve, sellers: [...new Set(sales.map(({ clerk }) => clerk))] }),
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
     formatCommand: ({ reserve }) => `settle ${reserve}`,
     formatResult: (result) => `${formatTicketNumbers(result.freed)} back, ${formatSalesReport(result)}`,

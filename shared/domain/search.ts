@@ -8,9 +8,21 @@ function normalizeForSearch(text: string): string {
     .replace(/[^\p{L}\p{N}\s]/gu, '');
 }
 
+function listSpellings(text: string): string {
+  return normalizeForSearch(`${text} ${text.normalize('NFD').replaceAll('\u0308', 'e')}`);
+}
+
+/** Like `matchesSearch`, but each word must begin a word of `text`, or a part of one: "men" skips "Women", and "connor" finds "O'Connor". */
+export function matchesWordStarts(text: string, search: string): boolean {
+  const spellings = listSpellings(` ${text} ${text.replace(/[\p{P}\s]/gu, ' ')}`);
+  return normalizeForSearch(search)
+    .split(/\s+/)
+    .every((word) => spellings.includes(` ${word}`));
+}
+
 /** Whether `text` contains every word of `search`, in any order. Case, accents and punctuation are ignored, and "ue" also finds "ü". */
 export function matchesSearch(text: string, search: string): boolean {
-  const spellings = normalizeForSearch(`${text} ${text.normalize('NFD').replaceAll('\u0308', 'e')}`);
+  const spellings = listSpellings(text);
   return normalizeForSearch(search)
     .split(/\s+/)
     .every((word) => spellings.includes(word));
