@@ -1,13 +1,16 @@
 import { X } from 'lucide-react';
 import { useRef } from 'react';
+import type { KioskView } from '../../shared/api/service';
+import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
+import { getSiteTime } from '../api/clock';
 import { findLineNames, findName, formatOrderLine, spansSeveralEvents } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
-import { formatMoney } from '../ui/format';
+import { formatDayAndMonth, formatMoney } from '../ui/format';
 import { type Cart, countTickets, findCategory } from './cart';
 import { EventName } from './EventName';
 import type { OrderEditor } from './useOrder';
@@ -16,13 +19,13 @@ interface CartListProps {
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
   readonly school: string;
-  readonly currency: string;
+  readonly site: KioskView['site'];
   readonly onRemove: (line: Cart[number]) => void;
   readonly onClear: () => void;
 }
 
 /** Lists the cart's lines under the name of their event, or each with its own if there are several. */
-export function CartList({ order, events, school, currency, onRemove, onClear }: CartListProps) {
+export function CartList({ order, events, school, site: { currency, timeZone }, onRemove, onClear }: CartListProps) {
   const { cart, hold } = order;
   const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
   const heldCount = countTickets(cart.filter(({ event }) => event === heldEvent?.id));
@@ -32,7 +35,18 @@ export function CartList({ order, events, school, currency, onRemove, onClear }:
     panel.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [cart, order.event?.id, order.category?.id]);
   const hasSeveralEvents = spansSeveralEvents(cart);
-  const renderEventName = ({ event }: Cart[number]) => <EventName name={findName(events, event)} school={school} />;
+  const today = getDayRange(getSiteTime(), timeZone, 0);
+  const renderEventName = ({ event }: Cart[number]) => {
+    const starts = events.find(({ id }) => id === event)?.starts;
+    return (
+      <>
+        <EventName name={findName(events, event)} school={school} />
+        {starts !== undefined && Date.parse(starts) >= today.to && (
+          <strong className="text-warn flex-row">{messages.cart.notToday(formatDayAndMonth(starts, timeZone))}</strong>
+        )}
+      </>
+    );
+  };
   const renderLine = (line: Cart[number]) => {
     const { event, category, n, price: quotedPrice } = line;
     const { eventName, categoryName } = findLineNames(line, events);

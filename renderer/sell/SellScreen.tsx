@@ -162,7 +162,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
       </div>
       <div className="counter flex-column">
         {showsCart ? (
-          <CartList order={order} events={events} school={school} currency={currency} onRemove={removeLine} onClear={clearCart} />
+          <CartList order={order} events={events} school={school} site={view.site} onRemove={removeLine} onClear={clearCart} />
         ) : (
           <ResultPanel sale={sale} view={view} school={school} onUndo={undo} onRetry={retry} onChange={restoreCart} {...printProps} />
         )}

@@ -36,6 +36,12 @@ export function useOrder(allEvents: readonly EventState[]) {
   // Store the default event as the selection, so that the selection does not jump to another event when this one sells out.
   if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id });
   const event = events.find(({ id }) => id === selection?.event) ?? defaultEvent ?? null;
+  // If the selected event gets a new date, return to the default event, or the next customer would get tickets for that date.
+  const [seen, setSeen] = useState(event);
+  if (seen?.id !== event?.id || seen?.starts !== event?.starts) {
+    setSeen(event);
+    if (seen?.id === event?.id && cart.length === 0) setSelection(null);
+  }
   const category = event?.categories.find(({ id }) => id === selection?.category) ?? event?.categories[0] ?? null;
   const selected = event && category && { event: event.id, category: category.id, price: category.price };
 

@@ -61,6 +61,7 @@ export const sell: Catalogue['sell'] = {
 export const cart: Catalogue['cart'] = {
   newPrice: (total) => `Zum neuen Preis: ${total}`,
   title: 'Warenkorb',
+  notToday: (day) => `Nicht heute: ${day}`,
   clear: 'Leeren',
   remove: (line) => `${line} entfernen`,
   gone: 'nicht im Verkauf',
@@ -158,7 +159,7 @@ export const reserve: Catalogue['reserve'] = {
   cutOffNoReserve: 'Getrennt: dafür kein Vorrat',
   cutOffGate: 'Getrennt: Scannen möglich',
   toReport: (n) => `${formatSaleCount(n)} noch nicht gemeldet`,
-  working: 'Betrieb ohne Netz',
+  working: 'Weiterarbeiten',
   keepSelling: 'Getrennt: weiter verkaufen',
   workingText: 'Verkäufe aus dem Vorrat und Scans werden gemeldet, sobald das Netzwerk wieder da ist.',
   usedUp: 'Der Vorrat ist aufgebraucht',

@@ -61,6 +61,7 @@ export const sell = {
 export const cart = {
   newPrice: (total: string) => `Use the new price: ${total}`,
   title: 'Cart',
+  notToday: (day: string) => `Not today: ${day}`,
   clear: 'Clear',
   remove: (line: string) => `Remove ${line}`,
   gone: 'not for sale',
@@ -160,7 +161,7 @@ export const reserve = {
   cutOffNoReserve: 'Cut off: no reserve for this event',
   cutOffGate: 'Cut off: scanning works',
   toReport: (n: number) => `${formatSaleCount(n)} not yet reported`,
-  working: 'Working offline',
+  working: 'Keep working',
   keepSelling: 'Cut off: keep selling',
   workingText: 'Sales from the reserve and scans are reported when the network is back.',
   usedUp: 'The reserve is used up',
