@@ -55,6 +55,7 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await scanBarcode(page, evening[0]);
   await expect(verdict).toContainText('Wrong event');
   await auditSizes(app, page, 'too-early');
+  await expect(page.getByTestId('gate-events')).toBeInViewport({ ratio: 1 });
   await press(page, 'Check in anyway');
   await expect(verdict).toContainText('Checked in');
   await scanBarcode(page, evening[1]);
@@ -91,6 +92,16 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await page.getByLabel('Entry for').selectOption('men');
   await scanBarcode(page, evening[1]);
   await expect(verdict).toContainText('Checked in');
+
+  await test.step('Sell does not follow a game to its new date', async () => {
+    await goToScreen(page, 'Sell');
+    const selected = page.locator('.event[aria-pressed="true"]');
+    await expect(selected).toContainText(WOMEN);
+    await executeOk(page, { op: 'event', action: { kind: 'change', event: 'women', starts: inHours(7 * 24) } });
+    await expect(selected).toContainText(MEN);
+    await press(page, '1', /Women's/, '2');
+    await expect(page.locator('.cart-event')).toHaveText([MEN, /^Women's.*Not today/]);
+  });
 });
 
 test('a game is postponed by hand or by its feed, and its tickets follow it', async ({ soloSite }) => {
@@ -115,6 +126,7 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await goToScreen(page, 'Gate');
   await scanBarcode(page, unused);
   await expect(verdict).toContainText(/Postponed.*stay valid/);
+  await expect(page.locator('.gate-outcome')).toHaveText(['Postponed', 'Checked in']);
   await auditScreen(page, 'postponed-at-the-gate');
 
   await goToScreen(page, 'Events');

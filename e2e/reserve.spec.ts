@@ -212,7 +212,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await goToScreen(page, 'Gate');
     await press(page, 'By number', ...formatId(sale));
     await page.getByTestId('gate-tickets').getByRole('button', { name: 'Check in' }).first().click();
-    await expect(page.locator('.gate-row')).toContainText('Checked in (manual)');
+    await expect(page.locator('.gate-row').first()).toContainText('Checked in (manual)');
     await expect(await scan(page, codes[1]!)).toContainText('Checked in');
     await expect(inside).toContainText('2 inside');
     await expect(page.getByRole('heading', { name: 'Recent scans' })).toContainText('2 scans not yet reported');

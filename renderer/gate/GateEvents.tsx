@@ -34,7 +34,10 @@ export function GateEvents({ view, events }: { readonly view: KioskView; readonl
         {events.map((event) => (
           <li key={event.id}>
             <EventLine event={event} timeZone={view.site.timeZone} />
-            <strong className="gate-inside numeric">{messages.gate.inside(formatNumber(countGuestsInside(view, event)))}</strong>
+            <span className="numeric">
+              <strong className="gate-inside">{messages.gate.inside(formatNumber(countGuestsInside(view, event)))}</strong>
+              <span className="quiet"> · {messages.events.sold(formatNumber(event.sold))}</span>
+            </span>
           </li>
         ))}
         {events.length === 0 && <li className="text-warn">{messages.gate.none}</li>}

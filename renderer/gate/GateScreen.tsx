@@ -46,6 +46,9 @@ interface Scan {
   readonly isRepeat?: true;
 }
 
+/** Keeps the list of recent scans while the clerk is on another screen, or the kiosk is locked. */
+let keptScans: readonly Scan[] = [];
+
 /** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
 export function GateScreen({ view }: { view: KioskView }) {
   const [mode, setMode] = useState<GateMode>('in');
@@ -54,6 +57,11 @@ export function GateScreen({ view }: { view: KioskView }) {
   const [isManual, setManual] = useState(false);
   const [isReading, setReading] = useState(false);
   const [scans, setScans] = useState<readonly Scan[]>([]);
+  const [earlierScans] = useState(keptScans);
+  const recentScans = [...scans, ...earlierScans].slice(0, HISTORY_LENGTH);
+  useEffect(() => {
+    keptScans = recentScans;
+  });
   /** The key of the last scan whose result has been cleared. */
   const [clearedKey, setClearedKey] = useState(0);
   const [settings, setSettings] = useSettings();
@@ -221,7 +229,6 @@ export function GateScreen({ view }: { view: KioskView }) {
         <ManualEntry text={text} onTextChange={setText} mode={mode} gateEventId={settings.gate} view={view} onChoose={scan} />
       ) : (
         <div className="gate-columns">
-          <GateEvents view={view} events={events} />
           <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
             {result !== undefined ? (
               <ResponseVerdict
@@ -238,50 +245,56 @@ export function GateScreen({ view }: { view: KioskView }) {
               </Verdict>
             )}
           </section>
-          <ScrollRegion className="gate-earlier scroll" aria-label={messages.gate.recentScans}>
-            <div className="gate-actions">
-              {lastScan !== undefined && waitingEvent !== undefined ? (
-                <Button
-                  icon={DoorOpen}
-                  className="gate-undo gate-override"
-                  disabled={action.busy}
-                  onClick={ignoreDoubleTap(() => scan(lastScan.ticket, 'in', { gate: waitingEvent.id }))}
-                >
-                  {messages.gate.admitAnyway}
-                </Button>
-              ) : (
-                <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
-              )}
-              {lastManualSale !== undefined && (
-                <Button icon={Users} onClick={ignoreDoubleTap(() => resetInput(lastManualSale))}>
-                  {messages.gate.restOfSale(lastManualSale)}
-                </Button>
-              )}
-              <ConflictsButton view={view} />
-            </div>
-            <DelayedScans />
-            <h3>
-              {messages.gate.recentScans}
-              {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
-            </h3>
-            {scans.length === 0 && <p className="empty">{messages.gate.noScans}</p>}
-            <ul>
-              {scans.map(({ key, at, ticket, response }) => {
-                const number = findTicket(response)?.number ?? ticket.ticket?.number;
-                const idPrompt = findIdPrompt(response);
-                return (
-                  <li key={key} className={`gate-row flex-row semibold gate-row-${idPrompt === null ? getVerdictTone(response) : 'warn'}`}>
-                    {number !== undefined && <span className="gate-number numeric">{messages.result.numbers(String(number))}</span>}
-                    <span className="gate-outcome fill">
-                      {messages.gate.markManual(formatVerdictTitle(response), !response.ok && ticket.ticket !== undefined)}
-                      {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
-                    </span>
-                    <span className="gate-time quiet">{formatTime(new Date(at), view.site.timeZone)}</span>
-                  </li>
-                );
-              })}
-            </ul>
-          </ScrollRegion>
+          <div className="gate-side">
+            <GateEvents view={view} events={events} />
+            <ScrollRegion className="gate-earlier scroll" aria-label={messages.gate.recentScans}>
+              <div className="gate-actions">
+                {lastScan !== undefined && waitingEvent !== undefined ? (
+                  <Button
+                    icon={DoorOpen}
+                    className="gate-undo gate-override"
+                    disabled={action.busy}
+                    onClick={ignoreDoubleTap(() => scan(lastScan.ticket, 'in', { gate: waitingEvent.id }))}
+                  >
+                    {messages.gate.admitAnyway}
+                  </Button>
+                ) : (
+                  <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
+                )}
+                {lastManualSale !== undefined && (
+                  <Button icon={Users} onClick={ignoreDoubleTap(() => resetInput(lastManualSale))}>
+                    {messages.gate.restOfSale(lastManualSale)}
+                  </Button>
+                )}
+                <ConflictsButton view={view} />
+              </div>
+              <DelayedScans />
+              <h3>
+                {messages.gate.recentScans}
+                {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
+              </h3>
+              {recentScans.length === 0 && <p className="empty">{messages.gate.noScans}</p>}
+              <ul>
+                {recentScans.map(({ key, at, ticket, response }) => {
+                  const number = findTicket(response)?.number ?? ticket.ticket?.number;
+                  const idPrompt = findIdPrompt(response);
+                  return (
+                    <li
+                      key={`${at} ${key}`}
+                      className={`gate-row flex-row semibold gate-row-${idPrompt === null ? getVerdictTone(response) : 'warn'}`}
+                    >
+                      {number !== undefined && <span className="gate-number numeric">{messages.result.numbers(String(number))}</span>}
+                      <span className="gate-outcome fill">
+                        {messages.gate.markManual(formatVerdictTitle(response), !response.ok && ticket.ticket !== undefined)}
+                        {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
+                      </span>
+                      <span className="gate-time quiet">{formatTime(new Date(at), view.site.timeZone)}</span>
+                    </li>
+                  );
+                })}
+              </ul>
+            </ScrollRegion>
+          </div>
         </div>
       )}
       {action.approval}
