@@ -65,7 +65,7 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   await scan(lost);
   await expect(details.getByRole('status')).toContainText('ticket 1 was replaced');
   await scan(second);
-  await expect(details).toContainText('No. 2 scanned');
+  await expect(details).toContainText('No. 2 shown to you');
   await press(details, 'Refund');
   await expect(dialog).toContainText('Refund amount (cash) $12.00');
   await expect(dialog).toContainText('The scanned code is no longer valid');

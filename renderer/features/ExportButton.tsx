@@ -1,4 +1,4 @@
-import { FileDown, FileSpreadsheet, type LucideIcon, Monitor, Usb } from 'lucide-react';
+import { FileDown, FileSpreadsheet, Hourglass, type LucideIcon, Monitor, Usb } from 'lucide-react';
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Drive } from '../../shared/api/backups';
@@ -37,16 +37,20 @@ interface ExportButtonProps {
 /** Saves a file. If a USB stick is plugged in, it asks first, because that may be the stick for the backups. */
 function ExportButton({ icon, label, save }: ExportButtonProps) {
   const [drives, setDrives] = useState<readonly Drive[]>([]);
+  const [isSaving, setSaving] = useState(false);
   const showError = (error: unknown) => toast(toDisplayError(error));
   const saveTo = (drive: string | null) => {
     // Close the dialog first, or it would be in the PDF.
     flushSync(() => setDrives([]));
-    save(drive).catch(showError);
+    setSaving(true);
+    save(drive)
+      .catch(showError)
+      .finally(() => setSaving(false));
   };
   const start = () => call('drives').then((found) => (found.length === 0 ? saveTo(null) : setDrives(found)), showError);
   return (
     <>
-      <Button icon={icon} className="not-printed" onClick={() => void start()}>
+      <Button icon={isSaving ? Hourglass : icon} className="not-printed" aria-busy={isSaving} onClick={() => void start()}>
         {label}
       </Button>
       {drives.length > 0 && (

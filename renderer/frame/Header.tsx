@@ -39,12 +39,13 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
   const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpenDialog(null);
+  const numberedName = messages.common.kiosk(view.kiosk.id);
   const isSignedIn = state === 'signed_in' && clerk !== null;
   return (
     <header className="header flex-row">
       <div className="identity">
         <h1 className="identity-name truncate">
-          <span className="visually-hidden">{messages.common.kiosk(view.kiosk.id)}, </span>
+          {view.kiosk.name !== numberedName && <span className="visually-hidden">{numberedName}, </span>}
           {view.kiosk.name}
         </h1>
         <p className="identity-place note truncate">{view.site.place || view.site.id}</p>

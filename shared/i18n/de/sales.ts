@@ -34,7 +34,7 @@ export const sales: Catalogue['sales'] = {
   choose: 'Einen Verkauf wählen oder ein Ticket scannen.',
   printed: (times) => (times === 0 ? 'nicht gedruckt' : times === 1 ? 'ausgestellt' : `${times}-mal ausgestellt`),
   unfinished: 'Druck nicht abgeschlossen',
-  states: { manual: 'manuell eingelassen', scanned: 'gescannt', used: 'entwertet', replaced: 'ersetzt', void: 'erstattet' },
+  states: { manual: 'manuell eingelassen', scanned: 'vorgelegt', used: 'entwertet', replaced: 'ersetzt', void: 'erstattet' },
   oldCode: (number, at) => `Der gescannte Code gilt nicht mehr: Ticket ${number} wurde am ${at} ersetzt. Nur das neue Ticket zählt.`,
   actionHints: { print: 'Code bleibt', replace: 'bei Verlust', refund: 'Geld zurück' },
   refundedCount: (n) => `${n} erstattet`,

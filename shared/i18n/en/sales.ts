@@ -33,7 +33,7 @@ export const sales = {
   choose: 'Select a sale or scan a ticket.',
   printed: (times: number) => (times === 0 ? 'not printed' : times === 1 ? 'issued' : `issued ${times} times`),
   unfinished: 'printing not finished',
-  states: { manual: 'admitted manually', scanned: 'scanned', used: 'used', replaced: 'replaced', void: 'refunded' },
+  states: { manual: 'admitted manually', scanned: 'shown to you', used: 'used', replaced: 'replaced', void: 'refunded' },
   oldCode: (number: number, at: string) =>
     `The scanned code is no longer valid: ticket ${number} was replaced ${at}. Only the new ticket counts.`,
   actionHints: { print: 'same code', replace: 'lost ticket', refund: 'money back' },
