@@ -107,9 +107,11 @@ function randomShiftAction(random: Random, shift: number | undefined): CommandBo
 
 /** Returns a random event or clerk command. Some of them reopen the event, so that the site can go on selling after a close. */
 function randomManagerAction(random: Random, now: number): CommandBody {
-  switch (random.int(0, 10)) {
+  switch (random.int(0, 11)) {
     case 0:
-      return { op: 'event', action: { kind: 'close', event: 'demo' } };
+      return { op: 'event', action: { kind: random.pick(['close', 'postpone'] as const), event: 'demo' } };
+    case 11:
+      return { op: 'event', action: { kind: 'revalidate', event: 'demo' } };
     case 6:
     case 7:
       return { op: 'event', action: { kind: 'create', event: SHORT_LIVED_EVENT } };

@@ -35,8 +35,10 @@ export class ReserveChecker {
    */
   private readonly originals = new Map<string, string>();
   private readonly printedSales = new Set<string>();
-  /** The request with which each gate has admitted a ticket, by "incarnation sale event number". */
-  private readonly admissions = new Map<string, string>();
+  /** The requests with which each gate has admitted a ticket, by "incarnation sale event number". */
+  private readonly admissions = new Map<string, Set<string>>();
+  /** An event's id for each time that its used tickets were made valid again. Each allows one more admission. */
+  private readonly revalidations: string[] = [];
   /** The sales that may be printed or admitted again, because a client asked to release a print claim, or to undo or end an admission. */
   private readonly repeatableActions = new Set<string>();
   /** The number of requests other than buys that were answered from a ledger. */
@@ -70,13 +72,14 @@ export class ReserveChecker {
     const ticket = `${kiosk.member.incarnation} ${command.sale} ${command.event} ${command.number}`;
     // Check only admissions that were decided offline. A result from the log may be for a request that was first made at another gate, and
     // may arrive after this gate has admitted the same ticket offline.
-    const firstRequestId = fromLedger ? (this.admissions.get(ticket) ?? requestId) : requestId;
+    const requestIds = this.admissions.get(ticket) ?? new Set([requestId]);
+    if (fromLedger) requestIds.add(requestId);
+    this.admissions.set(ticket, requestIds);
     assertRule(
-      firstRequestId === requestId,
+      requestIds.size <= 1 + this.revalidations.filter((event) => event === command.event).length,
       'once per gate',
-      `kiosk ${kiosk.id} admits ticket ${ticket} for ${firstRequestId} and ${requestId}`,
+      `kiosk ${kiosk.id} admits ticket ${ticket} for ${[...requestIds].join(' and ')}`,
     );
-    if (!this.admissions.has(ticket)) this.admissions.set(ticket, requestId);
   }
 
   onSend(message: Message): void {
@@ -95,6 +98,7 @@ export class ReserveChecker {
     if (command.op === 'lend' && result.op === 'lend') this.onLend(command, result);
     if (command.op === 'settle' && result.op === 'settle') this.onReport(command.sales, result);
     if (command.op === 'import' && result.op === 'import') this.onReport([command.sale], result);
+    if (command.op === 'event' && command.action.kind === 'revalidate') this.revalidations.push(command.action.event);
     if (result.op === 'cancel') this.onCancelled(result.sale);
     if (result.op === 'settle' || result.op === 'import')
       for (const note of result.notes) if (note.kind === 'replaced') this.onCancelled(note.other);
