@@ -37,6 +37,8 @@ electronFuses:
   resetAdHocDarwinSignature: true
 linux:
   target: [dir, tar.gz, deb, AppImage]
+  # Newer versions of Electron open the archive again for each page's preload script, and would misread it after an update.
+  asarUnpack: [out/preload/**]
   icon: release/.made/icons
   category: Office
   executableName: quorum-kiosk

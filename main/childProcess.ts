@@ -45,3 +45,15 @@ export function killSelfAfter(limitMs: number, signal: 'ALRM' | 'KILL'): void {
     startTimer();
   }
 }
+
+/** A bash script that closes the files which Chromium passes on, waits at most 15 s for process $0 to end, and runs its arguments. */
+const SUCCESSOR_SCRIPT = `for file in /proc/$$/fd/*; do fd=$(basename $file); ((fd > 2)) && exec {fd}>&-; done
+while kill -0 $0 2>/dev/null && ((SECONDS < 15)); do sleep 0.1; done; exec "$@"`;
+
+/** Runs a command once this process has ended. It works on Linux only. */
+export function startAfterExit(command: readonly string[]): void {
+  spawn('/bin/bash', ['-c', SUCCESSOR_SCRIPT, String(process.pid), ...command], {
+    detached: true,
+    stdio: ['ignore', 'inherit', 'inherit'],
+  }).unref();
+}

@@ -3,9 +3,11 @@ import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { expect, test } from '../harness/cluster';
-import { execOutput, TestProcess } from '../harness/process';
+import { execOutput, ROOT, TestProcess } from '../harness/process';
+import { whyNoUserSystemd } from '../harness/userManager';
 import { BUILD_TIMEOUT_MS, findRelease, RELEASE_FOLDER, runDist, UNPACKED_FOLDER } from './release';
 import { playStory, sellUnderWayland } from './story';
+import { playUpdate } from './update';
 import { whyNoUser, whyNoWayland } from './user';
 import { Venue } from './venue';
 
@@ -129,6 +131,21 @@ test('under Wayland, with no X server, the windows appear and a ticket is sold, 
     await sellUnderWayland(venue);
   } finally {
     await venue.machines.get(1)?.saveEvidence(info.outputPath('machine-1'));
+    await venue.close();
+  }
+});
+
+test('three selling kiosks take turns to update, one goes back, and a manager finishes the update', async ({ cups }, info) => {
+  const skipReason = whyNoUser() ?? whyNoUserSystemd();
+  test.skip(skipReason !== null, skipReason ?? '');
+  test.slow();
+  const current = await findRelease(/\.deb$/, await readdir(RELEASE_FOLDER));
+  const next = execOutput(process.execPath, path.join(ROOT, 'scripts/nextPackage.mjs'), current).then((output) => output.trim());
+  const venue = await Venue.open(current, [1, 2, 3], cups.socket);
+  try {
+    await playUpdate(venue, cups, current, next);
+  } finally {
+    for (const [id, machine] of venue.machines) await machine.saveEvidence(info.outputPath(`machine-${id}`));
     await venue.close();
   }
 });

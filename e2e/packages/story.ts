@@ -16,7 +16,7 @@ import { addReceiptPrinter } from '../helpers/receiptPrinter';
 import { tap, tapButtons } from '../helpers/touch';
 import type { Venue } from './venue';
 
-const MANAGER = { name: 'Maria', pin: '4711' };
+export const MANAGER = { name: 'Maria', pin: '4711' };
 
 /** Saves a picture for docs/install.md among the test's results. `npm run pictures` copies it from there. */
 async function takePicture(page: Page, name: string): Promise<void> {
@@ -29,7 +29,7 @@ function withPictures(page: Page, names: Readonly<Record<string, string>>): Flow
 }
 
 /** Signs the manager in at a kiosk that has just started, and opens a shift. */
-async function openCounter(page: Page): Promise<void> {
+export async function openCounter(page: Page): Promise<void> {
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
   await tapButtons(page, MANAGER.name, ...MANAGER.pin, 'Sign in');
   await goToScreen(page, 'Shift', tap);

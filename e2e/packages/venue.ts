@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
@@ -50,32 +51,67 @@ export class Machine {
  */
 export class Venue {
   readonly machines = new Map<number, Machine>();
+  private systemd: { id: number; environment: Record<string, string>; groups: readonly string[] } | null = null;
 
   private constructor(
     readonly user: TemporaryUser,
-    private readonly hosts: Hosts,
+    readonly hosts: Hosts,
     private readonly environment: Readonly<Record<string, string>>,
+    readonly executable: string,
   ) {}
 
-  /** Installs the program from its tar.gz, for machines with these ids. They print on the CUPS server with the socket `printServer`. */
+  /** Installs the program from its tar.gz or .deb, on machines with these ids. They print on the CUPS socket `printServer`. */
   static async open(archive: string, ids: readonly number[], printServer: string, desktop: 'x11' | 'wayland' = 'x11'): Promise<Venue> {
     const hosts = await Hosts.open(ids);
     if (typeof hosts === 'string') throw new Error(hosts);
     const user = await TemporaryUser.create();
-    const venue = new Venue(user, hosts, {
+    const environment = {
       ...(desktop === 'x11' ? { DISPLAY: await user.startDisplay() } : await user.startWayland()),
       CUPS_SERVER: printServer,
       LANGUAGE: 'en',
       TZ: 'America/New_York',
-    });
-    for (const folder of [venue.stick, path.dirname(venue.executable), ...ids.map((id) => venue.home(id))]) await mkdir(folder);
+    };
+    const isDeb = archive.endsWith('.deb');
+    const program = path.join(user.home, 'program');
+    const venue = new Venue(user, hosts, environment, path.join(isDeb ? '/usr/bin' : program, 'quorum-kiosk'));
+    for (const folder of [venue.stick, program, ...ids.map((id) => venue.home(id))]) await mkdir(folder);
     for (const folder of [user.home, venue.stick]) await user.chown(folder);
-    await execOutput('tar', '-xzf', archive, '--strip-components=1', '-C', path.dirname(venue.executable));
+    if (isDeb) await Promise.all(ids.map((id) => venue.installPrivately(id, archive, path.join(program, String(id)))));
+    else await execOutput('tar', '-xzf', archive, '--strip-components=1', '-C', program);
     return venue;
   }
 
-  get executable(): string {
-    return path.join(this.user.home, 'program', 'quorum-kiosk');
+  /** Runs dpkg on a machine that was installed from a .deb. Other packages' triggers are skipped, because they are slow. */
+  dpkg(id: number, ...args: readonly string[]): Promise<string> {
+    return execOutput(...this.hosts.on(id), 'dpkg', '--no-triggers', '--force-unsafe-io', ...args);
+  }
+
+  /** Installs a .deb on overlays in the machine's memory, so that neither the other machines nor the real one see it. */
+  private async installPrivately(id: number, deb: string, layers: string): Promise<void> {
+    await this.hosts.run(
+      id,
+      `mkdir ${layers}; mount -t tmpfs none ${layers}; cd ${layers}
+      for top in opt usr etc var; do
+        mkdir $top $top.work; mount -t overlay none -o lowerdir=/$top,upperdir=$top,workdir=$top.work /$top
+      done`,
+    );
+    await this.dpkg(id, '--install', deb);
+  }
+
+  /** Gives a machine's user a systemd, as a desktop does. It needs a control group that the user owns. */
+  async startSystemd(id: number): Promise<void> {
+    const folder = path.join(this.home(id), 'run');
+    const groups = ['', 'systemd', 'unified']
+      .map((name) => path.join('/sys/fs/cgroup', name))
+      .filter((root) => existsSync(path.join(root, 'cgroup.procs')))
+      .map((root) => path.join(root, this.user.name));
+    this.systemd = { id, environment: { XDG_RUNTIME_DIR: folder }, groups };
+    await this.hosts.run(id, `mount -t tmpfs none /run/systemd; mkdir -m 700 /run/systemd/system ${folder} ${groups.join(' ')}`);
+    for (const owned of [folder, ...groups]) await this.user.chown(owned);
+    const script = `for group in ${groups.join(' ')}; do echo $$ > $group/cgroup.procs; done; exec "$@"`;
+    const command = this.user.wrapCommand('/lib/systemd/systemd', ['--user'], this.systemd.environment);
+    const manager = new TestProcess([...this.hosts.on(id), 'sh', '-c', script, 'sh', ...command], { env: { PATH: process.env.PATH } });
+    await expect.poll(() => existsSync(path.join(folder, 'systemd/private')) || manager.stderr).toBe(true);
   }
 
   /** The folder with the contents of the venue's USB stick. It is in memory, so that a kiosk does not take it for its own disk. */
@@ -96,16 +132,50 @@ export class Venue {
     return () => void server.close();
   }
 
-  /** Starts the program on a machine. Its arguments only open the DevTools, and choose Wayland if that is the desktop. */
-  async switchOn(id: number): Promise<Machine> {
-    const environment = { ...this.environment, HOME: this.home(id), TMPDIR: this.home(id) };
+  /** Starts the program on a machine. Apart from `args`, its arguments only open the DevTools, and choose Wayland if that is the desktop. */
+  async switchOn(id: number, ...args: readonly string[]): Promise<Machine> {
+    const environment = {
+      ...this.environment,
+      ...(this.systemd?.id === id && this.systemd.environment),
+      HOME: this.home(id),
+      TMPDIR: this.home(id),
+    };
     // Electron chooses Wayland by itself from version 38 on. The fallback runtime is older.
     const platform = 'WAYLAND_DISPLAY' in environment && isFallbackRuntime() ? ['--ozone-platform=wayland'] : [];
-    const command = this.user.wrapCommand(this.executable, [`--remote-debugging-port=${DEVTOOLS_PORT}`, ...platform], environment);
+    const command = this.user.wrapCommand(this.executable, [`--remote-debugging-port=${DEVTOOLS_PORT}`, ...platform, ...args], environment);
     const program = new TestProcess([...this.hosts.on(id), ...command], { env: { PATH: process.env.PATH } });
     const announcement = await program.waitForLine(/^DevTools listening on /);
     if (announcement === null) throw new Error(`the program ended on machine ${id}: ${program.stderr}`);
-    const address = new URL(announcement.split(' ').at(-1)!);
+    return this.connect(id, program, announcement.split(' ').at(-1)!);
+  }
+
+  /** Connects to a machine whose program has started again by itself, and returns the clerk's page. */
+  async reconnect(id: number): Promise<Page> {
+    const script = `fetch('http://127.0.0.1:${DEVTOOLS_PORT}/json/version', { signal: AbortSignal.timeout(5000) })
+      .then((response) => response.json()).then((info) => console.log(info.webSocketDebuggerUrl))`;
+    let url = '';
+    await expect(async () => {
+      url = await execOutput(...this.hosts.on(id), process.execPath, '-e', script);
+    }).toPass({ timeout: 60_000 });
+    return (await this.connect(id, this.machines.get(id)!.process, url)).kiosk();
+  }
+
+  /** Kills the processes of a machine's pages and of Chromium's services, and returns the clerk's page once it has been loaded again. */
+  async crashPages(id: number): Promise<Page> {
+    const list = async (type: string) =>
+      (await this.user.processes())
+        .filter(({ command }) => command.includes(`--type=${type}`) && command.join().includes(this.home(id)))
+        .map(({ pid }) => pid);
+    // Playwright can't use a page again after it has seen it crash.
+    await (await this.machines.get(id)!.kiosk()).context().browser()!.close();
+    const killed = [...(await list('renderer')), ...(await list('utility'))];
+    for (const pid of killed) process.kill(pid, 'SIGKILL');
+    await expect.poll(async () => (await list('renderer')).some((pid) => !killed.includes(pid))).toBe(true);
+    return this.reconnect(id);
+  }
+
+  private async connect(id: number, program: TestProcess, url: string): Promise<Machine> {
+    const address = new URL(url);
     address.port = String(await this.forwardDevTools(id));
     const [context] = (await chromium.connectOverCDP(address.href)).contexts();
     const machine = new Machine(program, () => context!.pages());
@@ -121,6 +191,7 @@ export class Venue {
   async close(): Promise<void> {
     await this.user.remove();
     await this.hosts.close();
+    if (this.systemd !== null) await execOutput('find', ...this.systemd.groups, '-type', 'd', '-delete');
     await rm(this.stick, { recursive: true, force: true });
   }
 

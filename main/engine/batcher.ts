@@ -134,13 +134,14 @@ export class Batcher {
     return commands.length > 0 || isTimeDue() ? { kind: 'batch', at, ...(setsTimeBack ? { setsTimeBack } : {}), commands } : null;
   }
 
-  /** Returns the command version that all members support if it is newer than the log's, and otherwise null. */
+  /** Returns the command version that a manager has allowed and all members support, or null if it is not newer than the log's. */
   private findNewVersion(leadership: Leadership<Shop>): number | null {
     const { config, replica, tickets } = this.deps;
-    const { commandsVersion } = tickets();
-    if (config.supports <= commandsVersion || leadership.isChangePending) return null;
+    const { commandsVersion, updates } = tickets();
+    const allowed = Math.min(config.supports, updates?.finishedVersion ?? 0);
+    if (allowed <= commandsVersion || leadership.isChangePending) return null;
     const peers = replica.configurations.newest!.members.filter((member) => !isSameIdentity(member, config.self));
-    const version = Math.min(config.supports, ...peers.map((member) => replica.peers.findLinkedNeighbour(member)?.peer.supports ?? 0));
+    const version = Math.min(allowed, ...peers.map((member) => replica.peers.findLinkedNeighbour(member)?.peer.supports ?? 0));
     return version > commandsVersion ? version : null;
   }
 

@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -222,6 +222,7 @@ describe('the last release', () => {
     await expect.poll(() => clerk.sold).toBeGreaterThan(BASELINE_SALES);
     const baselineGapMs = clerk.longestGapMs;
 
+    const finish = () => site.ask(1, { op: 'update', action: { kind: 'finish' } });
     const makeLeader = async (kiosk: number) => {
       await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
       return expect.poll(async () => (await site.status(1)).leader).toBe(kiosk);
@@ -248,7 +249,19 @@ describe('the last release', () => {
       await makeLeader(3);
       await runOfficeDay(site, 1, 'old-leads');
       expect(await site.ask(1, paymentWithNote)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
+      expect(await finish()).toMatchObject({ ok: false, said: { code: 'not_updated' } });
     }
+    // The version rises only when the update is finished, and that needs a backup.
+    await expect.poll(finish).toMatchObject({ ok: false, said: { code: 'update_needs_backup' } });
+    const target = path.join(site.folder, 'stick');
+    await mkdir(target);
+    await site.askUntilOk(1, { op: 'backups', target });
+    await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ isRunning: false, error: null });
+    await rename(target, `${target}-pulled`);
+    expect(await finish()).toMatchObject({ ok: false, said: { code: 'backup_target_missing' } });
+    expect(await enabledVersions(1)).not.toContain(NEXT_VERSIONS.commands);
+    await rename(`${target}-pulled`, target);
+    expect(await finish()).toMatchObject({ ok: true });
     await expect.poll(() => enabledVersions(1)).toContain(NEXT_VERSIONS.commands);
     const soldAfterUpgrade = clerk.sold;
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);

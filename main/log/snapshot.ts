@@ -9,6 +9,7 @@ import { centsSchema } from '../../shared/domain/payment';
 import { resetCodeHashSchema } from '../../shared/domain/pinHash';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, venueSettingsSchema } from '../../shared/domain/site';
+import { updatesSchema } from '../../shared/domain/updates';
 import type * as paxos from '../paxos';
 import { epochSchema } from './epochs';
 import { memberSchema, type Shop, SNAPSHOT_PART_KINDS } from './values';
@@ -181,6 +182,7 @@ export const snapshotHeaderSchema = z.strictObject({
   clerks: z.array(clerkRecordSchema),
   /** Omitted if the site has no reset code. */
   resetCodeHash: resetCodeHashSchema.optional(),
+  updates: updatesSchema.optional(),
   openShifts: z.array(openShiftSchema),
   lastShift: rowSchema,
   /** The corrections of floats and payments. Omitted if there are none. */

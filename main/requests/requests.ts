@@ -43,12 +43,14 @@ import { lockOutStolen, sendStolen } from './handlers/roster';
 import { handleShow } from './handlers/show';
 import { handleStatus } from './handlers/status';
 import { handleTrace } from './handlers/trace';
+import { buildUpdate } from './handlers/update';
 import { OldLedgers } from './oldLedgers';
 import { Outbox, resultToResponse, type Submission, Submitter } from './outbox';
 import type { PinGuard } from './pinGuard';
 import { PinReset } from './pinReset';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
+import { Updater } from './updater';
 
 /** How long `exit` waits before it kills the process, so that its response can reach the client. */
 const EXIT_DELAY_MS = 20;
@@ -59,7 +61,7 @@ const SECRET_LIMIT = 2 ** 32;
 const SEED_BYTES = 16;
 
 interface RequestsDeps extends HandlerDeps {
-  readonly backups: Pick<AutomaticBackups, 'state' | 'chooseTarget'>;
+  readonly backups: Pick<AutomaticBackups, 'state' | 'chooseTarget' | 'backUp'>;
   readonly reports: Pick<Reports, 'shifts' | 'shiftReport'>;
   readonly pins: Pick<PinGuard, 'check'>;
   /** Begins an orderly shutdown of the kiosk. */
@@ -77,6 +79,7 @@ export class Requests implements KioskService {
   readonly reprinter: Reprinter;
   readonly inviter: Inviter;
   readonly oldLedgers: OldLedgers;
+  readonly updater: Updater;
   readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
   openDrawer = () => {};
@@ -102,6 +105,7 @@ export class Requests implements KioskService {
     this.oldLedgers = new OldLedgers(deps, this.submitter);
     this.reprinter = new Reprinter(deps);
     this.inviter = createInviter(deps);
+    this.updater = new Updater({ self: self.id, engine, requests: this, onChange: () => feed.scheduleUrgentUpdate() });
   }
 
   async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
@@ -283,6 +287,8 @@ export class Requests implements KioskService {
         return buildAdmit(request, base, deps);
       case 'import':
         return handleImport(request, base, submitter, deps);
+      case 'update':
+        return buildUpdate(request, base, deps);
       case 'write-off':
         return buildWriteOff(request, base, deps);
       case 'stolen':

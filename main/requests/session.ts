@@ -49,13 +49,13 @@ interface AuthorizedRequest {
 interface SignInState {
   readonly clerk: string;
   /** The clerk's PIN hash at sign-in. If the PIN changes, the session ends. */
-  readonly pinHash: string | undefined;
+  readonly pinHash?: string | undefined;
   readonly isLocked: boolean;
 }
 
 /**
  * Tracks who is signed in at this kiosk's window, and decides what that clerk may do. The session is kept in memory only, so it survives
- * a reload of the page, but not a restart of the kiosk.
+ * a reload of the page, but not a restart of the kiosk, unless an update hands it over.
  */
 export class ClerkSession {
   private signInState: SignInState | null = null;
@@ -86,6 +86,17 @@ export class ClerkSession {
     const result = await this.checkPin(id, pin);
     if (result.ok) this.startSession(id);
     return result;
+  }
+
+  /** Returns what `resume` needs to continue this session in the next run. */
+  handOver(): SignInState | null {
+    return this.signInState;
+  }
+
+  /** Continues a session of the previous run, unless somebody has signed in since. */
+  resume(state: SignInState | null): void {
+    this.signInState ??= state;
+    this.deps.feed.scheduleUrgentUpdate();
   }
 
   signOut(): void {

@@ -158,6 +158,7 @@ export function createStartupRoutes(
     ),
     saveCheckout: route(['sell'], checkoutStateSchema, (checkout) => {
       savedCheckout = { checkout, clerk: session.clerk!.id };
+      service.updater.hasCart = checkout.cart.length > 0 || checkout.pending !== null;
     }),
   } satisfies RouteTable;
 }
@@ -335,6 +336,9 @@ export function createRunningRoutes(deps: RouteDeps) {
       if (!(await findCalendars()).some(({ path }) => path === file)) throw appError('calendar_not_read', file);
       return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
     }),
+    /** The page calls this every second during an update. */
+    stepUpdate: route('anyone', z.strictObject({ isIdle: z.boolean(), screen: z.string().max(20) }), (page) => service.updater.step(page)),
+    restartForUpdate: managerRoute('clerk', approvalArgumentSchema, () => service.updater.restart(), { isRepair: () => true }),
     /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
     rejoin: managerRoute('clerk', approvalArgumentSchema, rejoin, { isRepair: () => true }),
     leaveSite: managerRoute('clerk', approvalArgumentSchema.extend({ erase: z.boolean() }), ({ erase }) => lifecycle.leaveSite({ erase }), {

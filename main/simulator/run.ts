@@ -72,13 +72,15 @@ export function runRandomSimulation(options: RunOptions): RunResult {
     // These sizes make a page hold one entry, a few entries, or all of them.
     pageBytes: random.pick([1, 600, PAGE_BYTES]),
     batchesInFlight: random.pick([2, ALPHA, ALPHA]),
-    // In some runs all kiosks support a newer command version than the log starts with, so the leader first proposes a version entry.
+    // In some runs all kiosks support a newer command version than the log starts with, and the update is finished.
     supports: new Map(random.chance(0.2) ? ids.map((id) => [id, COMMANDS_VERSION + 1]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
     ...(options.reserves ? { keep: random.pick(RESERVE_SIZES), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
   });
   site.onAlarm = (kiosk, blamed) => assertRule(false, 'no false alarm', `kiosk ${kiosk} blames the honest kiosk ${blamed}`);
   const requests: ClientRequest[] = [];
+  const { supports: version } = site.kiosk(ids[0]!);
+  if (version > COMMANDS_VERSION) site.submit(ids[0]!, { op: 'update', action: { kind: 'finish', version } });
   const diskRestorers = new Map<number, () => void>();
   if (options.reserves) site.runUntil(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
   const end = site.now + SAFETY_MS;

@@ -16,7 +16,7 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
     incidents: { report: () => ({ rows: [], marks: [] }) },
     links: { reports: { announce } },
   };
-  new Status(deps as never, { oldLedgers: { unreportedCount: 0 } } as never).announce();
+  new Status(deps as never, { oldLedgers: { unreportedCount: 0 }, updater: { view: () => ({ installed: null }) } } as never).announce();
   expect(announce).toHaveBeenCalledWith(expect.objectContaining({ isSelling: false }));
 });
 

@@ -52,6 +52,7 @@ export interface StatusDeps {
 /** What the parts that handle requests add to the status. */
 interface RequestsStatus {
   readonly session: { view(): KioskView['session'] };
+  readonly updater: { view(): KioskView['update'] };
   readonly outbox: { readonly warning: LocalizedMessage | null };
   readonly oldLedgers: {
     readonly unreportedCount: number;
@@ -123,6 +124,7 @@ export class Status {
     const isDiskStalled = diskDelayMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
     links.reports.announce({
       version: APP_VERSION,
+      awaitsRestart: this.requests.updater.view().installed !== null,
       isSelling: engine.isOnline,
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
@@ -183,6 +185,7 @@ export class Status {
       backup: this.deps.backups.state,
       isUnplugged: links.isUnplugged,
       isSlowMotion: links.isSlowMotion,
+      update: this.requests.updater.view(),
     };
   }
 

@@ -4,6 +4,7 @@ export { checkResetCode } from './commands/clerk';
 export type { RecallingCommand } from './commands/recall';
 export { findCancelTarget } from './commands/reversal';
 export { checkTheftReport } from './commands/roster';
+export { readUpdates } from './commands/update';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
 export { type Refused, refuse, unknownEventMessage } from './refusals';

@@ -10,6 +10,7 @@ import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
 import type { VenueSettings } from '../../shared/domain/site';
+import type { Updates } from '../../shared/domain/updates';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson, sha256 } from '../hash';
@@ -39,6 +40,7 @@ import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, voidSale } from './commands/reversal';
 import { enrol, recordThefts, stolen } from './commands/roster';
 import { site } from './commands/site';
+import { update } from './commands/update';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { Inventory, Pool } from './pool';
 import {
@@ -85,6 +87,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
   site,
   stolen,
+  update,
   void: voidSale,
   'write-off': writeOff,
 };
@@ -127,6 +130,7 @@ export type ResolvedItems =
 export class Tickets implements State {
   readonly clerks: Map<string, Clerk>;
   resetCodeHash: string | null;
+  updates: Updates | undefined;
   venueSettings: VenueSettings | null;
   readonly shifts: Shifts;
   readonly sales: Sales;
@@ -170,6 +174,7 @@ export class Tickets implements State {
     );
     this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
     this.resetCodeHash = header.resetCodeHash ?? null;
+    this.updates = header.updates;
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
@@ -202,6 +207,7 @@ export class Tickets implements State {
       membership: this.membership,
       clerks: [...this.clerks.values()],
       ...(this.resetCodeHash === null ? {} : { resetCodeHash: this.resetCodeHash }),
+      ...(this.updates && { updates: this.updates }),
       openShifts: this.shifts.openShifts,
       lastShift: this.shifts.lastShiftNumber,
       ...(this.shifts.corrections.length === 0 ? {} : { corrections: [...this.shifts.corrections] }),

@@ -13,6 +13,7 @@ import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
 import { writeLines } from '../terminal';
 import { readSwitch } from './commandLine';
+import { findReplacement } from './debianPackage';
 import { app, openPath, powerMonitor } from './electron';
 import { exitApp, exitWithError } from './exit';
 import { keepDisplayAwake } from './kioskMode';
@@ -22,7 +23,7 @@ import { HiddenPage } from './print/hiddenPage';
 import { createPdfRenderer, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
 import { setupScreenshots } from './screenshots';
-import { clearStartFailure, showStartFailure } from './startFailure';
+import { clearStartFailure, relaunchAfterFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
 import { type KioskWindow, openWindow, relaunch } from './window';
 import type { KioskThread, MainThread } from './worker';
@@ -142,6 +143,8 @@ export async function startKioskInWorker(
   while (!startResult.ok) {
     if (installation === null && startResult.said.code !== 'file_failed') return exitWithError(startResult.message);
     await showStartFailure(kioskWindow, startResult, installation !== null);
+    // A kiosk that does not run needs no turn, and the other package may be the remedy.
+    if ((await findReplacement()) !== null) return relaunchAfterFailure(kioskWindow);
     startResult = await start();
   }
 

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs';
 import path from 'node:path';
 import type { Session } from 'electron';
 import { app, protocol, session } from './electron';
@@ -34,15 +35,15 @@ export function setupSession(): void {
 /**
  * Serves the page's files, and nothing else, under app://kiosk/. The newer `protocol.handle` is avoided because it is slower: it streams
  * each file through the main process, which is busy starting the kiosk, and it loads an HTTP client, which takes another 35 ms.
+ *
+ * The files are read through Node, which keeps the app's archive open. Chromium would open it again for each file, and after an update would
+ * read the new archive at the old one's offsets.
  */
 function setupProtocol(session: Session, folder: string): void {
-  session.protocol.registerFileProtocol(SCHEME, (request, callback) => {
+  session.protocol.registerBufferProtocol(SCHEME, (request, callback) => {
     const page = request.method === 'GET' ? resolvePageFile(request.url, folder) : null;
     if (page === null) return callback({ error: ERR_FILE_NOT_FOUND });
-    callback({
-      path: page.file,
-      mimeType: page.type,
-      headers: { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' },
-    });
+    const headers = { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff', 'content-type': page.type };
+    readFile(page.file, (error, data) => callback(error ? { error: ERR_FILE_NOT_FOUND } : { data, headers }));
   });
 }

@@ -1,7 +1,9 @@
 import path from 'node:path';
 import type { BrowserWindowConstructorOptions } from 'electron';
+import { startAfterExit } from '../childProcess';
 import { log } from '../kiosk/failStop';
 import { readSwitch } from './commandLine';
+import { isDebianPackage } from './debianPackage';
 import { app, BrowserWindow, getWorkArea, Menu } from './electron';
 import { exitApp, exitWithError } from './exit';
 import { IpcServer } from './ipc/server';
@@ -40,8 +42,14 @@ export interface KioskWindow {
 /** Ends this process and starts the program again. */
 export function relaunch(): void {
   // Under systemd, exit with a failure status so that systemd restarts the program.
-  if (!isSupervised()) app.relaunch({ execPath: process.env.APPIMAGE ?? process.execPath, args: listRestartArguments() });
-  exitApp(isSupervised() ? 1 : 0);
+  if (isSupervised()) {
+    exitApp(1);
+    return;
+  }
+  // Electron relaunches through the running executable, which an update has deleted.
+  if (isDebianPackage()) startAfterExit([process.execPath, ...listRestartArguments()]);
+  else app.relaunch({ execPath: process.env.APPIMAGE ?? process.execPath, args: listRestartArguments() });
+  exitApp(0);
 }
 
 /**

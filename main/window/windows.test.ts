@@ -24,6 +24,7 @@ vi.mock('node:fs', async (original) => ({
   mkdtempSync: () => 'probe',
   writeFileSync: vi.fn(),
   rmSync: vi.fn(),
+  readFile: (file: string, done: (error: null, data: string) => void) => done(null, `contents of ${file}`),
 }));
 
 const WINDOW_SPEC = { folder: '/data/kiosk-1', title: 'Kiosk 1', kioskMode: false };
@@ -58,9 +59,12 @@ it('the session of all windows grants no permissions, and serves its files with 
   // From now on every new page is locked down.
   expect(electronState.app.listenerCount('web-contents-created')).toBe(1);
   expect(requestFile('GET', PAGE_URL)).toEqual({
-    path: path.resolve('/app/out/renderer/index.html'),
-    mimeType: 'text/html; charset=utf-8',
-    headers: { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' },
+    data: `contents of ${path.resolve('/app/out/renderer/index.html')}`,
+    headers: {
+      'content-type': 'text/html; charset=utf-8',
+      'content-security-policy': CONTENT_SECURITY_POLICY,
+      'x-content-type-options': 'nosniff',
+    },
   });
   for (const [method, url] of [
     ['POST', PAGE_URL],

@@ -25,6 +25,7 @@ import { Publisher } from './ipc/publisher';
 import { createPageDeps, createSystemDriver, setupPrinting } from './print/printing';
 import { isSupervised } from './setup/supervisor';
 import { watchMainThread } from './threadWatchdog';
+import { watchPackage } from './updates';
 
 /** The entry point of the kiosk's worker thread, which runs the replica, networking, storage, the print queue and the page's routes. */
 
@@ -219,6 +220,7 @@ function setupServices(
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
   kiosk.outbox.on('change', () => void publisher.publish('actions')).restore();
   kiosk.session.open();
+  void watchPackage(kiosk, queue, () => main.restart(), log);
 }
 
 function startGuide({ service, links }: RunningKiosk, folder: string): Guide {

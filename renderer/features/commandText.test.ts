@@ -30,6 +30,7 @@ const ACTIONS: readonly LoggedAction[] = [
 ];
 /** A fixture with the fields of every kind of command. Each value contains a unique number, so that it can be found in the text. */
 const FULL_COMMAND = {
+  step: 'take-turn',
   ...COMMON_FIELDS,
   n: 7001,
   sale: '7002',

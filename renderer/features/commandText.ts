@@ -90,6 +90,10 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatResult: doneText,
   },
   'reset-code': { formatCommand: () => messages.commands.resetCode, formatResult: doneText },
+  update: {
+    formatCommand: (command) => joinParts(messages.commands.update[command.step], command.package ?? false),
+    formatResult: doneText,
+  },
   site: {
     formatCommand: ({ place, timeZone }) =>
       messages.commands.siteChanged(joinParts(place !== undefined && messages.commands.name(place), timeZone ?? false)),

@@ -47,6 +47,7 @@ import {
   listStateNotices,
   listUnfinishedItemNotices,
   listUnprintableNotices,
+  listUpdateNotices,
   type Notice,
   sortProblemsFirst,
   useGateConflictNotices,
@@ -54,6 +55,7 @@ import {
 } from './notices';
 import { NavRail } from './Rail';
 import { listAllowedScreens, type Page } from './screens';
+import { useUpdate } from './useUpdate';
 
 const loadOtherScreens = () => import('./OtherScreen');
 /** All screens except Sell. They are loaded lazily, so that the window opens faster. */
@@ -72,6 +74,8 @@ export function App() {
     ) : (
       <FullPageNotice kind="loading" title={messages.state.loading} />
     );
+  if (view.update.isRestarting)
+    return <FullPageNotice kind="loading" title={messages.flows.restarting} text={messages.flows.restart.backSoon} />;
   return (
     <KioskIdContext.Provider value={view.kiosk.id}>
       <Kiosk view={view} />
@@ -93,6 +97,7 @@ function Kiosk({ view }: { view: KioskView }) {
   // The screen never locks automatically on a site without clerks or in the demo, because nobody would know a PIN to unlock it.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
   useTouchInput();
+  useUpdate(view, screen, setScreen);
   return (
     <div className="frame">
       {hasAccess(view.session, 'clerk') ? (
@@ -121,7 +126,7 @@ function isDisconnected({ connection }: KioskView): boolean {
 
 function SignedOut({ view }: { view: KioskView }) {
   const [messagesOpen, setMessagesOpen] = useState(false);
-  const notices = listStateNotices(view, useFreshness(isDisconnected(view)), null, null);
+  const notices = [...listStateNotices(view, useFreshness(isDisconnected(view)), null, null), ...listUpdateNotices(view, null)];
   return (
     <div className="stage fill flex-column">
       <Header view={view} offlineText={describeOfflineState(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
@@ -233,6 +238,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...listUnprintableNotices(view, queue?.blockedSaleCount ?? 0),
     ...listUnfinishedItemNotices(unfinishedItems),
     ...listIncidentNotices(view, () => setIncidentsOpen(true)),
+    ...listUpdateNotices(view, setFlow),
     ...listBackupNotices(view, getSiteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
   ]);

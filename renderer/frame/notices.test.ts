@@ -1,6 +1,14 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { describeOfflineState, formatNotes, listUnfinishedItemNotices, listUnprintableNotices, sortProblemsFirst } from './notices';
+import { AWAY, createSite } from '../../shared/readiness/fixtures';
+import {
+  describeOfflineState,
+  formatNotes,
+  listUnfinishedItemNotices,
+  listUnprintableNotices,
+  listUpdateNotices,
+  sortProblemsFirst,
+} from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
@@ -43,4 +51,16 @@ it('names the selected event’s reserve only on the Sell screen, and says at th
 it('shows problems first, and keeps the order of the other notices', () => {
   const notices = (['note', 'waiting', 'problem'] as const).map((kind) => ({ id: kind, kind, title: '' }));
   expect(sortProblemsFirst(notices).map(({ id }) => id)).toEqual(['problem', 'note', 'waiting']);
+});
+
+it('tells managers of a kiosk that has not come back from its update, and then asks for one', () => {
+  const listTitles = (permission: string, isOverdue: boolean) => {
+    const session = { state: 'signed_in', clerk: { permissions: [permission] } };
+    const view = { ...createSite([{}, AWAY, {}]), session, update: { installed: '2.0.0', turn: { kiosk: 2, isOverdue } } };
+    return listUpdateNotices(view as unknown as KioskView, null).map(({ title }) => title);
+  };
+  const request = 'Update installed: a manager must restart this kiosk';
+  expect(listTitles('kiosks', false)).toEqual(['Update installed']);
+  expect(listTitles('sell', true)).toEqual([request]);
+  expect(listTitles('kiosks', true)).toEqual(['Kiosk 2 has not come back from its update', request]);
 });

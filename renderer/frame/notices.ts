@@ -8,6 +8,7 @@ import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/r
 import { describeIncident } from '../../shared/i18n/incidentText';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
+import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/updates';
 import { groupBy } from '../features/groupBy';
 import { selectNotesToShow } from '../features/notes';
 import { countLocalStock, isGateConflict, isOffline, lacksReserve } from '../features/offline';
@@ -128,6 +129,31 @@ export function listBackupNotices(
   if (view.memberCount > 1) return warn(none, noneText);
   // This is probably a new site, so send the manager to the Kiosks screen, where they can add a kiosk and set up backups.
   return [{ id: 'backup', kind: 'note', title: singleKiosk, text: singleKioskText, action: { label: messages.nav.kiosks, run: onKiosks } }];
+}
+
+/** Returns the notices about an update. `onFlowChange` is null if nobody is signed in. */
+export function listUpdateNotices(view: KioskView, onFlowChange: ((flow: Flow) => void) | null): readonly Notice[] {
+  const { installed, turn, isUnfinished } = view.update;
+  const { restart, finishUpdate } = messages.flows;
+  const offer = (flow: Flow) => onFlowChange && { action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } };
+  const isManager = hasAccess(view.session, ['kiosks']);
+  const notices: Notice[] = [];
+  if (isManager && turn?.isOverdue)
+    notices.push({ id: 'update-stopped', kind: 'problem', title: restart.missing(turn.kiosk), text: restart.missingText });
+  if (installed !== null) {
+    const notice = ['yes', 'waits'].includes(assessRestart(view))
+      ? ({ kind: 'note', title: restart.installed, text: restart.byItself } as const)
+      : ({ kind: 'waiting', title: restart.needsManager } as const);
+    notices.push({ id: 'update', ...notice, ...offer({ kind: 'restart' }) });
+  } else if (isManager && isUnfinished && listKiosksNotUpdated(view).length === 0)
+    notices.push({
+      id: 'finish-update',
+      kind: 'note',
+      title: finishUpdate.notice(view.appVersion),
+      text: finishUpdate.noticeText,
+      ...offer({ kind: 'finishUpdate' }),
+    });
+  return notices;
 }
 
 /** Returns a single notice for the incidents that no manager has seen yet. The view has incidents only while a manager is signed in. */

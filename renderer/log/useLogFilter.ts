@@ -34,6 +34,7 @@ const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
   'reset-code': 'setup',
   site: 'setup',
   change: 'kiosks',
+  update: 'kiosks',
   enrol: 'kiosks',
   stolen: 'kiosks',
   lend: 'kiosks',

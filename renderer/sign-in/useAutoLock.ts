@@ -4,7 +4,7 @@ import { useEffect } from '../ui/effects';
 
 /** How often the idle time is checked. A single long timeout would not work, because timers stop while the machine sleeps. */
 const POLL_MS = 1_000;
-const INPUT_EVENTS = ['pointerdown', 'keydown', 'wheel'] as const;
+export const INPUT_EVENTS = ['pointerdown', 'keydown', 'wheel'] as const;
 
 /** Locks the screen after `minutes` minutes without input, counting any time that the machine was asleep. A value of 0 disables locking. */
 export function useAutoLock(minutes: number, signedIn: boolean): void {

@@ -435,6 +435,7 @@ describe('help', () => {
       'write-off',
       'recover',
       'backups',
+      'update',
       'stop',
       'exit',
       'help',

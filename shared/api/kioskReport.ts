@@ -6,6 +6,8 @@ import { PRINTER_STATES } from './printing';
 /** The status that a kiosk sends to the other kiosks. The report is only displayed, and plays no part in consensus. */
 export const kioskReportSchema = z.object({
   version: z.string().max(40),
+  /** True if the kiosk's package has been replaced, and it still runs the previous one. */
+  awaitsRestart: z.boolean(),
   /** Whether the kiosk can sell as part of a majority. Selling offline from its reserve does not count. */
   isSelling: z.boolean(),
   /** Whether the kiosk's log begins at the first slot. The kiosk may still lack the newest entries. */

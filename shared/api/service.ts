@@ -10,6 +10,7 @@ import type { PaymentDetails } from '../domain/payment';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import type { NamedSale, ReplacementView, SoldItem } from '../domain/sales';
 import type { PaymentCorrection } from '../domain/shifts';
+import type { UpdateView } from '../domain/updates';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
@@ -134,6 +135,7 @@ export interface KioskView {
   readonly isUnplugged: boolean;
   /** True while the demo delays the messages between its kiosks. */
   readonly isSlowMotion: boolean;
+  readonly update: UpdateView;
   /** The state of this kiosk's own reserve, or null if it has never asked for a reserve or worked offline. */
   readonly reserve: LocalReserveView | null;
 }

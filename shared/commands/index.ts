@@ -29,6 +29,7 @@ import { site } from './site';
 import { status } from './status';
 import { stolen } from './stolen';
 import { trace } from './trace';
+import { update } from './update';
 import { verify } from './verify';
 import { voidSale } from './void';
 import { writeOff } from './writeOff';
@@ -63,6 +64,7 @@ export const COMMANDS = [
   writeOff,
   recover,
   backups,
+  update,
   stop,
   exit,
   help,

@@ -3,6 +3,7 @@ import type { KioskReport } from '../api/kioskReport';
 /** The report of a kiosk without any fault. */
 export const GOOD_REPORT: KioskReport = {
   version: '1.9.0',
+  awaitsRestart: false,
   isSelling: true,
   hasHistory: true,
   clockOffMs: 0,

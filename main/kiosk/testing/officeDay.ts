@@ -42,6 +42,8 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   await run(`clerk enable ${ann}`);
   await send({ op: 'reset-code', code: '7QK2M-0DX9T-ZB41H-RW6NE' });
   await run(`site --time-zone America/Los_Angeles --name Hall ${dayName}`);
+  const turn = await send<Extract<OkResponse, { op: 'update' }>>({ op: 'update', action: { kind: 'take-turn', package: '1.0.0-1' } });
+  await send({ op: 'update', action: { kind: 'end-turn', turn: turn.slot } });
 
   const timeOptions = '--starts 2090-11-28T19:00:00-08:00 --ends 2090-11-28T22:00:00-08:00 --sales-end 2090-11-28T20:00:00-08:00';
   await run(

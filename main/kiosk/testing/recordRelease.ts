@@ -56,6 +56,7 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
   await runOfficeDay(site, 1, 'first');
+  await site.askUntilOk(1, { op: 'update', action: { kind: 'finish' }, id: 'finish' });
   await enrolStranger(site);
   await runOfficeDay(site, 2, 'second');
   await site.start(TEMPORARY_KIOSK);

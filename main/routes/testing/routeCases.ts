@@ -54,6 +54,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   ledgers: { roles: 'clerk', validArgument: undefined },
   calendars: { roles: 'events', validArgument: undefined },
   calendar: { roles: 'events', validArgument: '/media/stick/season.ics', anyText: true },
+  stepUpdate: { roles: 'anyone', validArgument: { isIdle: false, screen: 'sell' } },
+  restartForUpdate: { roles: 'clerk', validArgument: { approval } },
   rejoin: { roles: 'clerk', validArgument: { approval } },
   leaveSite: { roles: 'clerk', validArgument: { erase: false, approval } },
   sale: { roles: SALES_ROLES, validArgument: '2.1' },

@@ -124,12 +124,17 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     }
   });
 
-  it('commands of a new version are proposed once all members understand them; an old kiosk stops and says so', () => {
+  it('commands of a new version are proposed once the update is finished at all members; an old kiosk stops and says so', () => {
+    const finish = { op: 'update', action: { kind: 'finish', version: COMMANDS_VERSION + 1 } } as const;
     const mixedSite = openSite(seed, { supports: new Map([1, 2].map((id) => [id, COMMANDS_VERSION + 1])) });
+    awaitResult(mixedSite, mixedSite.submit(1, finish));
     for (let sale = 0; sale < 5; sale += 1) awaitResult(mixedSite, mixedSite.buy(1, 1));
     expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);
     const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, COMMANDS_VERSION + 1])) });
     awaitResult(site, site.buy(1, 1));
+    site.run(5_000);
+    expect(site.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);
+    awaitResult(site, site.submit(1, finish));
     waitUntil(site, () => site.kiosk(1).tickets.commandsVersion === COMMANDS_VERSION + 1, 5_000);
     waitUntil(site, () => site.kiosk(4).stopped !== null, 5_000);
     expect(site.kiosk(4).stopped).toBe('update this kiosk');

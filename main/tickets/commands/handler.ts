@@ -4,6 +4,7 @@ import type { Clerk } from '../../../shared/domain/clerks';
 import type { TicketCode } from '../../../shared/domain/codes';
 import type { RequestId } from '../../../shared/domain/ids';
 import type { VenueSettings } from '../../../shared/domain/site';
+import type { Updates } from '../../../shared/domain/updates';
 import type { EpochRecord, MembershipEntry } from '../../log/snapshot';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
@@ -36,6 +37,8 @@ export interface State {
   readonly clerks: Map<string, Clerk>;
   /** The hash of the recovery sheet's reset code, or null if the code was used or the site never had one. */
   resetCodeHash: string | null;
+  /** Undefined until the site's first update. */
+  updates: Updates | undefined;
   readonly shifts: Shifts;
   readonly reserves: Reserves;
   readonly roster: Roster;

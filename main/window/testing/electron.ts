@@ -74,7 +74,7 @@ type FileHandler = (
 /** The handlers of the session, by the name of the method that set them. Set once per process. */
 export const sessionHandlers: Record<string, unknown> = {};
 const session = new Proxy(
-  { protocol: { registerFileProtocol: (scheme: string, serve: FileHandler) => Object.assign(sessionHandlers, { [scheme]: serve }) } },
+  { protocol: { registerBufferProtocol: (scheme: string, serve: FileHandler) => Object.assign(sessionHandlers, { [scheme]: serve }) } },
   {
     get: (target, name: string) =>
       name === 'protocol' ? target.protocol : (response: unknown) => Object.assign(sessionHandlers, { [name]: response }),

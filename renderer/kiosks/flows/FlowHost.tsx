@@ -15,6 +15,7 @@ import { RecoverFlow } from './RecoverFlow';
 import { LeaveFlow, RejoinFlow } from './RestartFlows';
 import { RetireFlow, WriteOffFlow } from './RetireFlow';
 import { StolenFlow } from './StolenFlow';
+import { FinishUpdateFlow, RestartFlow } from './UpdateFlows';
 import { VenueFlow } from './VenueFlow';
 
 type PinProtectedFlow = Exclude<Flow, { kind: 'backups' }>;
@@ -60,6 +61,10 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
       return <LeaveFlow />;
     case 'venue':
       return <VenueFlow />;
+    case 'restart':
+      return <RestartFlow />;
+    case 'finishUpdate':
+      return <FinishUpdateFlow />;
     case 'writeOff':
       return <WriteOffFlow id={flow.reserve} />;
     case 'stolen':
@@ -111,7 +116,9 @@ function getFlowTitle(flow: PinProtectedFlow, view: KioskView): string {
     case 'venue':
       return messages.flows[flow.kind].title;
     case 'leave':
-      return messages.flows.leave.open;
+    case 'restart':
+    case 'finishUpdate':
+      return messages.flows[flow.kind].open;
     case 'writeOff':
       return messages.flows.writeOff.title(flow.reserve);
     case 'menu':

@@ -11,7 +11,7 @@ import type { JoinProgress } from '../useMembershipChange';
  * possible, a flow derives its current step from the `KioskView`, so that it can be closed and resumed, even at another kiosk.
  */
 export type Flow =
-  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' | 'venue' }
+  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' | 'venue' | 'restart' | 'finishUpdate' }
   | { readonly kind: 'menu' | 'replace' | 'stolen' | 'address'; readonly kiosk: KioskId }
   | { readonly kind: 'retire'; readonly kiosk: KioskId; readonly isStolen?: true }
   | { readonly kind: 'writeOff'; readonly reserve: string }

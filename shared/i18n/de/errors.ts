@@ -216,7 +216,11 @@ export const errors: Catalogue['errors'] = {
   revalidated: (number, event) =>
     `Ticket ${number} für ${event} wurde nach diesem Scan wieder gültig gemacht; beim nächsten Einlass erneut scannen`,
   event_cancelled: (name) => `${name} ist abgesagt: kein Verkauf und kein Einlass; nachsehen, was noch zu erstatten ist`,
-  not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren',
+  not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren und das Update abschließen',
+  no_turn: () => 'dieser Kiosk ist mit dem Neustart nicht an der Reihe; er fragt von selbst wieder',
+  no_update: () => 'es ist kein Update installiert, oder die Installation läuft noch; danach erneut versuchen',
+  not_updated: (kiosk) => `Kiosk ${kiosk} fehlt, hat eine andere Version oder muss noch neu starten: ihn zuerst starten oder aktualisieren`,
+  update_needs_backup: () => 'zuerst ist eine Sicherung nötig: einen Ort für die Sicherungen dieses Kiosks wählen',
   expired: (refusalPhrase) => `die Anfrage ist abgelaufen; ${REFUSAL_PHRASES[refusalPhrase]}, bitte neu beginnen`,
   unknown_hold: (hold) => `Reservierung ${hold} gilt nicht mehr oder ist schon verkauft; ohne sie verkaufen`,
   hold_past: () => 'dieser Zeitpunkt liegt in der Vergangenheit; einen späteren wählen',

@@ -16,6 +16,33 @@ export const flows: Catalogue['flows'] = {
   unreported: (n) =>
     `Verkäufe ohne Netz, die nur dieser Kiosk kennt: ${n}. Verbinden Sie ihn zuerst mit den anderen, bis er sie gemeldet hat.`,
 
+  restart: {
+    installed: 'Update installiert',
+    byItself: 'Einfach weiterarbeiten. Der Kiosk startet von selbst neu, wenn ihn niemand benutzt.',
+    needsManager: 'Update installiert: Die Leitung muss diesen Kiosk neu starten',
+    missing: (kiosk) => `Kiosk ${kiosk} ist nach seinem Update nicht zurückgekommen`,
+    missingText: 'Kein weiterer Kiosk startet von selbst neu. Ihn starten oder wieder die alte Version installieren lassen.',
+    open: 'Für das Update neu starten',
+    text: (from, to) => `Der Kiosk wechselt von Version ${from} zu ${to}. Die Schicht bleibt offen, ein Warenkorb wird aber geleert.`,
+    waits: 'Ein anderer Kiosk startet gerade neu. Warten, bis er zurück ist.',
+    ended: 'Ein Kiosk ist nach seinem Update nicht rechtzeitig zurückgekommen. Das kann auch diesem passieren.',
+    needsKiosk: 'Der Verkauf kann an allen Kiosken stillstehen, bis dieser zurück ist. Einen ruhigen Moment wählen.',
+    confirm: 'Jetzt neu starten',
+    backSoon: 'Er wird aktualisiert und ist gleich wieder da.',
+  },
+
+  finishUpdate: {
+    notice: (version) => `Alle Kioske haben Version ${version}`,
+    noticeText: 'Das Update abschließen, wenn es sich bewährt hat.',
+    open: 'Update abschließen',
+    text: (version) => `Nach einer Sicherung werden die Neuerungen von Version ${version} eingeschaltet. Der Verkauf läuft weiter.`,
+    noWayBack: 'Danach führt kein Weg zur alten Version zurück.',
+    noBackups: 'Zuerst ist eine Sicherung nötig. Hier Sicherungen einrichten oder das Update an einem Kiosk abschließen, der sichert.',
+    confirm: 'Sichern und abschließen',
+    backingUp: 'Die Sicherung läuft …',
+    done: 'Das Update ist abgeschlossen.',
+  },
+
   venue: {
     title: 'Name und Zeitzone',
     keepTimes: (n) =>

@@ -181,6 +181,7 @@ export const commands: Catalogue['commands'] = {
   clerkChanged: (clerk, details) => `Mitarbeiter ${clerk} geändert: ${details}`,
   pinReset: (clerk) => `Neue PIN für ${clerk}, mit dem Rücksetzcode des Notfallblatts`,
   resetCode: 'Neuer Rücksetzcode für das Notfallblatt',
+  update: { 'take-turn': 'Neustart für ein Update anmelden', 'end-turn': 'Neustart abmelden', finish: 'Update abschließen' },
   siteChanged: (details) => `Standort geändert: ${details}`,
   permissions: (list) => (list === '' ? 'keine Berechtigungen' : `Berechtigungen: ${list}`),
   newPin: 'neue PIN',

@@ -237,7 +237,11 @@ export const errors = {
   revalidated: (number: number, event: string) =>
     `ticket ${number} of ${event} was made valid again after this scan; scan it again when the guest returns`,
   event_cancelled: (name: string) => `${name} is cancelled: no tickets are sold, and nobody is admitted; see what is left to refund`,
-  not_yet: () => 'this needs the newest program at every kiosk: update the others first',
+  not_yet: () => 'this needs the newest program at every kiosk: update the others first, and finish the update',
+  no_turn: () => 'this kiosk does not have the turn to restart; it asks again by itself',
+  no_update: () => 'no update is installed, or its installation has not finished; try again when it has',
+  not_updated: (kiosk: number) => `kiosk ${kiosk} is away, runs another version, or has yet to restart: start or update it first`,
+  update_needs_backup: () => 'a backup must be made first: choose a place for the backups of this kiosk',
   expired: (refusalPhrase: RefusalPhrase) => `this request is too old; ${REFUSAL_PHRASES[refusalPhrase]}, please start again`,
   unknown_hold: (hold: string) => `hold ${hold} has ended, or its tickets were sold; sell them without it`,
   hold_past: () => 'this time has passed; choose a later time for the hold',

@@ -16,6 +16,33 @@ export const flows = {
   unreported: (n: number) =>
     `Offline sales that only this kiosk knows: ${n}. Connect it to the others first, and wait until it has reported them.`,
 
+  restart: {
+    installed: 'Update installed',
+    byItself: 'Keep working. The kiosk restarts by itself when nobody is using it.',
+    needsManager: 'Update installed: a manager must restart this kiosk',
+    missing: (kiosk: number) => `Kiosk ${kiosk} has not come back from its update`,
+    missingText: 'No other kiosk restarts by itself. Start it, or have the old version installed again.',
+    open: 'Restart for the update',
+    text: (from: string, to: string) => `The kiosk changes from version ${from} to ${to}. The shift stays open, but a cart is emptied.`,
+    waits: 'Another kiosk is restarting. Wait until it is back.',
+    ended: 'A kiosk did not come back from its update in time. The same may happen to this one.',
+    needsKiosk: 'Selling may stop at every kiosk until this one is back. Choose a quiet moment.',
+    confirm: 'Restart now',
+    backSoon: 'It is being updated, and will be back in a moment.',
+  },
+
+  finishUpdate: {
+    notice: (version: string) => `All kiosks run version ${version}`,
+    noticeText: 'Finish the update once you have seen it work.',
+    open: 'Finish the update',
+    text: (version: string) => `This makes a backup, and then turns on what is new in version ${version}. Selling goes on meanwhile.`,
+    noWayBack: 'Afterwards, the old version can’t be put back.',
+    noBackups: 'A backup must be made first. Set up backups here, or finish the update at a kiosk that makes them.',
+    confirm: 'Back up and finish',
+    backingUp: 'Backing up …',
+    done: 'The update is finished.',
+  },
+
   venue: {
     title: 'Name and time zone',
     keepTimes: (n: number) => `Keep the time of day of ${n === 1 ? 'the coming event' : `${n} coming events`}: 19:00 stays 19:00`,

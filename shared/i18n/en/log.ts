@@ -181,6 +181,7 @@ export const commands = {
   clerkChanged: (clerk: string, details: string) => `Clerk ${clerk} changed: ${details}`,
   pinReset: (clerk: string) => `New PIN for ${clerk}, by the recovery sheet’s reset code`,
   resetCode: 'New reset code for the recovery sheet',
+  update: { 'take-turn': 'Turn to restart for an update', 'end-turn': 'End of the turn to restart', finish: 'Finish the update' },
   siteChanged: (details: string) => `Site changed: ${details}`,
   permissions: (list: string) => (list === '' ? 'no permissions' : `permissions: ${list}`),
   newPin: 'new PIN',

@@ -1,0 +1,33 @@
+import type { Refusal } from '../../../shared/api/responses';
+import type { UpdateCommand, UpdateRequest } from '../../../shared/commands/update';
+import { COMMANDS_VERSION } from '../../../shared/constants';
+import { type LocalizedMessage, localized, toMessageFields } from '../../../shared/i18n/messages';
+import { listKiosksNotUpdated } from '../../../shared/readiness/updates';
+import type { AutomaticBackups } from '../../operator/automaticBackups';
+import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
+
+type UpdateDeps = Pick<HandlerDeps, 'feed'> & { readonly backups: Pick<AutomaticBackups, 'state' | 'backUp'> };
+
+/** Builds an `update` command. One that closes the way back needs this version at every member, and a new backup. */
+export async function buildUpdate({ action }: UpdateRequest, base: CommandBase, deps: UpdateDeps): Promise<UpdateCommand | Refusal> {
+  if (action.kind !== 'finish') return { op: 'update', ...base, action };
+  const { applied, update } = deps.feed.view;
+  const isFinished = applied > 0 && !update.isUnfinished;
+  // A backup can take minutes, so the members are checked again after it.
+  const problem = isFinished ? null : (checkMembers(deps) ?? (await backUp(deps)) ?? checkMembers(deps));
+  if (problem !== null) return refusalFactory('update', base.requestId)('not_allowed', toMessageFields(problem));
+  return { op: 'update', ...base, action: { kind: 'finish', version: COMMANDS_VERSION } };
+}
+
+function checkMembers({ feed }: UpdateDeps): LocalizedMessage | null {
+  const [kiosk] = listKiosksNotUpdated(feed.view);
+  return kiosk === undefined ? null : localized('not_updated', kiosk);
+}
+
+async function backUp({ backups }: UpdateDeps): Promise<LocalizedMessage | null> {
+  // A backup that is already running lacks the newest sales.
+  if (backups.state.isRunning) await backups.backUp();
+  const { lastGoodAt } = backups.state;
+  await backups.backUp();
+  return backups.state.error ?? (backups.state.lastGoodAt === lastGoodAt ? localized('update_needs_backup') : null);
+}

@@ -1,0 +1,122 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, it, vi } from 'vitest';
+import type { Response } from '../../shared/api/responses';
+import type { UpdateCommand, UpdateRequest } from '../../shared/commands/update';
+import { TURN_MS } from '../../shared/domain/updates';
+import { AWAY, createSite } from '../../shared/readiness/fixtures';
+import type { Value } from '../log/values';
+import { Random } from '../simulator/random';
+import { readUpdates, Tickets } from '../tickets';
+import { applyOne, batch, bootstrap, change } from '../tickets/fixtures';
+import { Model } from '../tickets/testing/model';
+import { Updater } from './updater';
+
+function listMembers(count: number) {
+  return Array.from({ length: count }, (_, index) => ({
+    ...bootstrap().members[0]!,
+    node: index + 1,
+    incarnation: `incarnation${index + 1}`,
+  }));
+}
+
+/** Plays an update with customers, power cuts, late returns, and commands that time out and reach the log later in any order. */
+async function playRound(seed: number): Promise<string> {
+  const random = new Random(seed);
+  const members = listMembers(random.pick([1, 2, 3, 3, 4, 5, 7]));
+  const engine = { tickets: new Tickets(), siteTime: 0 };
+  const model = new Model();
+  const inFlight: (() => void)[] = [];
+  const errors: unknown[] = [];
+  let hasEnded = false;
+
+  function apply(value: Value) {
+    const slot = engine.tickets.applied + 1;
+    const results = engine.tickets.apply(slot, value);
+    model.check(slot, value, results);
+    if (random.chance(0.1)) engine.tickets = new Tickets(engine.tickets.snapshot());
+    return results[0];
+  }
+  function start(self: number): Updater {
+    const handle = (request: unknown) =>
+      new Promise<Response>((resolve) => {
+        const { id, action } = request as UpdateRequest;
+        const command = { op: 'update', action, requestId: id, kiosk: self, clerk: 'ann', issued: 0 } as UpdateCommand;
+        inFlight.push(() => resolve(apply(batch({ ...command, at: engine.siteTime })) as Response));
+        if (random.chance(0.2)) resolve({ ok: false } as Response);
+      });
+    // A kiosk that restarts still looks healthy here, so that only the log keeps two from restarting at once.
+    const view = () => ({
+      ...createSite(kiosks.map(({ id, isOff }) => ({ isSelf: id === self, ...(isOff && AWAY) }))),
+      connection: 'selling' as const,
+      update: updater.view(),
+    });
+    const updater: Updater = new Updater({ self, engine, requests: { handle, view }, onChange() {} });
+    return updater;
+  }
+
+  apply({ ...bootstrap(), members });
+  const kiosks = members.map(({ node: id }) => ({ id, updater: start(id), state: 'old', isOff: false, work: 'none' }));
+  for (const kiosk of kiosks)
+    kiosk.updater.setInstalled('2.0.0', {
+      isBusy: () => kiosk.work === 'printing',
+      restart() {
+        const restarting = kiosks.filter(({ state }) => state === 'restarting');
+        expect({ work: kiosk.work, hasEnded, restarting }, `seed ${seed}`).toEqual({ work: 'none', hasEnded: false, restarting: [] });
+        expect(kiosks.filter((other) => other !== kiosk && !other.isOff).length, `seed ${seed}`).toBeGreaterThan(kiosks.length / 2);
+        kiosk.state = 'restarting';
+      },
+    });
+  for (let step = 0; step < 900; step += 1) {
+    const hasFaults = step < 200;
+    const kiosk = random.pick(kiosks);
+    kiosk.isOff = hasFaults && random.chance(0.15);
+    kiosk.work = hasFaults ? random.pick(['none', 'none', 'none', 'touch', 'cart', 'printing']) : 'none';
+    kiosk.updater.hasCart = kiosk.work === 'cart';
+    if (kiosk.state === 'restarting' && hasFaults && random.chance(0.1)) {
+      engine.siteTime += TURN_MS + 1;
+      hasEnded = true;
+      for (const { updater } of kiosks) expect(updater.view().turn).toEqual({ kiosk: kiosk.id, isOverdue: true });
+    } else if (kiosk.state === 'restarting' && random.chance(0.4)) Object.assign(kiosk, { state: 'new', updater: start(kiosk.id) });
+    else if (!kiosk.isOff) void kiosk.updater.step({ isIdle: kiosk.work !== 'touch', screen: 'sell' }).catch((error) => errors.push(error));
+    if (inFlight.length > 0 && random.chance(0.5)) inFlight.splice(random.int(0, inFlight.length - 1), 1)[0]!();
+    await setImmediate();
+  }
+  expect(errors).toEqual([]);
+  if (hasEnded) return 'ended';
+  const state = kiosks.length < 3 ? 'old' : 'new';
+  expect(kiosks, `seed ${seed}`).toMatchObject(kiosks.map(() => ({ state })));
+  return state;
+}
+
+it('idle kiosks restart one at a time, while the rest are a majority, until all have or one is late', async () => {
+  const outcomes = new Set<string>();
+  for (let seed = 0; seed < 60; seed += 1) outcomes.add(await playRound(seed));
+  expect(outcomes).toEqual(new Set(['old', 'new', 'ended']));
+});
+
+it('retiring the kiosk that has not returned frees the turn, but only for another package and for a member', () => {
+  const tickets = new Tickets();
+  const take = (kiosk: number, name: string) => applyOne(tickets, { op: 'update', kiosk, action: { kind: 'take-turn', package: name } }).ok;
+  tickets.apply(1, { ...bootstrap(), members: listMembers(4) });
+  expect([take(4, '2.0.0'), take(1, '1.0.0')]).toEqual([true, false]);
+  tickets.apply(4, { kind: 'configuration', members: listMembers(3), command: change('c', 'remove', 4) });
+  expect([take(1, '2.0.0'), take(4, '1.0.0'), take(1, '1.0.0')]).toEqual([false, false, true]);
+  expect(readUpdates(tickets)).toMatchObject({ turn: { kiosk: 1 }, failedPackage: '2.0.0' });
+});
+
+it('a kiosk whose page has not worked since its restart goes back to the old package, and no other kiosk does', () => {
+  const engine = { tickets: new Tickets(), siteTime: 2 * TURN_MS };
+  engine.tickets.apply(1, { ...bootstrap(), members: listMembers(3) });
+  applyOne(engine.tickets, { op: 'update', kiosk: 2, action: { kind: 'take-turn', package: '2.0.0' } });
+  const restarted: number[] = [];
+  for (const self of [1, 2, 3]) {
+    const site = createSite([1, 2, 3].map((id) => ({ isSelf: id === self })));
+    const view = () => ({ ...site, connection: 'selling' as const, update: updater.view() });
+    const updater: Updater = new Updater({ self, engine, requests: { handle: vi.fn(), view }, onChange() {} });
+    updater.tick();
+    updater.setInstalled('1.0.0', { isBusy: () => false, restart: () => restarted.push(self) });
+    updater.tick();
+    updater.tick();
+  }
+  expect(restarted).toEqual([2]);
+});

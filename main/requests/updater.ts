@@ -1,0 +1,105 @@
+import { randomUUID } from 'node:crypto';
+import type { KioskService, KioskView } from '../../shared/api/service';
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { UpdateRequest } from '../../shared/commands/update';
+import { COMMANDS_VERSION, SYSTEM_CLERK } from '../../shared/constants';
+import { isOverdue, type UpdateView } from '../../shared/domain/updates';
+import { appError } from '../../shared/i18n/messages';
+import { assessSwitchOff } from '../../shared/readiness/switchOff';
+import { assessRestart } from '../../shared/readiness/updates';
+import { AUTO_ID_PREFIX, type Engine } from '../engine';
+import { readUpdates } from '../tickets';
+
+interface UpdaterDeps {
+  readonly self: KioskId;
+  readonly engine: Pick<Engine, 'tickets' | 'siteTime'>;
+  readonly requests: Pick<KioskService, 'handle'> & { view(): Pick<KioskView, 'kiosks' | 'pending' | 'connection' | 'update'> };
+  readonly onChange: () => void;
+}
+
+/** What the updater needs from an installed kiosk. */
+export interface UpdaterMachine {
+  /** Reports whether the kiosk has work that the page may not know of, such as a print job. */
+  isBusy(): boolean;
+  /** Restarts the program, which then shows `screen` again. */
+  restart(screen: string): void;
+}
+
+/**
+ * Restarts a kiosk whose package was replaced, when it is idle and has the turn. The page drives it, because only the page knows whether a
+ * clerk is at work. For the same reason, a kiosk has returned only once its page works.
+ */
+export class Updater {
+  /** Whether a customer's cart is open. It stays open behind a locked screen, where the page does not see it. */
+  hasCart = false;
+  resumedScreen: string | null = null;
+  private installed: { readonly version: string; readonly machine: UpdaterMachine } | null = null;
+  /** The turn that this kiosk may use. It is forgotten before the kiosk asks to end it, because that may take effect at any time. */
+  private grantedTurn: Slot | null = null;
+  private isSending = false;
+  private isRestarting = false;
+  /** The page's screen, or null if the page has not taken a step in this run. */
+  private screen: string | null = null;
+
+  constructor(private readonly deps: UpdaterDeps) {}
+
+  view(): UpdateView {
+    const { tickets, siteTime } = this.deps.engine;
+    const { turn, failedPackage } = readUpdates(tickets);
+    const installed = this.installed?.version ?? null;
+    return {
+      installed,
+      hasFailed: installed === failedPackage,
+      turn: turn === undefined ? null : { kiosk: turn.kiosk, isOverdue: isOverdue(turn, siteTime) },
+      isRestarting: this.isRestarting,
+      resumedScreen: this.resumedScreen,
+      isUnfinished: tickets.applied > 0 && tickets.commandsVersion < COMMANDS_VERSION,
+    };
+  }
+
+  /** Sets the package that has replaced the running one. `version` is null if there is none, or while dpkg is at work. */
+  setInstalled(version: string | null, machine: UpdaterMachine): void {
+    if (version === (this.installed?.version ?? null)) return;
+    this.installed = version === null ? null : { version, machine };
+    this.deps.onChange();
+  }
+
+  /** Takes the next step. Everything is checked again once the turn is granted, and the turn is given back if a customer has come. */
+  async step({ isIdle, screen }: { readonly isIdle: boolean; readonly screen: string }): Promise<void> {
+    this.screen = screen;
+    if (this.isSending || this.isRestarting) return;
+    const { installed } = this;
+    const view = this.deps.requests.view();
+    const { turn } = readUpdates(this.deps.engine.tickets);
+    const isFree = installed !== null && isIdle && !this.hasCart && view.pending.length === 0 && !installed.machine.isBusy();
+    const isReady = isFree && assessRestart(view) === 'yes';
+    if (turn?.kiosk === this.deps.self) {
+      if (isReady && turn.slot === this.grantedTurn && turn.package === installed.version) this.restart();
+      else if (view.connection === 'selling') await this.send({ kind: 'end-turn', turn: turn.slot });
+    } else if (isReady) await this.send({ kind: 'take-turn', package: installed.version });
+  }
+
+  /** Call this regularly. If an update has broken the page, the kiosk still has its turn, and uses it once the package is replaced again. */
+  tick(): void {
+    if (this.installed === null || this.screen !== null || this.isRestarting) return;
+    const view = this.deps.requests.view();
+    const self = view.kiosks.find(({ isSelf }) => isSelf)!;
+    if (view.update.turn?.kiosk === self.id && assessSwitchOff(view, self).kind === 'yes') this.restart();
+  }
+
+  /** Restarts at once, with or without the turn. @throws AppError if no other package is completely installed */
+  restart(): void {
+    if (this.installed === null) throw appError('no_update');
+    this.isRestarting = true;
+    this.deps.onChange();
+    this.installed.machine.restart(this.screen ?? '');
+  }
+
+  private async send(action: UpdateRequest['action']): Promise<void> {
+    this.grantedTurn = null;
+    this.isSending = true;
+    const request = { op: 'update', action, id: AUTO_ID_PREFIX + randomUUID(), clerk: SYSTEM_CLERK } as const;
+    const response = await this.deps.requests.handle(request, { kind: 'operator' }).finally(() => (this.isSending = false));
+    if (response.ok && response.op === 'update' && action.kind === 'take-turn') this.grantedTurn = response.slot;
+  }
+}

@@ -1,0 +1,61 @@
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
+import { TURN_MS } from '../../shared/domain/updates';
+import type { RunningKiosk } from '../kiosk';
+import type { PrintQueue } from '../printing';
+import type { UpdaterMachine } from '../requests/updater';
+import { openStateFile } from '../storage/stateFile';
+import { findReplacement, isDebianPackage } from './debianPackage';
+
+const POLL_MS = 1_000;
+
+/** What a kiosk that restarts for an update hands over to its next run. It is used once, and only within `TURN_MS`. */
+const handOverSchema = z
+  .object({
+    at: z.number(),
+    screen: z.string(),
+    signIn: z.object({ clerk: z.string(), pinHash: z.string().optional(), isLocked: z.boolean() }).nullable(),
+  })
+  .partial();
+
+/** Tells the updater when the `.deb` has been replaced, and keeps the clerk signed in across the restart. Other packages are not watched. */
+export async function watchPackage(
+  kiosk: RunningKiosk,
+  queue: PrintQueue,
+  restart: () => unknown,
+  log: (line: string) => void,
+): Promise<void> {
+  if (!isDebianPackage()) return;
+  const { service, session, outbox, backups } = kiosk;
+  const file = await openStateFile(path.join(kiosk.dataFolder, 'restart.json'), handOverSchema, log);
+  const { at, screen = null, signIn = null } = file.saved ?? {};
+  if (at !== undefined) {
+    await file.save({});
+    // Wait until the kiosk sells, because it may not know the clerk before it has applied its log.
+    const resume = () => {
+      if (service.view().connection !== 'selling') return;
+      unsubscribe();
+      if (Math.abs(Date.now() - at) > TURN_MS) return;
+      session.resume(signIn);
+      service.updater.resumedScreen = screen;
+    };
+    const unsubscribe = service.subscribe(resume);
+    resume();
+  }
+  const machine: UpdaterMachine = {
+    isBusy: () =>
+      queue.view().inProgressCount > 0 ||
+      backups.state.isRunning ||
+      outbox.view(() => true).actions.some(({ response }) => response === null),
+    restart(screen) {
+      log('the package has been replaced, and the kiosk restarts');
+      void file.save({ at: Date.now(), screen, signIn: session.handOver() }).then(restart);
+    },
+  };
+  for (;;) {
+    service.updater.setInstalled(await findReplacement(), machine);
+    service.updater.tick();
+    await sleep(POLL_MS, undefined, { ref: false });
+  }
+}

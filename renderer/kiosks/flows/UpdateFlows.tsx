@@ -1,0 +1,53 @@
+import { assessRestart } from '../../../shared/readiness/updates';
+import { useCall } from '../../api/queries';
+import { messages } from '../../messages';
+import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
+
+/** Lets a manager restart a kiosk whose package was replaced, without a turn. */
+export function RestartFlow() {
+  const { view, approval = null } = useFlow();
+  const texts = messages.flows.restart;
+  const { mutate, isPending, error } = useCall('restartForUpdate');
+  const verdict = assessRestart(view);
+  // A kiosk that is cut off can't learn that the other one's turn has ended.
+  if (verdict === 'waits' && view.connection === 'selling') return <BlockedStep reason={texts.waits} />;
+  return (
+    <FlowDialog
+      action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: isPending, danger: verdict !== 'yes' }}
+      error={error}
+    >
+      {view.update.installed !== null && <p>{texts.text(view.appVersion, view.update.installed.replace(/-.*/, ''))}</p>}
+      {verdict === 'ended' && <Warning text={texts.ended} />}
+      {verdict !== 'yes' && <Warning text={texts.needsKiosk} />}
+    </FlowDialog>
+  );
+}
+
+export function FinishUpdateFlow() {
+  const { view, approval, action, onFlowChange } = useFlow();
+  const texts = messages.flows.finishUpdate;
+  if (!view.update.isUnfinished)
+    return (
+      <FlowDialog isDone>
+        <Success text={texts.done} />
+      </FlowDialog>
+    );
+  if (view.backup.target === null)
+    return (
+      <FlowDialog action={{ label: messages.backups.title, run: () => onFlowChange({ kind: 'backups' }) }}>
+        <Warning text={texts.noBackups} />
+      </FlowDialog>
+    );
+  const run = () => void action.run({ op: 'update', action: { kind: 'finish' } }, approval);
+  return (
+    <>
+      <FlowDialog action={{ label: texts.confirm, run, disabled: action.busy }} error={action.error}>
+        <p>{texts.text(view.appVersion)}</p>
+        <Warning text={texts.noWayBack} />
+        {view.backup.isRunning && <p role="status">{texts.backingUp}</p>}
+        <MajorityWarning />
+      </FlowDialog>
+      {action.dialog}
+    </>
+  );
+}

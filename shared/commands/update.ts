@@ -1,0 +1,47 @@
+import { z } from 'zod';
+import { slotSchema } from '../ballot';
+import { packageSchema } from '../domain/updates';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
+import { commandFields, requestFields } from './fields';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
+
+const op = z.literal('update');
+const turnSchemas = [
+  z.strictObject({ kind: z.literal('take-turn'), package: packageSchema }),
+  // `turn` is the slot that granted it, so that a delayed command can't end a later turn.
+  z.strictObject({ kind: z.literal('end-turn'), turn: slotSchema }),
+] as const;
+const finishSchema = z.strictObject({ kind: z.literal('finish') });
+const requestSchema = z.strictObject({ op, action: z.discriminatedUnion('kind', [...turnSchemas, finishSchema]), ...requestFields });
+const commandSchema = z.strictObject({
+  op,
+  action: z.discriminatedUnion('kind', [...turnSchemas, finishSchema.extend({ version: z.int().min(1) })]),
+  ...commandFields,
+});
+
+export type UpdateRequest = z.infer<typeof requestSchema>;
+export type UpdateCommand = z.infer<typeof commandSchema>;
+type UpdateResult = AppliedResult<'update'>;
+
+const USAGE = 'update finish';
+
+/** The steps of an update. Each kiosk takes a turn to restart and ends it, and then a manager finishes the update. */
+export const update = {
+  op: 'update',
+  permission: ({ action }: UpdateRequest) => (action.kind === 'finish' ? 'kiosks' : 'operator'),
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  help: [{ usage: USAGE, description: 'back up and finish the update; the old version then no longer runs' }],
+  parse(words): UpdateRequest {
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+    if (positional.join(' ') !== 'finish') throw new ParseError(`say: ${USAGE}`);
+    return { op: 'update', action: { kind: 'finish' }, ...parseRequestOptions(options) };
+  },
+  formatResponse: ({ requestId }: ResponseTo<UpdateResult>) => `update: done (${requestId})`,
+  logView: defineLogView({
+    command: ({ action }: UpdateCommand) => ({ step: action.kind, ...(action.kind === 'take-turn' && { package: action.package }) }),
+    result: (_: UpdateResult) => ({}),
+    formatCommand: (command) => ['update', command.step, command.package].filter(Boolean).join(' '),
+  }),
+} as const satisfies LoggedDefinition;

@@ -1,0 +1,41 @@
+import { z } from 'zod';
+import { kioskIdSchema, slotSchema } from '../ballot';
+import { MINUTE_MS } from '../constants';
+
+/** A kiosk that is not back this long after it got its turn ends the round. The log's results depend on it, so it must not change. */
+export const TURN_MS = 3 * MINUTE_MS;
+
+/** A package's version, as dpkg prints it. */
+export const packageSchema = z.string().regex(/^[\w.+~:-]{1,80}$/);
+
+/** A kiosk's permission to restart with another package. `slot` and `at` say when the log granted it. */
+const turnSchema = z.strictObject({ kiosk: kioskIdSchema, package: packageSchema, slot: slotSchema, at: z.int() });
+export type Turn = Readonly<z.infer<typeof turnSchema>>;
+
+/** What the log knows about updates. */
+export const updatesSchema = z.strictObject({
+  turn: turnSchema.optional(),
+  /** The last package with which a kiosk did not return in time. It gets no more turns. */
+  failedPackage: packageSchema.optional(),
+  /** The command version up to which a manager has finished the update. */
+  finishedVersion: z.int().min(1).optional(),
+});
+export type Updates = Readonly<z.infer<typeof updatesSchema>>;
+
+export function isOverdue({ at }: Turn, now: number): boolean {
+  return now - at > TURN_MS;
+}
+
+/** What the screens know about updates. */
+export interface UpdateView {
+  /** The package that has replaced the running one, or null. */
+  readonly installed: string | null;
+  /** True if a kiosk did not return with that package. */
+  readonly hasFailed: boolean;
+  readonly turn: { readonly kiosk: number; readonly isOverdue: boolean } | null;
+  readonly isRestarting: boolean;
+  /** The screen that was open before the restart, or null if this run did not follow one. */
+  readonly resumedScreen: string | null;
+  /** True if this program has commands that the site can use only once a manager has finished the update. */
+  readonly isUnfinished: boolean;
+}
