@@ -14,7 +14,7 @@ import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 
-/** A localized message as it is saved on disk. Validation fails if this version of the program does not know the message code. */
+/** A localized message as it is saved on disk. If this version does not know its code, the job is loaded without it. */
 const localizedMessageSchema = z.object({
   code: z.enum(MESSAGE_CODES),
   values: z.array(z.unknown()),
@@ -39,7 +39,7 @@ const jobSchema = z.object({
   state: z.enum(PRINT_STATES),
   isProven: z.literal(true).optional(),
   reason: z.enum(PRINT_REASONS).nullable(),
-  detail: z.union([z.string(), localizedMessageSchema]).nullable(),
+  detail: z.union([z.string(), localizedMessageSchema]).nullable().catch(null),
   file: z.string().nullable(),
   at: z.number(),
 });
@@ -54,7 +54,7 @@ export const receiptPrinterFormSchema = z.strictObject({
 });
 const receiptPrintersSchema = z
   .array(
-    receiptPrinterFormSchema.extend({
+    receiptPrinterFormSchema.strip().extend({
       name: receiptPrinterNameSchema,
       proof: z.enum(ACK_KINDS).nullable(),
       reportsStatus: z.boolean(),

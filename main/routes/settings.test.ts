@@ -20,6 +20,15 @@ describe('settings of the window', () => {
     expectMode(await stat(file), 0o600);
   });
 
+  it('are kept if a newer version has added one', async () => {
+    const saved = { ...DEFAULT_SETTINGS, gate: 'match' };
+    await new Collection({ file: tempPath('window.db'), schema: z.unknown(), log: expect.unreachable }).set('window', {
+      ...saved,
+      later: 1,
+    });
+    expect((await SettingsFile.open(tempPath(), () => undefined)).get()).toEqual(saved);
+  });
+
   it('fall back to the defaults if the file is invalid or the folder cannot be written', async () => {
     await new Collection({ file: tempPath('window.db'), schema: z.unknown(), log: expect.unreachable }).set('window', { language: 'fr' });
     const logLines: string[] = [];

@@ -15,7 +15,7 @@ export class SettingsFile {
   /** Loads the settings from a data folder that this process has locked. Errors are logged. */
   static async open(folder: string, log: (line: string) => void, defaults: Settings = DEFAULT_SETTINGS): Promise<SettingsFile> {
     const file = path.join(folder, 'window.db');
-    const collection = new Collection({ file, schema: settingsSchema, log });
+    const collection = new Collection({ file, schema: settingsSchema.strip(), log });
     const [current = defaults] = await collection.load();
     return new SettingsFile(current, (settings) =>
       collection.set('window', settings).catch((error: Error) => log(`could not write the settings to ${file}: ${error.message}`)),

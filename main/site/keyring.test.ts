@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Enrolment } from '../../shared/domain/enrolment';
-import { EMPTY_KEYRING, Keyring, type SavedKeyring } from './keyring';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, isSignedBy, type PrivateKeys, signEnrolment } from './keys';
 
 const UID = 'uid00000';
@@ -236,4 +236,8 @@ it('a fingerprint depends on the site and on both keys of its root', () => {
 
 it('a malformed key verifies nothing', () => {
   expect(isSignedBy('short', Buffer.from('message'), Buffer.alloc(64))).toBe(false);
+});
+
+it('a saved keyring can be read although a newer version has added a field', () => {
+  expect(savedKeyringSchema.parse({ ...EMPTY_KEYRING, later: 1 })).toEqual(EMPTY_KEYRING);
 });

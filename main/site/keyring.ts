@@ -10,7 +10,7 @@ import { verifyEnrolment } from './keys';
  * What a kiosk knows about the site's keys beyond what is in the site file. It is stored outside the data folder, so that it survives a
  * quarantine.
  */
-export const savedKeyringSchema = z.strictObject({
+export const savedKeyringSchema = z.object({
   enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
   /** Those of the stolen kiosks that a manager reported at this kiosk. Only these are proposed to a log that lacks them. */
