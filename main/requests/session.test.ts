@@ -593,3 +593,14 @@ it('every command is checked for every role, and refused when signed out or lock
   await checkRole('signed_out', ...PERMISSIONS);
   expect(cases.map(([op], index) => `${op}: ${allowedRoles[index]}`)).toEqual(cases.map(([op, roles]) => `${op}: ${roles}`));
 });
+
+it('resumes the sign-in from before an update, but not after somebody has signed in and out', async () => {
+  const { tickets, session, apply } = createKiosk();
+  apply({ op: 'clerk', action: { kind: 'add', target: 'mia', name: 'Mia', permissions: PERMISSIONS, pin: hashTestPin('4711') } });
+  await session.signIn('mia', '4711');
+  const state = session.handOver();
+  session.signOut();
+  const sessions = [createSession(tickets), session];
+  for (const next of sessions) next.resume(state);
+  expect(sessions.map((next) => next.view().state)).toEqual(['signed_in', 'signed_out']);
+});

@@ -59,6 +59,7 @@ interface SignInState {
  */
 export class ClerkSession {
   private signInState: SignInState | null = null;
+  private hasAnybodySignedIn = false;
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
@@ -95,7 +96,7 @@ export class ClerkSession {
 
   /** Continues a session of the previous run, unless somebody has signed in since. */
   resume(state: SignInState | null): void {
-    this.signInState ??= state;
+    if (!this.hasAnybodySignedIn) this.signInState = state;
     this.deps.feed.scheduleUrgentUpdate();
   }
 
@@ -278,6 +279,7 @@ export class ClerkSession {
   }
 
   private startSession(clerk: string): void {
+    this.hasAnybodySignedIn = true;
     this.signInState = { clerk, pinHash: this.getPinHash(clerk), isLocked: false };
     this.deps.feed.scheduleUrgentUpdate();
   }
