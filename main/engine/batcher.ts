@@ -3,6 +3,7 @@ import { isClearlyAfter } from '../../shared/clocks';
 import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { RequestId } from '../../shared/domain/ids';
+import { isOverdue } from '../../shared/domain/updates';
 import { commandsIn, type Shop, type Value } from '../log/values';
 import { ALPHA, isSameIdentity, type Leadership, type Millis, type Proposal } from '../paxos';
 import { type ChangeDeps, planChange } from './changes';
@@ -138,7 +139,8 @@ export class Batcher {
   private findNewVersion(leadership: Leadership<Shop>): number | null {
     const { config, replica, tickets } = this.deps;
     const { commandsVersion, updates } = tickets();
-    const allowed = Math.min(config.supports, updates?.finishedVersion ?? 0);
+    if (updates?.finished === undefined || isOverdue(updates.finished, replica.clusterTime)) return null;
+    const allowed = Math.min(config.supports, updates.finished.version);
     if (allowed <= commandsVersion || leadership.isChangePending) return null;
     const peers = replica.configurations.newest!.members.filter((member) => !isSameIdentity(member, config.self));
     const version = Math.min(allowed, ...peers.map((member) => replica.peers.findLinkedNeighbour(member)?.peer.supports ?? 0));

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
 import type { UpdateCommand, UpdateRequest } from '../../shared/commands/update';
 import { TURN_MS } from '../../shared/domain/updates';
 import { AWAY, createSite } from '../../shared/readiness/fixtures';
@@ -9,7 +10,7 @@ import { Random } from '../simulator/random';
 import { readUpdates, Tickets } from '../tickets';
 import { applyOne, batch, bootstrap, change } from '../tickets/fixtures';
 import { Model } from '../tickets/testing/model';
-import { Updater } from './updater';
+import { SILENT_TICKS_MAX, Updater } from './updater';
 
 function listMembers(count: number) {
   return Array.from({ length: count }, (_, index) => ({
@@ -104,19 +105,49 @@ it('retiring the kiosk that has not returned frees the turn, but only for anothe
   expect(readUpdates(tickets)).toMatchObject({ turn: { kiosk: 1 }, failedPackage: '2.0.0' });
 });
 
-it('a kiosk whose page has not worked since its restart goes back to the old package, and no other kiosk does', () => {
-  const engine = { tickets: new Tickets(), siteTime: 2 * TURN_MS };
+/** Three healthy kiosks, whose commands reach the log at once. */
+function openSite() {
+  const engine = { tickets: new Tickets(), siteTime: 0 };
   engine.tickets.apply(1, { ...bootstrap(), members: listMembers(3) });
-  applyOne(engine.tickets, { op: 'update', kiosk: 2, action: { kind: 'take-turn', package: '2.0.0' } });
-  const restarted: number[] = [];
-  for (const self of [1, 2, 3]) {
-    const site = createSite([1, 2, 3].map((id) => ({ isSelf: id === self })));
-    const view = () => ({ ...site, connection: 'selling' as const, update: updater.view() });
-    const updater: Updater = new Updater({ self, engine, requests: { handle: vi.fn(), view }, onChange() {} });
-    updater.tick();
-    updater.setInstalled('1.0.0', { isBusy: () => false, restart: () => restarted.push(self) });
-    updater.tick();
-    updater.tick();
+  const link = { connection: 'selling' as KioskView['connection'] };
+  const send = (kiosk: number, action: UpdateCommand['action']) => applyOne(engine.tickets, { op: 'update', kiosk, action });
+  const updaters = [1, 2, 3].map((self) => {
+    const view = () => ({ ...createSite([1, 2, 3].map((id) => ({ isSelf: id === self }))), ...link, update: updater.view() });
+    const handle = async (request: unknown) => send(self, (request as UpdateCommand).action) as Response;
+    const updater: Updater = new Updater({ self, engine, requests: { handle, view }, onChange() {} });
+    return updater;
+  });
+  /** Installs the old package, and returns the kiosks that restart. Only those in `busyKiosks` have a working page. */
+  async function putBack(busyKiosks: readonly number[] = []): Promise<number[]> {
+    const restarted: number[] = [];
+    for (let tick = 0; tick < 2 * SILENT_TICKS_MAX; tick += 1)
+      for (const [index, updater] of updaters.entries()) {
+        updater.setInstalled('1.0.0', { isBusy: () => false, restart: () => restarted.push(index + 1) });
+        if (busyKiosks.includes(index + 1)) await updater.step({ isIdle: false, screen: 'sell' });
+        await updater.tick();
+      }
+    return restarted;
   }
-  expect(restarted).toEqual([2]);
+  return { engine, link, send, updaters, putBack };
+}
+
+it.each(['at once', 'at the sign-in'])('a kiosk whose new page breaks %s goes back to the old package, and no other does', async (when) => {
+  const { engine, link, send, updaters, putBack } = openSite();
+  send(2, { kind: 'take-turn', package: '2.0.0' });
+  link.connection = 'starting';
+  if (when === 'at the sign-in') await updaters[1]!.step({ isIdle: false, screen: 'sell' });
+  link.connection = 'selling';
+  engine.siteTime = engine.tickets.now + 2 * TURN_MS;
+  expect(await putBack()).toEqual([2]);
+});
+
+it('kiosks whose pages break after the round go back in turn', async () => {
+  expect(await openSite().putBack([1])).toEqual([2]);
+});
+
+it('a turn is overdue once the time has been set back to long before it', () => {
+  const { engine, send, updaters } = openSite();
+  send(2, { kind: 'take-turn', package: '2.0.0' });
+  engine.siteTime = engine.tickets.now - 2 * TURN_MS;
+  expect(updaters[0]!.view().turn).toEqual({ kiosk: 2, isOverdue: true });
 });

@@ -10,6 +10,9 @@ import { assessRestart } from '../../shared/readiness/updates';
 import { AUTO_ID_PREFIX, type Engine } from '../engine';
 import { readUpdates } from '../tickets';
 
+/** A page that takes no step for this many ticks is broken. */
+export const SILENT_TICKS_MAX = 30;
+
 interface UpdaterDeps {
   readonly self: KioskId;
   readonly engine: Pick<Engine, 'tickets' | 'siteTime'>;
@@ -38,8 +41,8 @@ export class Updater {
   private grantedTurn: Slot | null = null;
   private isSending = false;
   private isRestarting = false;
-  /** The page's screen, or null if the page has not taken a step in this run. */
-  private screen: string | null = null;
+  private screen = '';
+  private silentTicks = 0;
 
   constructor(private readonly deps: UpdaterDeps) {}
 
@@ -64,27 +67,34 @@ export class Updater {
     this.deps.onChange();
   }
 
-  /** Takes the next step. Everything is checked again once the turn is granted, and the turn is given back if a customer has come. */
-  async step({ isIdle, screen }: { readonly isIdle: boolean; readonly screen: string }): Promise<void> {
+  /** The page calls this every second during an update. */
+  step({ isIdle, screen }: { readonly isIdle: boolean; readonly screen: string }): Promise<void> {
     this.screen = screen;
+    this.silentTicks = 0;
+    return this.advance(isIdle);
+  }
+
+  /** Call this every second. A broken page counts as idle, so that the package which broke it can be replaced again. */
+  async tick(): Promise<void> {
+    this.silentTicks = this.installed === null ? 0 : this.silentTicks + 1;
+    if (this.silentTicks >= SILENT_TICKS_MAX) await this.advance(true);
+  }
+
+  /** Takes the next step. Everything is checked again once the turn is granted, and the turn is given back if a customer has come. */
+  private async advance(isIdle: boolean): Promise<void> {
     if (this.isSending || this.isRestarting) return;
     const { installed } = this;
     const view = this.deps.requests.view();
     const { turn } = readUpdates(this.deps.engine.tickets);
     const isFree = installed !== null && isIdle && !this.hasCart && view.pending.length === 0 && !installed.machine.isBusy();
     const isReady = isFree && assessRestart(view) === 'yes';
-    if (turn?.kiosk === this.deps.self) {
-      if (isReady && turn.slot === this.grantedTurn && turn.package === installed.version) this.restart();
-      else if (view.connection === 'selling') await this.send({ kind: 'end-turn', turn: turn.slot });
-    } else if (isReady) await this.send({ kind: 'take-turn', package: installed.version });
-  }
-
-  /** Call this regularly. If an update has broken the page, the kiosk still has its turn, and uses it once the package is replaced again. */
-  tick(): void {
-    if (this.installed === null || this.screen !== null || this.isRestarting) return;
-    const view = this.deps.requests.view();
-    const self = view.kiosks.find(({ isSelf }) => isSelf)!;
-    if (view.update.turn?.kiosk === self.id && assessSwitchOff(view, self).kind === 'yes') this.restart();
+    if (turn?.kiosk !== this.deps.self) {
+      if (isReady) await this.send({ kind: 'take-turn', package: installed.version });
+    } else if (this.silentTicks >= SILENT_TICKS_MAX) {
+      // Without a page the kiosk has not returned, so it keeps its turn, and may use it however late.
+      if (isFree && assessSwitchOff(view, view.kiosks.find(({ isSelf }) => isSelf)!).kind === 'yes') this.restart();
+    } else if (isReady && turn.slot === this.grantedTurn && turn.package === installed.version) this.restart();
+    else if (view.connection === 'selling') await this.send({ kind: 'end-turn', turn: turn.slot });
   }
 
   /** Restarts at once, with or without the turn. @throws AppError if no other package is completely installed */
@@ -92,7 +102,7 @@ export class Updater {
     if (this.installed === null) throw appError('no_update');
     this.isRestarting = true;
     this.deps.onChange();
-    this.installed.machine.restart(this.screen ?? '');
+    this.installed.machine.restart(this.screen);
   }
 
   private async send(action: UpdateRequest['action']): Promise<void> {

@@ -55,7 +55,7 @@ export async function watchPackage(
   };
   for (;;) {
     service.updater.setInstalled(await findReplacement(), machine);
-    service.updater.tick();
+    service.updater.tick().catch((error: Error) => log(`could not ask for the turn to restart: ${error.message}`));
     await sleep(POLL_MS, undefined, { ref: false });
   }
 }

@@ -10,20 +10,20 @@ export const packageSchema = z.string().regex(/^[\w.+~:-]{1,80}$/);
 
 /** A kiosk's permission to restart with another package. `slot` and `at` say when the log granted it. */
 const turnSchema = z.strictObject({ kiosk: kioskIdSchema, package: packageSchema, slot: slotSchema, at: z.int() });
-export type Turn = Readonly<z.infer<typeof turnSchema>>;
 
 /** What the log knows about updates. */
 export const updatesSchema = z.strictObject({
   turn: turnSchema.optional(),
   /** The last package with which a kiosk did not return in time. It gets no more turns. */
   failedPackage: packageSchema.optional(),
-  /** The command version up to which a manager has finished the update. */
-  finishedVersion: z.int().min(1).optional(),
+  /** The command version that a manager has allowed, and when. It lapses after `TURN_MS`, so that it can't finish a later update. */
+  finished: z.strictObject({ version: z.int().min(1), at: z.int() }).optional(),
 });
 export type Updates = Readonly<z.infer<typeof updatesSchema>>;
 
-export function isOverdue({ at }: Turn, now: number): boolean {
-  return now - at > TURN_MS;
+/** If the site's time has been set back to long before `at`, the real age is unknown, which counts as overdue too. */
+export function isOverdue({ at }: { readonly at: number }, now: number): boolean {
+  return Math.abs(now - at) > TURN_MS;
 }
 
 /** What the screens know about updates. */

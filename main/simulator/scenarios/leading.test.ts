@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SAMPLES } from '../../../e2e/fuzz/messages';
 import { COMMANDS_VERSION } from '../../../shared/constants';
+import { TURN_MS } from '../../../shared/domain/updates';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('leading, seed %i', (seed) => {
@@ -157,4 +158,17 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     receivePing(COMMANDS_VERSION + 1);
     expect(kiosk.stopped).toBe('update this kiosk');
   });
+});
+
+it('a finish that did not take effect at the time does not close the way back later', () => {
+  const version = COMMANDS_VERSION + 1;
+  const site = openSite(1, { supports: new Map([1, 2, 3].map((id) => [id, version])) });
+  site.crash(3);
+  site.run(10_000);
+  awaitResult(site, site.submit(1, { op: 'update', action: { kind: 'finish', version } }));
+  site.run(1.1 * TURN_MS);
+  site.start(3);
+  site.run(5_000);
+  awaitResult(site, site.buy(3, 1));
+  expect(site.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);
 });

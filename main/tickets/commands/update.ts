@@ -32,7 +32,7 @@ export const update: CommandHandler<UpdateCommand> = {
         state.updates = isOverdue(turn, now) ? { ...rest, failedPackage: turn.package } : rest;
         break;
       case 'finish':
-        state.updates = { ...updates, finishedVersion: action.version };
+        state.updates = { ...updates, finished: { version: action.version, at: now } };
     }
     return { ok: true, op: 'update', slot };
   },

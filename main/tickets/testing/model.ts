@@ -104,7 +104,7 @@ export class Model {
   >();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private resetCodeHash: string | undefined;
-  private turn: { kiosk: number; package: string; slot: number; until: number } | null = null;
+  private turn: { kiosk: number; package: string; slot: number; at: number } | null = null;
   private failedPackage: string | null = null;
   private readonly shifts = new Map<number | null | undefined, { readonly kiosk: number; open: boolean; float: number; cash: number }>();
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
@@ -560,17 +560,16 @@ export class Model {
     }
   }
 
-  /** Adds or changes a clerk. At least one active manager must remain. */
   private update({ action, kiosk }: CommandOf<'update'>): ExpectedResult {
     let { turn, failedPackage } = this;
     if (turn !== null && this.members.get(turn.kiosk) === undefined) [turn, failedPackage] = [null, turn.package];
     if (action.kind === 'take-turn') {
       const restIsMajority = this.members.get(kiosk) !== undefined && this.members.size - 1 > this.members.size / 2;
       if (turn !== null || failedPackage === action.package || !restIsMajority) return refuse('not_allowed');
-      turn = { kiosk, package: action.package, slot: this.position.slot, until: this.now + 180_000 };
+      turn = { kiosk, package: action.package, slot: this.position.slot, at: this.now };
     } else if (action.kind === 'end-turn') {
       if (turn === null || turn.kiosk !== kiosk || turn.slot !== action.turn) return refuse('not_allowed');
-      if (this.now > turn.until) failedPackage = turn.package;
+      if (Math.abs(this.now - turn.at) > 180_000) failedPackage = turn.package;
       turn = null;
     }
     this.turn = turn;
@@ -578,6 +577,7 @@ export class Model {
     return this.succeed({});
   }
 
+  /** Adds or changes a clerk. At least one active manager must remain. */
   private manageClerk({ action, resetCodeHash }: CommandOf<'clerk'>): ExpectedResult {
     const before = this.clerks.get(action.target);
     const isReset = resetCodeHash !== undefined;
