@@ -3,7 +3,7 @@ import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shar
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { type EventTimes, moveTimes } from '../../shared/domain/eventTimes';
-import { parseMoney } from '../../shared/domain/money';
+import { parseCount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { messages } from '../messages';
@@ -115,7 +115,7 @@ export function toEventAction(
 ): FormResult {
   const name = form.name.trim();
   if (name === '') return { ok: false, error: 'name' };
-  const capacity = /^\d+$/.test(form.capacity.trim()) ? Number(form.capacity) : 0;
+  const capacity = parseCount(form.capacity) ?? 0;
   if (capacity < 1 || capacity > MAX_CAPACITY) return { ok: false, error: 'capacity' };
   const keep = Number(form.keep);
   if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_RESERVE_PER_EVENT) return { ok: false, error: 'keep' };
@@ -129,15 +129,15 @@ export function toEventAction(
     if (categoryName === '') return { ok: false, error: 'category_name' };
     if (categories.some((other) => other.name === categoryName)) return { ok: false, error: 'category_twice' };
     if (price === null || price > MAX_PRICE_CENTS) return { ok: false, error: 'price' };
-    const quota = category.quota.trim();
-    if (quota !== '' && !(/^\d+$/.test(quota) && Number(quota) >= 1 && Number(quota) <= MAX_CAPACITY)) return { ok: false, error: 'quota' };
+    const quota = category.quota.trim() === '' ? null : (parseCount(category.quota) ?? 0);
+    if (quota !== null && (quota < 1 || quota > MAX_CAPACITY)) return { ok: false, error: 'quota' };
     // A new category must not take the id of another category in the form.
     const ids = [...categories.map(({ id }) => id), ...form.categories.flatMap(({ id }) => id ?? [])];
     categories.push({
       id: category.id ?? makeSlug(categoryName, ids, 'category'),
       name: categoryName,
       price,
-      ...(quota === '' ? {} : { quota: Number(quota) }),
+      ...(quota === null ? {} : { quota }),
       ...(category.checkId ? { checkId: true } : {}),
       ...(category.comp ? { comp: true } : {}),
     });

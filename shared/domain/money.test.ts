@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatPlainAmount, parseMoney } from './money';
+import { formatPlainAmount, parseCount, parseMoney } from './money';
 
 it('an amount has the decimal places of its currency', () => {
   for (const [currency, text, cents] of [
@@ -37,3 +37,8 @@ it.each(['12.505', '0,500', '1,2,3', '1,200,50', '1.200,500', '28 60', '12,3456'
     expect(parseMoney(text, 'USD')).toBeNull();
   },
 );
+
+it('reads a count with grouped digits, but no fraction', () => {
+  for (const text of ['1200', '1,200', '1.200', ' 1 200 ']) expect(parseCount(text)).toBe(1200);
+  for (const text of ['', '1.5', '12,00', '0.200', '1,200.000', '-1']) expect(parseCount(text)).toBeNull();
+});

@@ -85,6 +85,12 @@ export function parseMoney(text: string, currency: string, decimalComma = false)
   return isTypo ? null : Number(digits + fraction.padEnd(places, '0'));
 }
 
+/** Parses a whole number, whose digits may be grouped as in 1,200. Returns null for anything else. */
+export function parseCount(text: string): number | null {
+  const number = text.trim();
+  return /^\d+$/.test(number) || GROUPED_DIGITS.test(number) ? Number(number.replace(/\D/g, '')) : null;
+}
+
 /** Removes the currency's code or symbol from either end of an amount. Any other symbol stays, so that 50¢ is not read as $50. */
 function stripCurrency(text: string, currency: string): string {
   if (/^[\d.,]*$/.test(text)) return text;
