@@ -52,7 +52,7 @@ interface FlowDialogProps {
 
 /** Shows one step of a guided flow as a dialog. */
 export function FlowDialog({ action = null, isDone = false, focusClose = false, error = null, children }: FlowDialogProps) {
-  const { title, onFlowChange } = useFlow();
+  const { title, onFlowChange, action: request } = useFlow();
   const { close, cancel } = messages.common;
   // The React key remounts the dialog for each step, so that `useTouchInput` ignores the second tap of a double tap.
   return (
@@ -60,7 +60,7 @@ export function FlowDialog({ action = null, isDone = false, focusClose = false, 
       <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
       <ErrorLine error={error} />
       <DialogActions
-        close={isDone ? close : cancel}
+        close={isDone || request.busy ? close : cancel}
         focusClose={focusClose}
         confirm={action?.label}
         danger={action?.danger ?? false}

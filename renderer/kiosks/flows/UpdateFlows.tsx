@@ -44,7 +44,7 @@ export function FinishUpdateFlow() {
       <FlowDialog action={{ label: texts.confirm, run, disabled: action.busy }} error={action.error}>
         <p>{texts.text(view.appVersion)}</p>
         <Warning text={texts.noWayBack} />
-        {view.backup.isRunning && <p role="status">{texts.backingUp}</p>}
+        {action.busy && view.backup.isRunning && <p role="status">{texts.backingUp}</p>}
         <MajorityWarning />
       </FlowDialog>
       {action.dialog}
