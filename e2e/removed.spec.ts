@@ -33,7 +33,7 @@ for (const { how, chip, why, history } of CASES)
     await expect(removed.locator('.site-actions')).toContainText(`Kiosk 3 ${why}`);
     await expect(removed.locator('.site-actions').getByRole('button')).toHaveText(['Ready for tonight?', 'Backups']);
     await expect(removed.getByTestId('kiosk-3').locator('.chip')).toHaveText(chip);
-    await expect(removed.getByTestId('kiosk-3')).not.toContainText('Up to date');
+    await expect(removed.getByTestId('kiosk-3')).not.toContainText('In sync');
     await expect(removed.locator('.kiosk-card').getByRole('button')).toHaveCount(1);
     await expectCleanLayout(removed, how);
     await button(removed, 'More for kiosk 3').click();

@@ -106,7 +106,7 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await expect(page.getByTestId('why')).toContainText('Check the network cable, and switch the other kiosks on (1 of 3 connected)');
   await goToScreen(page, 'Kiosks');
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
-  await expect(page.getByTestId('kiosk-3')).toContainText('Up to date');
+  await expect(page.getByTestId('kiosk-3')).toContainText('In sync');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
   await expect(page.getByRole('button', { name: 'Make kiosk 1 the leader' })).toBeHidden();
   await expect(page.getByRole('button', { name: 'Add kiosk 4' })).toBeDisabled();

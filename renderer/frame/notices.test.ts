@@ -64,3 +64,12 @@ it('tells managers of a kiosk that has not come back from its update, and then a
   expect(listTitles('sell', true)).toEqual([request]);
   expect(listTitles('kiosks', true)).toEqual(['Kiosk 2 has not come back from its update', request]);
 });
+
+it('suggests starting the other kiosks before a restart that would stop sales, if one is off', () => {
+  const findText = (site: object) => {
+    const view = { ...site, session: { state: 'signed_in', clerk: { permissions: [] } }, update: { installed: '2.0.0', turn: null } };
+    return listUpdateNotices(view as unknown as KioskView, null)[0]!.text;
+  };
+  expect(findText(createSite([{}, AWAY, {}]))).toContain('start any kiosk that is off');
+  expect(findText(createSite([{}, {}]))).toBeUndefined();
+});

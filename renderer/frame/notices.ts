@@ -8,6 +8,7 @@ import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/r
 import { describeIncident } from '../../shared/i18n/incidentText';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
+import { isMember, isOnline } from '../../shared/readiness/members';
 import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/updates';
 import { groupBy } from '../features/groupBy';
 import { selectNotesToShow } from '../features/notes';
@@ -141,9 +142,11 @@ export function listUpdateNotices(view: KioskView, onFlowChange: ((flow: Flow) =
   if (isManager && turn?.isOverdue)
     notices.push({ id: 'update-stopped', kind: 'problem', title: restart.missing(turn.kiosk), text: restart.missingText });
   if (installed !== null) {
-    const notice = ['yes', 'waits'].includes(assessRestart(view))
+    const verdict = assessRestart(view);
+    const lacksOthers = verdict === 'needsKiosk' && view.kiosks.some((kiosk) => isMember(kiosk) && !isOnline(kiosk));
+    const notice = ['yes', 'waits'].includes(verdict)
       ? ({ kind: 'note', title: restart.installed, text: restart.byItself } as const)
-      : ({ kind: 'waiting', title: restart.needsManager } as const);
+      : ({ kind: 'waiting', title: restart.needsManager, ...(lacksOthers && { text: restart.startOthers }) } as const);
     notices.push({ id: 'update', ...notice, ...offer({ kind: 'restart' }) });
   } else if (isManager && isUnfinished && listKiosksNotUpdated(view).length === 0)
     notices.push({

@@ -157,7 +157,8 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed 
   return goodFinding(links.good(formatIds(running)));
 }
 
-function checkVersion({ version }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
+function checkVersion({ version, awaitsRestart }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
+  if (awaitsRestart) return warningFinding(ready.version.awaitsRestart(version), ready.version.restartRemedy);
   const versions = site.kiosks.filter(isMember).flatMap(({ report }) => report?.version ?? []);
   const newest = [version, ...versions].sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]!;
   return version === newest ? goodFinding(version) : warningFinding(ready.version.older(version, newest), ready.version.remedy);

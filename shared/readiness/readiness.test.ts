@@ -58,6 +58,7 @@ it.each<[string, Differences]>([
   ['links, warning: No link with kiosk 3', { reachablePeers: [1] }],
   ['links, warning: Catching up with the others', { lag: 500 }],
   ['links, warning: Not a member of the site', { membership: 'learner' }],
+  ['version, warning: 1.8.10; an update is installed and waits for a restart', { report: { version: '1.8.10', awaitsRestart: true } }],
   ['version, warning: 1.8.10, but another kiosk has 1.9.0', { report: { version: '1.8.10' } }],
   ['clock, warning: 2 min behind the others', { report: { clockOffMs: -120_000 } }],
   ['clock, bad: 60 min ahead of the others', { report: { clockOffMs: HOUR_MS } }],

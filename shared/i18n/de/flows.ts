@@ -20,6 +20,7 @@ export const flows: Catalogue['flows'] = {
     installed: 'Update installiert',
     byItself: 'Einfach weiterarbeiten. Der Kiosk startet von selbst neu, wenn ihn niemand benutzt.',
     needsManager: 'Update installiert: Die Leitung muss diesen Kiosk neu starten',
+    startOthers: 'Starten Sie zuerst ausgeschaltete Kioske. Das kann schon genügen.',
     missing: (kiosk) => `Kiosk ${kiosk} ist nach seinem Update nicht zurückgekommen`,
     missingText: 'Kein weiterer Kiosk startet von selbst neu. Ihn starten oder wieder die alte Version installieren lassen.',
     open: 'Für das Update neu starten',

@@ -48,7 +48,7 @@ export const assistant: Catalogue['assistant'] = {
     'Sie brauchen dieses Blatt, um eine Sicherung zu öffnen oder wenn die Leitung die PIN vergisst. Drucken Sie es jetzt, und schließen Sie es ein.',
 
   joinTitle: 'Der Code Ihres Standorts',
-  joinHint: 'Den Code zeigt ein laufender Kiosk: „Kioske“, dann „Kiosk hinzufügen“.',
+  joinHint: 'Den Code zeigt ein laufender Kiosk: „Verwalten“, „Kioske“, dann „Kiosk hinzufügen“.',
   code: 'Code für den Beitritt',
   kioskName: 'Ein Name für diesen Kiosk, etwa Nordtor',
   address: 'Adresse, wie beim Code angezeigt',
@@ -173,7 +173,7 @@ export const kiosks: Catalogue['kiosks'] = {
     removed: 'Entfernt',
     none: 'Kein Mitglied',
   },
-  lag: (n) => (n === 0 ? 'Aktuell' : `${n} ${n === 1 ? 'Eintrag' : 'Einträge'} im Rückstand`),
+  lag: (n) => (n === 0 ? 'Synchron' : `${n} ${n === 1 ? 'Eintrag' : 'Einträge'} im Rückstand`),
   lastSeen: (seconds) => (seconds === 0 ? 'Kontakt gerade eben' : `Kontakt vor ${formatAge(seconds)}`),
   noPrinter: 'Drucker unbekannt',
   needsNoPrinter: 'Kein Drucker nötig',

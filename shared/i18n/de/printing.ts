@@ -146,7 +146,7 @@ export const receiptPrinter: Catalogue['receiptPrinter'] = {
   askPage: 'Kam die Seite heraus, und ist ihr Rahmen auf allen vier Seiten vollständig?',
   pageWhole: 'Ja, vollständig',
   pageMissing: 'Nein',
-  pageCut: 'Er ist abgeschnitten',
+  pageCut: 'Eine Kante fehlt',
   rejected: 'Dieser Drucker wird nicht verwendet.',
   causes: [
     'Ist der Rahmen abgeschnitten, die andere Papierbreite wählen.',

@@ -77,7 +77,9 @@ export const ready: Catalogue['ready'] = {
   },
   version: {
     older: (version, newest) => `${version}, aber ein anderer Kiosk hat ${newest}`,
-    remedy: 'Installieren Sie dort die neuere Version, sobald er ausgeschaltet werden darf.',
+    remedy: 'Installieren Sie dort die neuere Version.',
+    awaitsRestart: (version) => `${version}; ein Update ist installiert und wartet auf den Neustart`,
+    restartRemedy: 'Schließen Sie dort Verkauf, Druck oder offenen Dialog ab und lesen Sie die Meldung oben.',
   },
   clock: {
     good: 'Stimmt mit den anderen überein',

@@ -20,6 +20,7 @@ export const flows = {
     installed: 'Update installed',
     byItself: 'Keep working. The kiosk restarts by itself when nobody is using it.',
     needsManager: 'Update installed: a manager must restart this kiosk',
+    startOthers: 'First start any kiosk that is off. That may be enough.',
     missing: (kiosk: number) => `Kiosk ${kiosk} has not come back from its update`,
     missingText: 'No other kiosk restarts by itself. Start it, or have the old version installed again.',
     open: 'Restart for the update',

@@ -39,7 +39,7 @@ export const assistant = {
   sheetHint: 'You need this sheet to open a backup, or if a manager forgets the PIN. Print it now, and lock it away.',
 
   joinTitle: 'The code of your site',
-  joinHint: 'Get the code at a running kiosk: Kiosks, then “Add kiosk”.',
+  joinHint: 'Get the code at a running kiosk: Manage, Kiosks, then “Add kiosk”.',
   code: 'Code for joining',
   kioskName: 'A name for this kiosk, such as North gate',
   address: 'Address, as shown with the code',
@@ -158,7 +158,7 @@ export const kiosks = {
     removed: 'Removed',
     none: 'Not a member',
   },
-  lag: (n: number) => (n === 0 ? 'Up to date' : `${n} ${n === 1 ? 'slot' : 'slots'} behind`),
+  lag: (n: number) => (n === 0 ? 'In sync' : `${n} ${n === 1 ? 'slot' : 'slots'} behind`),
   lastSeen: (seconds: number) => (seconds === 0 ? 'seen just now' : `last seen ${formatAge(seconds)} ago`),
   noPrinter: 'Printer unknown',
   needsNoPrinter: 'No printer needed',

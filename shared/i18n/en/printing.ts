@@ -143,7 +143,7 @@ export const receiptPrinter = {
   askPage: 'Did the page come out, with its frame whole on all four sides?',
   pageWhole: 'Yes, it is whole',
   pageMissing: 'No',
-  pageCut: 'It is cut off',
+  pageCut: 'A side is missing',
   rejected: 'This printer will not be used.',
   causes: [
     'If the frame is cut off, choose the other paper width.',

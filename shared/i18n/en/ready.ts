@@ -70,7 +70,9 @@ export const ready = {
   },
   version: {
     older: (version: string, newest: string) => `${version}, but another kiosk has ${newest}`,
-    remedy: 'Install the newer version on it while it can be switched off.',
+    remedy: 'Install the newer version on it.',
+    awaitsRestart: (version: string) => `${version}; an update is installed and waits for a restart`,
+    restartRemedy: 'At that kiosk, finish the sale, printing or open dialog, and read the message at the top.',
   },
   clock: {
     good: 'Agrees with the others',
