@@ -37,20 +37,20 @@ interface ExportButtonProps {
 /** Saves a file. If a USB stick is plugged in, it asks first, because that may be the stick for the backups. */
 function ExportButton({ icon, label, save }: ExportButtonProps) {
   const [drives, setDrives] = useState<readonly Drive[]>([]);
-  const [isSaving, setSaving] = useState(false);
-  const showError = (error: unknown) => toast(toDisplayError(error));
+  const [isBusy, setBusy] = useState(false);
+  const waitFor = (work: Promise<void>) => {
+    setBusy(true);
+    work.catch((error: unknown) => toast(toDisplayError(error))).finally(() => setBusy(false));
+  };
   const saveTo = (drive: string | null) => {
     // Close the dialog first, or it would be in the PDF.
     flushSync(() => setDrives([]));
-    setSaving(true);
-    save(drive)
-      .catch(showError)
-      .finally(() => setSaving(false));
+    waitFor(save(drive));
   };
-  const start = () => call('drives').then((found) => (found.length === 0 ? saveTo(null) : setDrives(found)), showError);
+  const start = () => waitFor(call('drives').then((found) => (found.length === 0 ? save(null) : setDrives(found))));
   return (
     <>
-      <Button icon={isSaving ? Hourglass : icon} className="not-printed" aria-busy={isSaving} onClick={() => void start()}>
+      <Button icon={isBusy ? Hourglass : icon} className="not-printed" aria-busy={isBusy} onClick={start}>
         {label}
       </Button>
       {drives.length > 0 && (
