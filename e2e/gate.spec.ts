@@ -107,6 +107,7 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
 test('a game is postponed by hand or by its feed, and its tickets follow it', async ({ soloSite }) => {
   const { app, page } = await openKioskWithShift(soloSite);
   const [used, unused] = await sellGame(page, 'men', MEN, { starts: inHours(0), salesEnd: inHours(2) });
+  await executeOk(page, { op: 'hold', action: { kind: 'make', event: 'men', n: 1, for: 'Lee', until: inHours(2) } });
   const [verdict, card, dialog] = [page.getByTestId('verdict'), page.getByTestId('event-men'), page.getByRole('dialog')];
   await goToScreen(page, 'Gate');
   await scanBarcode(page, used);
@@ -117,12 +118,18 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await press(page, 'Call off this event');
   await auditScreen(page, 'call-off');
   await press(page, 'Postpone instead');
-  await expect(dialog).toContainText('Sold tickets stay valid');
+  await expect(dialog).toContainText(/Sold tickets stay valid.*Holds still expire/);
   await press(page, 'Postpone');
   await expect(card).toHaveAttribute('data-phase', 'postponed');
   await auditSizes(app, page, 'postponed');
   await goToScreen(page, 'Sell');
   await expect(page.locator('.event', { hasText: 'Postponed' })).toBeDisabled();
+  await goToScreen(page, 'Holds');
+  await expect(page.locator('.holds')).toContainText(/Postponed.*Lee.*until [A-Z][a-z]+ \d+/);
+  await goToScreen(page, 'Sales');
+  await page.getByRole('button', { name: MEN }).click();
+  await expect(page.getByTestId('sale-details')).toContainText(`${MEN} Postponed`);
+  await expect(page.getByRole('option', { name: MEN })).toHaveText(`Postponed · ${MEN}`);
   await goToScreen(page, 'Gate');
   await scanBarcode(page, unused);
   await expect(verdict).toContainText(/Postponed.*stay valid/);

@@ -156,6 +156,7 @@ function ConfirmDialog({
   return (
     <Dialog title={title} onClose={onClose}>
       <p>{text}</p>
+      {kind === 'postpone' && event.holds && <p className="dialog-warning">{texts.holdsExpire}</p>}
       <DialogActions close={close} confirm={confirm} danger={isStop} onConfirm={onConfirm}>
         {isStop && !event.postponed && <Button onClick={onPostpone}>{texts.postponeInstead}</Button>}
       </DialogActions>

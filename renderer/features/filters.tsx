@@ -16,10 +16,10 @@ export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?:
 }
 
 export function listEventOptions(events: readonly EventState[], timeZone: string): readonly Option[] {
-  return sortByDate(events, getSiteTime()).map(({ id, name, starts }) => ({
+  return sortByDate(events, getSiteTime()).map(({ id, name, starts, postponed }) => ({
     value: id,
     // The date comes first, because a narrow field cuts off the end, where long names differ.
-    label: starts === undefined ? name : `${formatDayAndMonth(starts, timeZone)} · ${name}`,
+    label: starts === undefined ? name : `${postponed ? messages.events.phases.postponed : formatDayAndMonth(starts, timeZone)} · ${name}`,
   }));
 }
 

@@ -4,7 +4,7 @@ import type { EventState } from '../../shared/domain/events';
 import { gateAcceptsEvent, isOnDay, sortByDate } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
 import { messages } from '../messages';
-import { formatEventStart, formatNumber } from '../ui/format';
+import { describeEventDate, formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 
 const CLOCK_INTERVAL_MS = 10_000;
@@ -55,11 +55,7 @@ export function EventLine({ event, timeZone }: { readonly event: EventState; rea
   return (
     <span className="event-line">
       <strong>{event.name}</strong>
-      {event.postponed ? (
-        <span>{messages.events.phases.postponed}</span>
-      ) : (
-        event.starts !== undefined && <span>{formatEventStart(event, timeZone)}</span>
-      )}
+      {(event.postponed || event.starts) && <span>{describeEventDate(event, timeZone)}</span>}
     </span>
   );
 }

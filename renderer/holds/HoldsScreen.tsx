@@ -18,7 +18,7 @@ import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
 import { NameField, SearchBox, SelectField, TextField } from '../ui/fields';
-import { formatEventStart, formatShortDateTime } from '../ui/format';
+import { describeEventDate, formatTimeRange } from '../ui/format';
 import { EmptyState } from '../ui/layout';
 
 interface HoldsScreenProps {
@@ -104,7 +104,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
             <section key={event.id} className="stack">
               <h3 className="holds-event flex-row">
                 <span className="fill">
-                  {event.name} {event.starts !== undefined && <span className="quiet">{formatEventStart(event, view.site.timeZone)}</span>}
+                  {event.name} {event.starts !== undefined && <span className="quiet">{describeEventDate(event, view.site.timeZone)}</span>}
                 </span>
                 <span className="quiet">{search.trim() === '' ? texts.total(countHeld(event)) : texts.matches(eventRows.length)}</span>
               </h3>
@@ -167,7 +167,7 @@ function HoldRow({ hold, isReleased, isLost, timeZone, now, error, onRelease, on
             texts.released
           ) : (
             <span className={isLost || until - now < EXPIRES_SOON_MS ? 'text-warn semibold' : undefined}>
-              {isLost ? texts.lost : texts.until(formatShortDateTime(until, timeZone, now))}
+              {isLost ? texts.lost : texts.until(formatTimeRange(until, null, timeZone))}
             </span>
           )}
         </span>

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { ReportedEvent, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
+import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { isOver, sortByDate } from '../../shared/domain/eventTimes';
@@ -13,7 +13,7 @@ import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl, toOptions } from '../ui/fields';
-import { formatDate, formatEventStart, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
+import { describeEventDate, formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { HoursChart } from './HoursChart';
 
@@ -159,7 +159,7 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
           currency={currency}
           rows={sortByDate(report.events, 0).map((row) => ({
             ...row,
-            name: <Noted notes={[describeDate(row, timeZone)]}>{row.name}</Noted>,
+            name: <Noted notes={[describeEventDate(row, timeZone)]}>{row.name}</Noted>,
           }))}
           showsRemaining
         />
@@ -203,10 +203,6 @@ function Noted({ notes, children }: { notes: readonly (string | false)[]; childr
       <span className="note">{notes.filter(Boolean).join(' · ')}</span>
     </span>
   );
-}
-
-function describeDate(event: ReportedEvent, timeZone: string): string {
-  return event.postponed ? messages.events.phases.postponed : formatEventStart(event, timeZone);
 }
 
 interface BreakdownRow extends Pick<SalesFigures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
@@ -261,7 +257,7 @@ function AttendanceTable({ report, view, now }: { report: SalesReport; view: Kio
           <Noted
             key={row.event}
             notes={[
-              describeDate(row, timeZone),
+              describeEventDate(row, timeZone),
               row.admitted > 0 && isAwaited(row.event) && texts.notInYet(formatNumber(row.sold - row.admitted)),
             ]}
           >

@@ -19,7 +19,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, toDisplayError } from '../ui/errors';
-import { formatEventStart, formatMoney, formatShortDateTime } from '../ui/format';
+import { describeEventDate, formatMoney, formatShortDateTime } from '../ui/format';
 import { ReplaceDialog } from './ReplaceDialog';
 
 interface SaleDetailsProps {
@@ -37,8 +37,10 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const clerkName = (id: string) => findName(view.session.clerks, id);
   const { payment, reversals, replacements = [], corrections = [] } = sale;
   const money = (cents: number) => formatMoney(cents, currency);
-  const formatStart = ({ starts, allDay }: SaleView['items'][number]) =>
-    starts !== null && formatEventStart({ starts, ...(allDay && { allDay }) }, timeZone);
+  const formatStart = (item: SaleView['items'][number]) => {
+    const event = view.events.find(({ id }) => id === item.event);
+    return event?.starts && describeEventDate(event, timeZone);
+  };
   const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
     [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (

@@ -103,6 +103,11 @@ export function formatEventStart({ starts, allDay }: EventTimes, timeZone: strin
   return allDay ? messages.events.withoutTime(text) : text;
 }
 
+/** Says when an event takes place. A postponed event still has its old start, which must not pass for its date. */
+export function describeEventDate(event: EventTimes, timeZone: string): string {
+  return event.postponed ? messages.events.phases.postponed : formatEventStart(event, timeZone);
+}
+
 /** Formats the day of an ISO 8601 time briefly, for example "Dec 28". */
 export function formatDayAndMonth(isoTime: string, timeZone: string): string {
   return dateFormat({ timeZone, day: 'numeric', month: 'short' }).format(new Date(isoTime));
