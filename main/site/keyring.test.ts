@@ -164,6 +164,22 @@ it('keeps only the enrolments that the true log confirms', () => {
   expect(keyring.serialize().enrolments).toEqual([three.enrolment, four.enrolment]);
 });
 
+it("no log replaces the first kiosk's keys, even if the site file lacks them", () => {
+  const keyring = new Keyring(UID, [three.enrolment], { ...EMPTY_KEYRING, enrolments: sitePins });
+  const forged = [enrol(1, three).enrolment];
+  keyring.forgetUnconfirmed(forged, [1, 2, 3]);
+  keyring.learnFromLog(forged);
+  keyring.pinMembers(forged);
+  expect(keyring.get(1)).toEqual(one.enrolment);
+});
+
+it('goes back to the site file for a member whose keys the true log lacks', () => {
+  const impostor = enrol(2, three);
+  const keyring = makeKeyring({ enrolments: [impostor.enrolment] });
+  keyring.forgetUnconfirmed([], [1, 2, 3]);
+  expect([show(keyring, two), show(keyring, impostor)]).toEqual(['2 pinned', null]);
+});
+
 describe('after a restore', () => {
   // The backup was made before kiosk 4 joined, so the new root has got the same number.
   const root = makeRoot(4);

@@ -168,7 +168,7 @@ export class Keyring {
     let hasChanged = false;
     for (const enrolment of enrolments) {
       const previous = this.logPins.get(enrolment.kiosk);
-      if (previous?.signature === enrolment.signature || this.findSigner(enrolment) === undefined) continue;
+      if (previous?.signature === enrolment.signature || this.isRoot(enrolment.kiosk) || this.findSigner(enrolment) === undefined) continue;
       this.logPins.set(enrolment.kiosk, enrolment);
       if (previous !== undefined) this.stolen.delete(enrolment.kiosk);
       hasChanged = true;
@@ -202,13 +202,15 @@ export class Keyring {
 
   /**
    * Forgets the enrolments that an up-to-date log does not confirm. Those of lost and stolen kiosks stay, because they only identify them.
-   * @param members everybody who has ever been a member. The log need not have the keys of the first members
+   * @param members everybody who has ever been a member. The log need not have the keys of the first members, so the site file decides
    */
   forgetUnconfirmed(logged: readonly Enrolment[], members: readonly KioskId[]): void {
     for (const [kiosk, { signature }] of this.logPins) {
       const versions = logged.filter((enrolment) => enrolment.kiosk === kiosk);
-      const isConfirmed = versions.length > 0 ? versions.some((other) => other.signature === signature) : members.includes(kiosk);
-      if (!isConfirmed && !this.lost.has(kiosk) && !this.stolen.has(kiosk)) this.logPins.delete(kiosk);
+      const fitsSiteFile = (this.sitePins.get(kiosk)?.signature ?? signature) === signature;
+      const isConfirmed =
+        versions.length > 0 ? versions.some((other) => other.signature === signature) : members.includes(kiosk) && fitsSiteFile;
+      if (!isConfirmed && !this.isRoot(kiosk) && !this.lost.has(kiosk) && !this.stolen.has(kiosk)) this.logPins.delete(kiosk);
     }
   }
 
@@ -237,6 +239,11 @@ export class Keyring {
   /** Like `serialize`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
   export(): SavedKeyring {
     return { ...this.serialize(), enrolments: [...this.listPinned()] };
+  }
+
+  /** The keys at which the chains end never come from a log, so no log may change them. */
+  private isRoot(kiosk: KioskId): boolean {
+    return this.getPinned(kiosk)?.by === null;
   }
 
   private hasLeft(kiosk: KioskId): boolean {

@@ -156,6 +156,19 @@ describe('a key that a thief has signed', () => {
     expect(keyring.trustLevel(9)).toBe('unknown');
   });
 
+  it.each([
+    ['is pinned as the key of the member that it names', 9, planted, 'pinned'],
+    ["is not pinned from another member's record", 3, planted, 'unknown'],
+    ['is not pinned if it claims to need no signer', 9, enrolRoot(UID, 9, generateKeys()), 'unknown'],
+  ])('%s', async (_, kiosk, keys, trust) => {
+    const { deps, keyring, office } = openKiosk();
+    const change = { kind: 'add', kiosk } as const;
+    const command = { op: 'change', change, requestId: 'forged', kiosk: 3, clerk: 'ann', issued: 0, at: 0 } as const;
+    office.apply({ kind: 'configuration', command, members: [{ ...office.tickets.members[0]!, node: kiosk, keys }] });
+    await syncKeyringWithLog(deps);
+    expect(keyring.trustLevel(9)).toBe(trust);
+  });
+
   it('is forgotten when the kiosk becomes a member, even for the first time', async () => {
     const { deps, keyring, office } = openKiosk();
     keyring.learnFromLog([planted]);

@@ -76,7 +76,11 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
   const known = epochs.map(({ slot, hash }) => ({ slot, hash }));
   const members = memberships.flatMap((entry) => entry.members);
   const enrolments = roster.enrolledKiosks.map(({ enrolment }) => enrolment);
-  const memberKeys = members.flatMap(({ keys }) => enrolmentSchema.safeParse(keys).data ?? []);
+  // A key for another number, or one that names no signer, would let a thief in past both the list of members and `listEnrolledBy`.
+  const memberKeys = members.flatMap(({ node, keys }) => {
+    const enrolment = enrolmentSchema.safeParse(keys).data;
+    return enrolment?.kiosk === node && enrolment.by !== null ? [enrolment] : [];
+  });
   return files.updateKeyring((keyring) => {
     // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
     if (epochs.length === 0) return;
