@@ -50,3 +50,14 @@ describe('the usual time of an answer', () => {
     expect(roundTrip.timeoutMs).toBeGreaterThan(500);
   });
 });
+
+it.each([
+  ['stays high after a response that is even later', 2_000, 1_200],
+  ['is low again once a queue that was full for a while drains', 650, 2],
+])("a link's latency %s", (_title, lastMs, latencyMs) => {
+  const roundTrip = makeFastLink();
+  respondSteadily(roundTrip, 3_000, 6_000, 1_200);
+  expect(roundTrip.latencyMs).toBe(1_200);
+  respondInBurst(roundTrip, 8_000, 8_000 - lastMs);
+  expect(roundTrip.latencyMs).toBe(latencyMs);
+});

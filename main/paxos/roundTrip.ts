@@ -2,9 +2,11 @@ import { type Millis, ROUND_TRIP_MAX_MS, SLOW_LINK_GAP_COUNT, SLOW_LINK_MEMORY_M
 
 /** `baseMs` is the minimum of the responses in this time. */
 const BASE_WINDOW_MS: Millis = 20_000;
-/** If this many responses in a row differ by less than STEADY_FACTOR, the link's speed has changed, and `baseMs` forgets earlier ones. */
+/** If this many responses in a row differ by less than STEADY_FACTOR, the link's speed has changed, and `baseMs` ignores earlier ones. */
 const STEADY_SAMPLES = 8;
 const STEADY_FACTOR = 1.1;
+/** A response that is this many times faster than those shows that they were only a full queue. The earlier ones then count again. */
+const DRAINED_FACTOR = 1.25;
 /** A `baseMs` above this counts as the link's latency only while it is steady. Otherwise it is a queue on a congested link. */
 const PLAUSIBLE_LATENCY_MS: Millis = 1_500;
 /** Of the responses that arrive within this time, as after a lost packet, only the fastest counts. */
@@ -32,6 +34,8 @@ export class RoundTrip {
   /** Like `baseMs`, but it is high only on a link that is always slow, and not on one that is lossy or congested. */
   latencyMs: Millis = 0;
   private samples: { readonly at: Millis; ms: Millis }[] = [];
+  /** When the last steady responses began, and the fastest of them. */
+  private steady: { readonly since: Millis; readonly ms: Millis } | null = null;
   /** An estimate from all response times, including the late ones. */
   private overall: Estimate = { ms: 0, deviationMs: 0 };
   private slowAt: Millis = Number.NEGATIVE_INFINITY;
@@ -89,12 +93,18 @@ export class RoundTrip {
     const last = this.samples.at(-1);
     if (last !== undefined && now - last.at < BURST_MS) last.ms = Math.min(last.ms, ms);
     else this.samples.push({ at: now, ms });
-    const latest = this.samples.slice(-STEADY_SAMPLES).map((sample) => sample.ms);
-    const isSteady = Math.max(...latest) < STEADY_FACTOR * Math.min(...latest);
-    this.samples = this.samples.slice(isSteady ? -STEADY_SAMPLES : 0).filter(({ at }) => now - at < BASE_WINDOW_MS);
-    this.baseMs = Math.min(...this.samples.map((sample) => sample.ms));
+    this.samples = this.samples.filter(({ at }) => now - at < BASE_WINDOW_MS);
+    const latest = this.samples.slice(-STEADY_SAMPLES);
+    const isSteady = latest.every((sample) => sample.ms < STEADY_FACTOR * findFastestMs(latest));
+    if (isSteady) this.steady = { since: latest[0]!.at, ms: findFastestMs(latest) };
+    else if (this.steady !== null && DRAINED_FACTOR * ms < this.steady.ms) this.steady = null;
+    this.baseMs = findFastestMs(this.samples.filter(({ at }) => this.steady === null || at >= this.steady.since));
     this.latencyMs = isSteady || this.baseMs <= PLAUSIBLE_LATENCY_MS ? this.baseMs : 0;
   }
+}
+
+function findFastestMs(samples: readonly { readonly ms: Millis }[]): Millis {
+  return Math.min(...samples.map(({ ms }) => ms));
 }
 
 /** Adds a sample as TCP does: Jacobson and Karels, "Congestion Avoidance and Control" (SIGCOMM 1988), appendix A. */
