@@ -71,6 +71,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'hand-over', ballot: BALLOT, commitIndex: 4 },
   { t: 'forward', commands: [COMMAND], applied: 1 },
   { t: 'epochs', applied: 4, epochs: [{ slot: 2, hash: 'a' }], wantsResponse: true },
+  { t: 'invited', kiosks: [4] },
   { t: 'archive-request', fromSlot: 1 },
   { t: 'history-request', to: 4, bytes: 1_000 },
   { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },

@@ -13,6 +13,8 @@ import { RIGHTS, type Standing, type Statement } from './rights';
 const ASK_INTERVAL_MS: Millis = 500;
 /** How long `add_kiosk` at a kiosk that is cut off makes it listen to that peer. */
 const INVITATION_MS: Millis = 60_000;
+/** How long an `invited` message counts. */
+const ANNOUNCEMENT_MS: Millis = 4 * ASK_INTERVAL_MS;
 /**
  * Each epoch allows this many more rounds. No site holds that many elections, but a thief could use up the rounds with one ballot. The entry
  * that bars him starts an epoch, so whoever knows of it can outbid every ballot that he has left behind.
@@ -40,6 +42,8 @@ interface Link {
   /** The epochs of the peer's last refused snapshot. It is then asked for its archive, whose entries can be judged one by one. */
   refusedEpochs: Tickets['epochs'] | null;
   askedAt: Millis;
+  /** The peer's last `invited` message. It ends with the epoch, because the next one may bar whoever made the request. */
+  invited?: { readonly kiosks: readonly KioskId[]; readonly at: Millis; readonly epochCount: number };
 }
 
 /**
@@ -51,6 +55,7 @@ export class Peers {
   /** When each kiosk was last to be added at this one. The request itself fails at once if there is no majority. */
   private readonly invitedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
+  private announcedAt = Number.NEGATIVE_INFINITY;
   /** Whether this kiosk is a member, or has caught up with a leader. Until then it is replaying history. */
   private isLogCurrent = false;
 
@@ -195,6 +200,9 @@ export class Peers {
         if (message.applied >= link.epochs.applied) this.setEpochs(link, message);
         if (message.wantsResponse) this.send(kiosk, { t: 'epochs', ...this.epochs, wantsResponse: false });
         return null;
+      case 'invited':
+        link.invited = { kiosks: message.kiosks, at: this.deps.now(), epochCount: this.epochCount };
+        return null;
       case 'ping':
       case 'pong': {
         if (message.status === undefined) return message;
@@ -283,7 +291,18 @@ export class Peers {
       link.hearing = hearing;
       link.wasHeard ||= hearing !== 'nothing';
     }
+    if (now() - this.announcedAt >= ASK_INTERVAL_MS) this.announceInvited();
     return this.findDeception(hasNewEpoch);
+  }
+
+  /**
+   * Asks the other members to let the retired kiosks that are to be added read their logs too. If this kiosk was once retired itself, those
+   * stop believing it when they reach that entry, and need the rest from somebody else.
+   */
+  private announceInvited(): void {
+    this.announcedAt = this.deps.now();
+    const kiosks = [...this.links.keys()].filter((kiosk) => this.isRetired(kiosk) && this.isToBeAdded(kiosk));
+    if (kiosks.length > 0) for (const to of this.links.keys()) this.send(to, { t: 'invited', kiosks });
   }
 
   /**
@@ -397,11 +416,27 @@ export class Peers {
   }
 
   private isInvited(kiosk: KioskId): boolean {
-    const { forwarder, config, tickets } = this.deps;
-    if (this.isInvitedHere(kiosk)) return true;
-    const isBelieved = (issuer: KioskId) =>
-      this.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
-    return forwarder.listAdditions(kiosk).some((command) => isBelieved(command.kiosk));
+    return this.isInvitedHere(kiosk) || this.isToBeAdded(kiosk) || this.isAnnounced(kiosk);
+  }
+
+  private isToBeAdded(kiosk: KioskId): boolean {
+    return this.deps.forwarder.listAdditions(kiosk).some((command) => this.mayInvite(command.kiosk));
+  }
+
+  /** An announcement lets a kiosk only read. It does not count while this one is cut off, and would take that kiosk's log. */
+  private isAnnounced(kiosk: KioskId): boolean {
+    const { now, tickets, progress } = this.deps;
+    const announces = ({ peer, invited }: Link) =>
+      invited?.epochCount === tickets().epochs.length &&
+      now() - invited.at < ANNOUNCEMENT_MS &&
+      invited.kiosks.includes(kiosk) &&
+      this.mayInvite(peer.node);
+    return [...this.links.values()].some(announces) && this.isRetired(kiosk) && !progress.isCutOff;
+  }
+
+  private mayInvite(issuer: KioskId): boolean {
+    const { config, tickets } = this.deps;
+    return this.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
   }
 
   private isInvitedHere(kiosk: KioskId): boolean {

@@ -82,6 +82,7 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   // This is the row of every command, including those that set a PIN or a reset code. The kiosk at which one is entered checks the
   // permission or the code. A command must also come from the kiosk that it names; see `Peers.listProvedCommands`.
   forward: { from: PROPOSERS, to: MEMBERS },
+  invited: { from: ['member'], to: MEMBERS },
   read: { from: PROPOSERS, to: MEMBERS },
   'read-index': { from: ['member'], to: PROPOSERS },
 

@@ -20,6 +20,8 @@ export const messageSchema = z.discriminatedUnion('t', [
   z.object({ t: z.literal('forward'), commands: z.array(commandSchema).min(1), applied: slotSchema, origin: kioskIdSchema.optional() }),
   /** The sender's epochs. They are sent when they change, and for as long as they differ from the receiver's. */
   epochListSchema.extend({ t: z.literal('epochs'), wantsResponse: z.boolean() }),
+  /** The retired kiosks that are linked to the sender, and that it has been asked to add again. It is repeated while there are any. */
+  z.object({ t: z.literal('invited'), kiosks: z.array(kioskIdSchema).max(KIOSK_ID_MAX) }),
   /** Requests a `log-page` with compacted entries, starting at `fromSlot`. The peer reads them from its archive. */
   z.object({ t: z.literal('archive-request'), fromSlot: z.int().min(1) }),
   /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. */

@@ -93,6 +93,7 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
       const message = { t: 'forward' as const, commands: [addManager(kiosk)], applied: commitIndex };
       return [message, { ...message, origin: kiosk }];
     }),
+    invited: [{ t: 'invited', kiosks: [self.node] }],
     read: [{ t: 'read', id: FORGED, hops: 0 }],
     'read-index': [{ t: 'read-index', id: FORGED, index: 1 }],
     'log-request': [1, commitIndex].map((fromSlot) => ({ t: 'log-request', fromSlot, bytes })),

@@ -160,6 +160,23 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(awaitResult(site, site.buy(3))).toMatchObject({ ok: true });
   });
 
+  it('a retired kiosk can be added again at a leader that was itself retired and added again meanwhile', () => {
+    const site = openSite(seed, { initialMembers: 4 });
+    site.drawTimeout = () => 20_000;
+    for (const kiosk of [2, 3]) {
+      awaitResult(site, site.changeMembership(1, 'remove', kiosk));
+      site.run(5_000);
+    }
+    addKiosks(site, 1, [3]);
+    awaitResult(site, site.changeMembership(3, 'leader', 3));
+    waitUntil(site, () => site.view(3).role === 'leader');
+    // Kiosk 2 must need much of the log that follows the removal of kiosk 3.
+    for (let sale = 0; sale < 70; sale += 1) awaitResult(site, site.buy(3));
+    addKiosks(site, 3, [2]);
+    waitUntil(site, () => site.view(2).canPropose);
+    expect(awaitResult(site, site.buy(2))).toMatchObject({ ok: true });
+  });
+
   it('a repeated or impossible change is answered', () => {
     const site = openSite(seed, { kiosks: 4 });
     expect(awaitResult(site, site.changeMembership(1, 'add', 2))).toMatchObject({ ok: true });
