@@ -81,7 +81,9 @@ export async function playUpdate(venue: Venue, printer: TestCupsServer, current:
   });
 
   await test.step('the idle kiosks restart in turn, and the one with a customer waits', async () => {
+    const verifyOnly = () => page(2).locator('label', { hasText: 'Verify only' });
     await goToScreen(page(2), 'Gate', tap);
+    await tap(verifyOnly());
     await Promise.all(KIOSKS.map((id) => venue.dpkg(id, '--configure', 'quorum-kiosk')));
     await expect(page(1).getByTestId('update')).toContainText('restarts by itself');
     await takePicture(1, 'installed');
@@ -99,6 +101,7 @@ export async function playUpdate(venue: Venue, printer: TestCupsServer, current:
       watchMajority(),
     ]);
     await expect(page(2).locator('[aria-current="page"]')).toHaveText('Gate');
+    await expect(verifyOnly()).toBeChecked();
     await sellCart(1);
     await leaveAlone(page(1));
     await expectClosed(1);

@@ -78,7 +78,7 @@ async function playRound(seed: number): Promise<string> {
       hasEnded = true;
       for (const { updater } of kiosks) expect(updater.view().turn).toEqual({ kiosk: kiosk.id, isOverdue: true });
     } else if (kiosk.state === 'restarting' && random.chance(0.4)) Object.assign(kiosk, { state: 'new', updater: start(kiosk.id) });
-    else if (!kiosk.isOff) void kiosk.updater.step({ isIdle: kiosk.work !== 'touch', screen: 'sell' }).catch((error) => errors.push(error));
+    else if (!kiosk.isOff) void kiosk.updater.step({ isIdle: kiosk.work !== 'touch', choices: {} }).catch((error) => errors.push(error));
     if (inFlight.length > 0 && random.chance(0.5)) inFlight.splice(random.int(0, inFlight.length - 1), 1)[0]!();
     await setImmediate();
   }
@@ -123,7 +123,7 @@ function openSite() {
     for (let tick = 0; tick < 2 * SILENT_TICKS_MAX; tick += 1)
       for (const [index, updater] of updaters.entries()) {
         updater.setInstalled('1.0.0', { isBusy: () => false, restart: () => restarted.push(index + 1) });
-        if (busyKiosks.includes(index + 1)) await updater.step({ isIdle: false, screen: 'sell' });
+        if (busyKiosks.includes(index + 1)) await updater.step({ isIdle: false, choices: {} });
         await updater.tick();
       }
     return restarted;
@@ -135,7 +135,7 @@ it.each(['at once', 'at the sign-in'])('a kiosk whose new page breaks %s goes ba
   const { engine, link, send, updaters, putBack } = openSite();
   send(2, { kind: 'take-turn', package: '2.0.0' });
   link.connection = 'starting';
-  if (when === 'at the sign-in') await updaters[1]!.step({ isIdle: false, screen: 'sell' });
+  if (when === 'at the sign-in') await updaters[1]!.step({ isIdle: false, choices: {} });
   link.connection = 'selling';
   engine.siteTime = engine.tickets.now + 2 * TURN_MS;
   expect(await putBack()).toEqual([2]);

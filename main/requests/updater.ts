@@ -3,7 +3,7 @@ import type { KioskService, KioskView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { UpdateRequest } from '../../shared/commands/update';
 import { COMMANDS_VERSION, SYSTEM_CLERK } from '../../shared/constants';
-import { isOverdue, type UpdateView } from '../../shared/domain/updates';
+import { isOverdue, type PageChoices, type UpdateView } from '../../shared/domain/updates';
 import { appError } from '../../shared/i18n/messages';
 import { assessSwitchOff } from '../../shared/readiness/switchOff';
 import { assessRestart } from '../../shared/readiness/updates';
@@ -24,8 +24,8 @@ interface UpdaterDeps {
 export interface UpdaterMachine {
   /** Reports whether the kiosk has work that the page may not know of, such as a print job. */
   isBusy(): boolean;
-  /** Restarts the program, which then shows `screen` again. */
-  restart(screen: string): void;
+  /** Restarts the program, which then restores `choices`. */
+  restart(choices: PageChoices): void;
 }
 
 /**
@@ -35,13 +35,13 @@ export interface UpdaterMachine {
 export class Updater {
   /** Whether a customer's cart is open. It stays open behind a locked screen, where the page does not see it. */
   hasCart = false;
-  resumedScreen: string | null = null;
+  resumedChoices: PageChoices = {};
   private installed: { readonly version: string; readonly machine: UpdaterMachine } | null = null;
   /** The turn that this kiosk may use. It is forgotten before the kiosk asks to end it, because that may take effect at any time. */
   private grantedTurn: Slot | null = null;
   private isSending = false;
   private isRestarting = false;
-  private screen = '';
+  private choices: PageChoices = {};
   private silentTicks = 0;
 
   constructor(private readonly deps: UpdaterDeps) {}
@@ -55,7 +55,7 @@ export class Updater {
       hasFailed: installed === failedPackage,
       turn: turn === undefined ? null : { kiosk: turn.kiosk, isOverdue: isOverdue(turn, siteTime) },
       isRestarting: this.isRestarting,
-      resumedScreen: this.resumedScreen,
+      resumedChoices: this.resumedChoices,
       isUnfinished: tickets.applied > 0 && tickets.commandsVersion < COMMANDS_VERSION,
     };
   }
@@ -68,8 +68,8 @@ export class Updater {
   }
 
   /** The page calls this every second during an update. */
-  step({ isIdle, screen }: { readonly isIdle: boolean; readonly screen: string }): Promise<void> {
-    this.screen = screen;
+  step({ isIdle, choices }: { readonly isIdle: boolean; readonly choices: PageChoices }): Promise<void> {
+    this.choices = choices;
     this.silentTicks = 0;
     return this.advance(isIdle);
   }
@@ -102,7 +102,7 @@ export class Updater {
     if (this.installed === null) throw appError('no_update');
     this.isRestarting = true;
     this.deps.onChange();
-    this.installed.machine.restart(this.screen);
+    this.installed.machine.restart(this.choices);
   }
 
   private async send(action: UpdateRequest['action']): Promise<void> {

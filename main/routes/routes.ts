@@ -24,6 +24,7 @@ import { seenMarksSchema } from '../../shared/domain/incidents';
 import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../shared/domain/paper';
 import { type ShiftView, toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
+import { pageChoicesSchema } from '../../shared/domain/updates';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isMember, isOnlyMember } from '../../shared/readiness/members';
@@ -337,7 +338,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
     }),
     /** The page calls this every second during an update. */
-    stepUpdate: route('anyone', z.strictObject({ isIdle: z.boolean(), screen: z.string().max(20) }), (page) => service.updater.step(page)),
+    stepUpdate: route('anyone', z.strictObject({ isIdle: z.boolean(), choices: pageChoicesSchema }), (page) => service.updater.step(page)),
     restartForUpdate: managerRoute('clerk', approvalArgumentSchema, () => service.updater.restart(), { isRepair: () => true }),
     /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
     rejoin: managerRoute('clerk', approvalArgumentSchema, rejoin, { isRepair: () => true }),

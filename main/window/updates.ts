@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { TURN_MS } from '../../shared/domain/updates';
+import { pageChoicesSchema, TURN_MS } from '../../shared/domain/updates';
 import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
 import type { UpdaterMachine } from '../requests/updater';
@@ -14,7 +14,7 @@ const POLL_MS = 1_000;
 const handOverSchema = z
   .object({
     at: z.number(),
-    screen: z.string(),
+    choices: pageChoicesSchema,
     signIn: z.object({ clerk: z.string(), pinHash: z.string().optional(), isLocked: z.boolean() }).nullable(),
   })
   .partial();
@@ -29,7 +29,7 @@ export async function watchPackage(
   if (!isDebianPackage()) return;
   const { service, session, outbox, backups } = kiosk;
   const file = await openStateFile(path.join(kiosk.dataFolder, 'restart.json'), handOverSchema, log);
-  const { at, screen = null, signIn = null } = file.saved ?? {};
+  const { at, choices = {}, signIn = null } = file.saved ?? {};
   if (at !== undefined) {
     await file.save({});
     // Wait until the kiosk sells, because it may not know the clerk before it has applied its log.
@@ -38,7 +38,7 @@ export async function watchPackage(
       unsubscribe();
       if (Math.abs(Date.now() - at) > TURN_MS) return;
       session.resume(signIn);
-      service.updater.resumedScreen = screen;
+      service.updater.resumedChoices = choices;
     };
     const unsubscribe = service.subscribe(resume);
     resume();
@@ -48,9 +48,9 @@ export async function watchPackage(
       queue.view().inProgressCount > 0 ||
       backups.state.isRunning ||
       outbox.view(() => true).actions.some(({ response }) => response === null),
-    restart(screen) {
+    restart(choices) {
       log('the package has been replaced, and the kiosk restarts');
-      void file.save({ at: Date.now(), screen, signIn: session.handOver() }).then(restart);
+      void file.save({ at: Date.now(), choices, signIn: session.handOver() }).then(restart);
     },
   };
   for (;;) {

@@ -14,6 +14,7 @@ import { getEventsWithLocalStock } from '../features/offline';
 import { countTickets, findPrintProgress } from '../features/printStage';
 import { playSound } from '../features/sound';
 import { Toast, toast } from '../features/Toast';
+import { useResumedChoice } from '../features/useResumedChoice';
 import { IncidentsDialog } from '../incidents/IncidentsDialog';
 import { useTouchInput } from '../input/touch';
 import { useIgnoredScan } from '../input/useScan';
@@ -54,7 +55,7 @@ import {
   useOfflineReportNotices,
 } from './notices';
 import { NavRail } from './Rail';
-import { listAllowedScreens, type Page } from './screens';
+import { listAllowedScreens, type Page, SCREENS } from './screens';
 import { useUpdate } from './useUpdate';
 
 const loadOtherScreens = () => import('./OtherScreen');
@@ -97,7 +98,8 @@ function Kiosk({ view }: { view: KioskView }) {
   // The screen never locks automatically on a site without clerks or in the demo, because nobody would know a PIN to unlock it.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
   useTouchInput();
-  useUpdate(view, screen, setScreen);
+  useUpdate(view);
+  useResumedChoice(view, 'screen', { value: screen, options: SCREENS, restore: setScreen });
   return (
     <div className="frame">
       {hasAccess(view.session, 'clerk') ? (
@@ -166,6 +168,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   });
   const [{ printsAtOnce }] = useSettings();
   const order = useOrder(getEventsWithLocalStock(view));
+  useResumedChoice(view, 'event', { value: order.event?.id ?? '', options: order.events.map(({ id }) => id), restore: order.selectEvent });
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
   const sale = useSale(view, order.cart.length > 0);
   const isRefused = sale.state.kind === 'refused';

@@ -1,15 +1,15 @@
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
+import { currentChoices } from '../features/useResumedChoice';
 import { INPUT_EVENTS } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
-import { type Page, SCREENS } from './screens';
 
 /** The page is idle after this long without a touch, key or scan. By then, the last customer has their change. */
 const IDLE_MS = 30_000;
 const STEP_MS = 1_000;
 
-/** Tells the kiosk during an update whether the clerk is at work, and returns to the clerk's screen after the restart. */
-export function useUpdate({ update, kiosk }: KioskView, screen: Page, setScreen: (screen: Page) => void): void {
+/** Tells the kiosk during an update whether the clerk is at work, and what they have selected. */
+export function useUpdate({ update, kiosk }: KioskView): void {
   const isUpdating = update.installed !== null || update.turn?.kiosk === kiosk.id;
   useEffect(() => {
     if (!isUpdating) return undefined;
@@ -19,7 +19,7 @@ export function useUpdate({ update, kiosk }: KioskView, screen: Page, setScreen:
     };
     const step = () => {
       const awaitsInput = document.querySelector('dialog[open]:not([data-dismissible=true])') !== null;
-      notify('stepUpdate', { isIdle: !awaitsInput && performance.now() - busyAt >= IDLE_MS, screen });
+      notify('stepUpdate', { isIdle: !awaitsInput && performance.now() - busyAt >= IDLE_MS, choices: Object.fromEntries(currentChoices) });
     };
     step();
     const timer = setInterval(step, STEP_MS);
@@ -28,10 +28,5 @@ export function useUpdate({ update, kiosk }: KioskView, screen: Page, setScreen:
       clearInterval(timer);
       for (const name of INPUT_EVENTS) window.removeEventListener(name, onInput, { capture: true });
     };
-  }, [isUpdating, screen]);
-
-  const resumedScreen = SCREENS.find((other) => other === update.resumedScreen);
-  useEffect(() => {
-    if (resumedScreen !== undefined) setScreen(resumedScreen);
-  }, [resumedScreen, setScreen]);
+  }, [isUpdating]);
 }

@@ -15,6 +15,7 @@ import { isGateConflict } from '../features/offline';
 import { findName } from '../features/orderText';
 import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
+import { useResumedChoice } from '../features/useResumedChoice';
 import { ignoreDoubleTap } from '../input/touch';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
@@ -76,6 +77,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   const unreportedCount = view.reserve?.scans ?? 0;
   const modes: readonly GateMode[] = events.some(({ reentry }) => reentry) ? ['in', 'out', 'verify'] : ['in', 'verify'];
   if (!modes.includes(mode)) setMode('in');
+  useResumedChoice(view, 'gateMode', { value: mode, options: modes, restore: setMode });
   const gateField = settings.gate === null ? {} : { gate: settings.gate };
 
   const [lastScan] = scans;

@@ -26,6 +26,10 @@ export function isOverdue({ at }: { readonly at: number }, now: number): boolean
   return Math.abs(now - at) > TURN_MS;
 }
 
+/** What a clerk has selected on the page, such as the screen and the gate's mode. */
+export const pageChoicesSchema = z.record(z.string().max(20), z.string().max(100));
+export type PageChoices = Readonly<z.infer<typeof pageChoicesSchema>>;
+
 /** What the screens know about updates. */
 export interface UpdateView {
   /** The package that has replaced the running one, or null. */
@@ -34,8 +38,8 @@ export interface UpdateView {
   readonly hasFailed: boolean;
   readonly turn: { readonly kiosk: number; readonly isOverdue: boolean } | null;
   readonly isRestarting: boolean;
-  /** The screen that was open before the restart, or null if this run did not follow one. */
-  readonly resumedScreen: string | null;
+  /** What was selected before the restart. It is empty if this run did not follow one. */
+  readonly resumedChoices: PageChoices;
   /** True if this program has commands that the site can use only once a manager has finished the update. */
   readonly isUnfinished: boolean;
 }

@@ -54,7 +54,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   ledgers: { roles: 'clerk', validArgument: undefined },
   calendars: { roles: 'events', validArgument: undefined },
   calendar: { roles: 'events', validArgument: '/media/stick/season.ics', anyText: true },
-  stepUpdate: { roles: 'anyone', validArgument: { isIdle: false, screen: 'sell' } },
+  stepUpdate: { roles: 'anyone', validArgument: { isIdle: false, choices: { screen: 'sell' } } },
   restartForUpdate: { roles: 'clerk', validArgument: { approval } },
   rejoin: { roles: 'clerk', validArgument: { approval } },
   leaveSite: { roles: 'clerk', validArgument: { erase: false, approval } },

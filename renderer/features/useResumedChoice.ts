@@ -1,0 +1,29 @@
+import type { KioskView } from '../../shared/api/service';
+import { useEffect } from '../ui/effects';
+
+type ChoiceName = 'screen' | 'event' | 'gateMode';
+
+/** What the clerk has selected on the page now. */
+export const currentChoices = new Map<ChoiceName, string>();
+const restoredNames = new Set<ChoiceName>();
+
+/**
+ * Keeps a choice across the restart after an update, which the clerk may not notice. `restore` is called once after that restart, unless
+ * the earlier value is no longer among `options`.
+ */
+export function useResumedChoice<T extends string>(
+  { update }: KioskView,
+  name: ChoiceName,
+  { value, options, restore }: { value: string; options: readonly T[]; restore: (value: T) => void },
+): void {
+  useEffect(() => {
+    currentChoices.set(name, value);
+    return () => void currentChoices.delete(name);
+  }, [name, value]);
+  const resumed = options.find((option) => option === update.resumedChoices[name]);
+  useEffect(() => {
+    if (resumed === undefined || restoredNames.has(name)) return;
+    restoredNames.add(name);
+    restore(resumed);
+  }, [name, resumed, restore]);
+}
