@@ -338,7 +338,9 @@ export function createRunningRoutes(deps: RouteDeps) {
       return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
     }),
     /** The page calls this every second during an update. */
-    stepUpdate: route('anyone', z.strictObject({ isIdle: z.boolean(), choices: pageChoicesSchema }), (page) => service.updater.step(page)),
+    stepUpdate: route('anyone', z.strictObject({ isIdle: z.boolean(), choices: pageChoicesSchema.strict() }), (page) =>
+      service.updater.step(page),
+    ),
     restartForUpdate: managerRoute('clerk', approvalArgumentSchema, () => service.updater.restart(), { isRepair: () => true }),
     /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
     rejoin: managerRoute('clerk', approvalArgumentSchema, rejoin, { isRepair: () => true }),

@@ -1,7 +1,8 @@
 import type { KioskView } from '../../shared/api/service';
+import type { PageChoices } from '../../shared/domain/updates';
 import { useEffect } from '../ui/effects';
 
-type ChoiceName = 'screen' | 'event' | 'gateMode';
+type ChoiceName = keyof PageChoices;
 
 /** What the clerk has selected on the page now. */
 export const currentChoices = new Map<ChoiceName, string>();

@@ -26,8 +26,10 @@ export function isOverdue({ at }: { readonly at: number }, now: number): boolean
   return Math.abs(now - at) > TURN_MS;
 }
 
-/** What a clerk has selected on the page, such as the screen and the gate's mode. */
-export const pageChoicesSchema = z.record(z.string().max(20), z.string().max(100));
+const choiceSchema = z.string().max(100);
+
+/** What a clerk has selected on the page. */
+export const pageChoicesSchema = z.object({ screen: choiceSchema, event: choiceSchema, gateMode: choiceSchema }).partial();
 export type PageChoices = Readonly<z.infer<typeof pageChoicesSchema>>;
 
 /** What the screens know about updates. */
