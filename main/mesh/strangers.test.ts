@@ -116,10 +116,10 @@ describe('strangers', () => {
         reason: 'bad-hello',
         message: 'the greeting of kiosk 1 could not be read',
       });
-    expect(admit(self, { protocol: 9, shape: 'new' }, keyOf(1))).toEqual({
+    expect(admit(self, { protocol: PROTOCOL_VERSION + 1, shape: 'new' }, keyOf(1))).toEqual({
       reason: 'other-version',
       ok: false,
-      message: `kiosk 1 speaks protocol version 9, kiosk 2 version ${PROTOCOL_VERSION}: update the older one`,
+      message: `kiosk 1 speaks protocol version ${PROTOCOL_VERSION + 1}, kiosk 2 version ${PROTOCOL_VERSION}: update the older one`,
     });
   });
 
