@@ -125,6 +125,8 @@ describe('a site that is restored with new keys', () => {
     const site = await LiveSite.open({ kiosks: 4 });
     await site.kill(3);
     expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
+    // Once this sale is in the archive, the retirement is there too.
+    await site.sellWithRetry(1);
     await site.waitUntilArchived(1);
     await site.killKiosks([1, 2]);
     // The new kiosk takes the address of kiosk 1, so that the old kiosks find it.
