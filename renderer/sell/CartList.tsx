@@ -38,12 +38,11 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
   const today = getDayRange(getSiteTime(), timeZone, 0);
   const renderEventName = ({ event }: Cart[number]) => {
     const starts = events.find(({ id }) => id === event)?.starts;
+    const day = starts !== undefined && Date.parse(starts) >= today.to ? formatDayAndMonth(starts, timeZone) : null;
     return (
       <>
-        <EventName name={findName(events, event)} school={school} />
-        {starts !== undefined && Date.parse(starts) >= today.to && (
-          <strong className="text-warn flex-row">{messages.cart.notToday(formatDayAndMonth(starts, timeZone))}</strong>
-        )}
+        <EventName name={findName(events, event)} school={school} />{' '}
+        {day !== null && <strong className="cart-day text-warn">{hasSeveralEvents ? day : messages.cart.notToday(day)}</strong>}
       </>
     );
   };
