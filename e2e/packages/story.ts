@@ -173,7 +173,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await sellTicket(2, 6);
   });
 
-  await test.step('a closed shift is backed up, and four kiosks are ready', async () => {
+  await test.step('a closed shift is backed up, the reset code is renewed, and four kiosks are ready', async () => {
     const backupCount = (await listBackups()).length;
     const page = await kiosk(2);
     await goToScreen(page, 'Shift', tap);
@@ -182,6 +182,14 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await tapButtons(page, ...'24', 'Close the shift');
     await expect(page.getByTestId('shift-report')).toContainText('Z report');
     await expect.poll(listBackups).toHaveLength(backupCount + 1);
+    await tapButtons(office, 'Backups', 'Recovery sheet');
+    await enterManagerPin(office, MANAGER.pin);
+    // The dialog grows when the sheet arrives, which moves its buttons.
+    await expect(office.getByTestId('sheet-backupCode')).toHaveText(sheet.backupCode);
+    await tapButtons(office, 'New reset code', 'Continue');
+    await expect(office.getByTestId('sheet-resetCode')).toBeVisible();
+    await tapButtons(office.getByRole('dialog', { name: 'Recovery sheet' }), 'Close');
+    await tapButtons(office.getByRole('dialog', { name: 'Backups' }), 'Close');
     await expectReady(4);
   });
 
