@@ -26,7 +26,7 @@ import {
   SELECT_LINK_EVENT,
 } from './settings';
 import { connectTls, createAgent, type TlsConnection } from './tls';
-import { StrictWebSocket } from './transport';
+import { guardConnection, StrictWebSocket } from './transport';
 
 const NOT_A_KIOSK_MESSAGE = 'the program that answers there is not a kiosk: correct the address, or end that program';
 
@@ -225,7 +225,7 @@ export class Dialer {
     socket.connect();
   }
 
-  private onHello(socket: Socket, value: unknown, { peer: key, limitBytes }: TlsConnection, address: string): void {
+  private onHello(socket: Socket, value: unknown, { socket: tlsSocket, peer: key, limitBytes }: TlsConnection, address: string): void {
     if (this.activeSocket !== socket) return;
     const { options, callbacks } = this;
     const admission = admit(options, value, checkKey(options, key));
@@ -238,6 +238,7 @@ export class Dialer {
       return;
     }
     limitBytes(Number.POSITIVE_INFINITY);
+    guardConnection(socket, socket.io.engine, tlsSocket);
     if (options.hello.kiosk < this.peer.kiosk) socket.emit(SELECT_LINK_EVENT);
     callbacks.onLink(socket, admission.hello, address, key);
   }

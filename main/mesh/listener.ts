@@ -24,6 +24,7 @@ import {
   SELECT_LINK_EVENT,
 } from './settings';
 import { PAIRING_PROTOCOL, tlsOptions } from './tls';
+import { guardConnection } from './transport';
 
 /** All refusals of strangers share this key, so a flood gets one line in the log, whatever it sends and wherever it comes from. */
 const STRANGER = 'stranger';
@@ -229,6 +230,7 @@ export class Listener {
     socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
       limitBytes(Number.POSITIVE_INFINITY);
+      guardConnection(socket, socket.conn, tlsSocket);
       this.limiter.markAuthenticated(tlsSocket, () => !this.options.believes(hello.kiosk, 'history-request'));
       this.limiter.setGroup(peerAddress(tlsSocket), `kiosk ${hello.kiosk}`);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);

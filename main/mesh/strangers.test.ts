@@ -1,5 +1,6 @@
 import https from 'node:https';
 import net from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import tls from 'node:tls';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
@@ -10,7 +11,15 @@ import type { Hello } from '../log/messages';
 import { admit } from './admission';
 import { at, generateSiteKeys, listen, makeHello, makeMessage, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
 import { RefusalLog } from './refusals';
-import { HELLO_EVENT, LOGGED_REFUSALS_MAX, MESSAGE_EVENT, REFUSAL_LOG_INTERVAL_MS, SELECT_LINK_EVENT } from './settings';
+import {
+  HELLO_EVENT,
+  LOGGED_REFUSALS_MAX,
+  MESSAGE_BYTES_MAX,
+  MESSAGE_EVENT,
+  QUEUED_BYTES_MAX,
+  REFUSAL_LOG_INTERVAL_MS,
+  SELECT_LINK_EVENT,
+} from './settings';
 import { tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
@@ -191,6 +200,52 @@ describe('rogue peers', () => {
     rogueClient(two, keys[0], makeHello(1)).emit(MESSAGE_EVENT, makeMessage(1));
     await two.waitForMessages(1);
     expect(two.links).toEqual(['+1', '-1', '+1']);
+  });
+
+  it('a peer that leaves its link loses its connection too', async () => {
+    const two = await network.startMesh(2, keys[1]);
+    const { engine } = rogueClient(two, keys[0], makeHello(1)).io;
+    await two.waitForLinks('+1');
+    await new Promise((resolve) => engine.write('1').once('close', resolve));
+    expect(two.links).toEqual(['+1', '-1']);
+  });
+
+  describe.each(['dials', 'is dialled'])('a peer that %s', (role) => {
+    /** Returns a kiosk that is linked with a rogue peer, that peer's id, and its WebSocket. */
+    async function linkRogue() {
+      type Transport = Record<'ws' | 'socket', { pause(): void; ping(): void }>;
+      if (role === 'dials') {
+        const node = await network.startMesh(2, keys[1]);
+        const { engine } = rogueClient(node, keys[0], makeHello(1)).io;
+        await node.waitForLinks('+1');
+        return { node, peer: 1, webSocket: (engine.transport as unknown as Transport).ws };
+      }
+      let transport!: Transport;
+      const node = await dialRogueServer((server) =>
+        server.on('connection', (socket) => {
+          transport = socket.conn.transport as unknown as Transport;
+          socket.emit(HELLO_EVENT, makeHello(2));
+        }),
+      );
+      await node.waitForLinks('+2');
+      return { node, peer: 2, webSocket: transport.socket };
+    }
+
+    it('and reads nothing loses its link before its queue fills the memory', async () => {
+      const { node, peer, webSocket } = await linkRogue();
+      webSocket.pause();
+      const message = { ...makeMessage(1), padding: 'x'.repeat(MESSAGE_BYTES_MAX / 2) };
+      let sentBytes = 0;
+      for (; sentBytes < 4 * QUEUED_BYTES_MAX && node.mesh.send(peer, message); await setImmediate()) sentBytes += message.padding.length;
+      expect(sentBytes).toBeGreaterThan(QUEUED_BYTES_MAX);
+      expect(sentBytes).toBeLessThan(4 * QUEUED_BYTES_MAX);
+    });
+
+    it('and sends a ping of the WebSocket loses its link', async () => {
+      const { node, peer, webSocket } = await linkRogue();
+      webSocket.ping();
+      await node.until(() => node.links.includes(`-${peer}`));
+    });
   });
 
   it('the messages that a server sends before its hello are ignored, and so are further hellos', async () => {

@@ -1,6 +1,8 @@
+import type { EventEmitter } from 'node:events';
+import type { TLSSocket } from 'node:tls';
 import { NodeWebSocket } from 'socket.io-client';
 import { tryParseJson } from '../json';
-import { MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
+import { MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS, QUEUED_BYTES_MAX } from './settings';
 
 /** How the packets of engine.io and socket.io begin. */
 const OPEN = '0';
@@ -57,4 +59,36 @@ export class StrictWebSocket extends NodeWebSocket {
     const refusal = tryParseJson(text.slice(CONNECT_ERROR.length - 1)) as { readonly message?: unknown } | null | undefined;
     return typeof refusal?.message === 'string' ? text : null;
   }
+}
+
+/** engine.io's connection at either end. Its types hide the WebSocket, which is `ws` in the client and `socket` in the server. */
+interface Engine extends EventEmitter {
+  readonly transport: { readonly socket?: EventEmitter; readonly ws?: EventEmitter };
+  close(): void;
+}
+
+/**
+ * Keeps a peer from filling this kiosk's memory with what it does not read, and from keeping a connection after its link has ended. Neither
+ * socket.io nor the WebSocket limits its queue, and both answer some packets by themselves.
+ */
+export function guardConnection(
+  link: { once(event: 'disconnect', listener: () => void): unknown },
+  connection: object,
+  tlsSocket: TLSSocket,
+): void {
+  const engine = connection as Engine;
+  const destroy = () => tlsSocket.destroy();
+  let queuedBytes = 0;
+  engine.on('packetCreate', ({ data = '' }: { readonly data?: string | Buffer }) => {
+    queuedBytes += data.length;
+    if (queuedBytes + tlsSocket.writableLength > QUEUED_BYTES_MAX) destroy();
+  });
+  engine.on('flush', () => (queuedBytes = 0));
+  // No kiosk sends the WebSocket's own pings.
+  (engine.transport.ws ?? engine.transport.socket)!.on('ping', destroy);
+  link.once('disconnect', () => {
+    engine.close();
+    // A refusal may still be on its way.
+    setTimeout(destroy, PING_TIMEOUT_MS).unref();
+  });
 }
