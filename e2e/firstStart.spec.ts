@@ -123,12 +123,17 @@ async function sellAsManager(page: Page, count: number): Promise<void> {
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'sold');
 }
 
-/** Fills in the dialog for a forgotten PIN. */
-async function resetPin(page: Page, code: string, pin: string): Promise<void> {
+async function enterResetCode(page: Page, code: string): Promise<void> {
   const dialog = page.getByRole('dialog');
   await tapButtons(page, 'Forgot the PIN?');
   await typeByTouch(dialog.getByLabel('Reset code'), code);
   await tapButtons(dialog, 'Continue');
+}
+
+/** Fills in the dialog for a forgotten PIN. */
+async function resetPin(page: Page, code: string, pin: string): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await enterResetCode(page, code);
   for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) {
     await tap(dialog.getByLabel(label));
     await tapButtons(dialog, ...pin);
@@ -184,7 +189,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   const kioskPage = await waitForKiosk(app);
   expect((await call(kioskPage, 'view')).site).toMatchObject({ id: 'hall', currency: 'AUD', timeZone: 'Europe/Zurich' });
   await test.step('a forgotten PIN is set with the sheet, and a manager makes the next code', async () => {
-    await resetPin(kioskPage, sheet.backupCode, '8316');
+    await enterResetCode(kioskPage, sheet.backupCode);
     await expect(kioskPage.getByRole('alert')).toContainText("not the site's reset code");
     await tapButtons(kioskPage.getByRole('dialog'), 'Close');
     await resetPin(kioskPage, sheet.resetCode!, '8316');

@@ -40,19 +40,26 @@ export class PinReset {
   }
 
   /**
-   * The code has 100 bits, so guessing it needs no back-off.
+   * Checks a code without using it. It has 100 bits, so guessing it needs no back-off.
+   * @throws AppError if the code is wrong or used, or the clerk is no manager
+   */
+  async check({ code, clerk }: Omit<PinResetRequest, 'pin'>): Promise<void> {
+    // Catch up if possible, because the code may be new.
+    await this.deps.driver.confirm();
+    const refusal = checkResetCode(this.deps.engine.tickets, hashResetCode(code), clerk);
+    if (refusal !== null) throw new AppError(refusal.said);
+  }
+
+  /**
    * @returns where the new PIN is valid by now
    * @throws AppError if the code is wrong or used, the clerk is no manager, or the PIN is trivial
    */
   async run({ code, clerk, pin: digits }: PinResetRequest): Promise<'everywhere' | 'here'> {
-    const { engine, driver, log } = this.deps;
-    // Catch up if possible, because the code may be new.
-    const [pin] = await Promise.all([hashPin(digits), driver.confirm()]);
+    const pin = await hashPin(digits);
+    await this.check({ code, clerk });
     const resetCodeHash = hashResetCode(code);
-    const refusal = checkResetCode(engine.tickets, resetCodeHash, clerk);
-    if (refusal !== null) throw new AppError(refusal.said);
     if (pin.isTrivial) throw appError('trivial_pin');
-    log(`the reset code was entered for clerk ${clerk}`);
+    this.deps.log(`the reset code was entered for clerk ${clerk}`);
     const base = this.submitter.buildBaseFields({ clerk }, undefined);
     const command: ClerkCommand = { op: 'clerk', ...base, action: { kind: 'change', target: clerk, pin }, resetCodeHash };
     const pending = { clerk, pin, resetCodeHash };

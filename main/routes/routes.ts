@@ -270,6 +270,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   return {
     /** Signing in also unlocks a locked screen. */
     signIn: route('anyone', signInSchema, (credentials) => session.signIn(credentials.clerk, credentials.pin)),
+    checkResetCode: route('anyone', pinResetSchema.omit({ pin: true }), (request) => service.pinReset.check(request)),
     /** Sets a manager's PIN with the recovery sheet's reset code. */
     resetPin: route('anyone', pinResetSchema, (request) => service.pinReset.run(request)),
     signOut: route('clerk', noArgument, () => session.signOut()),

@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { messages } from '../messages';
+import { useLayoutEffect } from '../ui/effects';
 import { Keypad } from './Keypad';
 import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from './PinField';
 
@@ -26,6 +27,11 @@ interface RepeatedPinFieldsProps {
 export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedPinFieldsProps) {
   const [activeField, setActiveField] = useState<keyof RepeatedPin>('pin');
   const { pin, confirmation } = pins;
+  // Whoever comes back to these fields types the PIN anew. Added to the old dots in both, it would become a PIN that nobody knows.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the fields appear
+  useLayoutEffect(() => {
+    onChange({ pin: '', confirmation: '' });
+  }, []);
   const update = (field: keyof RepeatedPin, digits: string) => onChange({ pin, confirmation, [field]: digits.slice(0, PIN_DIGITS_MAX) });
   return (
     <>

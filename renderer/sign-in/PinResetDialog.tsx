@@ -3,7 +3,6 @@ import { useState } from 'react';
 import { managesClerks } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
-import { describeError } from '../../shared/i18n/messages';
 import { useCall } from '../api/queries';
 import { findName } from '../features/orderText';
 import { CodeField } from '../input/CodeField';
@@ -28,8 +27,8 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
   const [clerk, setClerk] = useState((managers.find(({ id }) => id === selectedId) ?? managers[0]!).id);
   const [code, setCode] = useState('');
   const [pins, setPins] = useState({ pin: '', confirmation: '' });
-  const [step, setStep] = useState<'code' | 'pin'>('code');
-  const { mutate, reset, data: scope, error, isPending } = useCall('resetPin');
+  const check = useCall('checkResetCode');
+  const { mutate, data: scope, error, isPending } = useCall('resetPin');
   const { close, continue: next, save } = messages.common;
 
   if (scope !== undefined)
@@ -42,29 +41,23 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
         <DialogActions close={close} closeButtonKind="primary" />
       </Dialog>
     );
-  if (step === 'code') {
-    const goToPin = () => {
-      reset();
-      setStep('pin');
-    };
+  if (!check.isSuccess)
     return (
       <Dialog key="code" title={texts.open} onClose={onClose}>
-        <DialogForm onSubmit={goToPin}>
+        <DialogForm onSubmit={() => check.mutate({ code, clerk })}>
           <p>
             {texts.askManager} {session.hasResetCode ? texts.text : texts.noCode}
           </p>
           {session.hasResetCode && <CodeField label={texts.code} groupLength={5} value={code} onValue={setCode} />}
         </DialogForm>
-        <ErrorLine error={error} />
-        <DialogActions close={close} confirm={session.hasResetCode ? next : undefined} disabled={code === ''} />
+        <ErrorLine error={check.error} />
+        <DialogActions close={close} confirm={session.hasResetCode ? next : undefined} disabled={code === '' || check.isPending} />
       </Dialog>
     );
-  }
   const { pin } = pins;
-  const onError = (failure: Error) => describeError(failure).code === 'reset_code_wrong' && setStep('code');
   return (
     <Dialog key="pin" title={texts.open} onClose={onClose}>
-      <DialogForm onSubmit={() => mutate({ code, clerk, pin }, { onError })}>
+      <DialogForm onSubmit={() => mutate({ code, clerk, pin })}>
         <RepeatedPinFields label={messages.setUp.pin} pins={pins} onChange={setPins}>
           <SelectField
             label={texts.manager}

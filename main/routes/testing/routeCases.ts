@@ -33,6 +33,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   checkout: { roles: 'sell', validArgument: undefined },
   saveCheckout: { roles: 'sell', validArgument: EMPTY_CHECKOUT },
   signIn: { roles: 'anyone', validArgument: approval },
+  checkResetCode: { roles: 'anyone', validArgument: { code: 'a code', clerk: approval.clerk } },
   resetPin: { roles: 'anyone', validArgument: { code: 'a code', ...approval } },
   signOut: { roles: 'clerk', validArgument: undefined },
   lock: { roles: 'anyone', validArgument: undefined },
