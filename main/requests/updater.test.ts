@@ -4,6 +4,7 @@ import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { UpdateCommand, UpdateRequest } from '../../shared/commands/update';
 import { TURN_MS } from '../../shared/domain/updates';
+import { localized } from '../../shared/i18n/messages';
 import { AWAY, createSite } from '../../shared/readiness/fixtures';
 import type { Value } from '../log/values';
 import { Random } from '../simulator/random';
@@ -49,6 +50,7 @@ async function playRound(seed: number): Promise<string> {
     const view = () => ({
       ...createSite(kiosks.map(({ id, isOff }) => ({ isSelf: id === self, ...(isOff && AWAY) }))),
       connection: 'selling' as const,
+      notSellingCause: null,
       update: updater.view(),
     });
     const updater: Updater = new Updater({ self, engine, requests: { handle, view }, onChange() {} });
@@ -109,7 +111,7 @@ it('retiring the kiosk that has not returned frees the turn, but only for anothe
 function openSite() {
   const engine = { tickets: new Tickets(), siteTime: 0 };
   engine.tickets.apply(1, { ...bootstrap(), members: listMembers(3) });
-  const link = { connection: 'selling' as KioskView['connection'] };
+  const link: { -readonly [K in 'connection' | 'notSellingCause']: KioskView[K] } = { connection: 'selling', notSellingCause: null };
   const send = (kiosk: number, action: UpdateCommand['action']) => applyOne(engine.tickets, { op: 'update', kiosk, action });
   const updaters = [1, 2, 3].map((self) => {
     const view = () => ({ ...createSite([1, 2, 3].map((id) => ({ isSelf: id === self }))), ...link, update: updater.view() });
@@ -143,6 +145,13 @@ it.each(['at once', 'at the sign-in'])('a kiosk whose new page breaks %s goes ba
 
 it('kiosks whose pages break after the round go back in turn', async () => {
   expect(await openSite().putBack([1])).toEqual([2]);
+});
+
+it('a kiosk that has stopped because it is too old restarts at once, without a turn', async () => {
+  const { link, putBack } = openSite();
+  link.connection = 'waiting';
+  link.notSellingCause = { kind: 'problem', said: localized('too_old', 2) };
+  expect(await putBack([1, 2, 3])).toEqual([1, 2, 3]);
 });
 
 it('a turn is overdue once the time has been set back to long before it', () => {

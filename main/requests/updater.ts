@@ -6,7 +6,7 @@ import { COMMANDS_VERSION, SYSTEM_CLERK } from '../../shared/constants';
 import { isOverdue, type PageChoices, type UpdateView } from '../../shared/domain/updates';
 import { appError } from '../../shared/i18n/messages';
 import { assessSwitchOff } from '../../shared/readiness/switchOff';
-import { assessRestart } from '../../shared/readiness/updates';
+import { assessRestart, isTooOld } from '../../shared/readiness/updates';
 import { AUTO_ID_PREFIX, type Engine } from '../engine';
 import { readUpdates } from '../tickets';
 
@@ -16,7 +16,9 @@ export const SILENT_TICKS_MAX = 30;
 interface UpdaterDeps {
   readonly self: KioskId;
   readonly engine: Pick<Engine, 'tickets' | 'siteTime'>;
-  readonly requests: Pick<KioskService, 'handle'> & { view(): Pick<KioskView, 'kiosks' | 'pending' | 'connection' | 'update'> };
+  readonly requests: Pick<KioskService, 'handle'> & {
+    view(): Pick<KioskView, 'kiosks' | 'pending' | 'connection' | 'update' | 'notSellingCause'>;
+  };
   readonly onChange: () => void;
 }
 
@@ -85,6 +87,7 @@ export class Updater {
     if (this.isSending || this.isRestarting) return;
     const { installed } = this;
     const view = this.deps.requests.view();
+    if (installed !== null && isTooOld(view)) return this.restart();
     const { turn } = readUpdates(this.deps.engine.tickets);
     const isFree = installed !== null && isIdle && !this.hasCart && view.pending.length === 0 && !installed.machine.isBusy();
     const isReady = isFree && assessRestart(view) === 'yes';
