@@ -212,7 +212,13 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   await star.close();
   await page.getByRole('dialog').getByRole('button', { name: 'Edit' }).click();
   await page.getByLabel('IP address').fill(`127.0.0.1:${printer.port}`);
-  await press(page, 'Save and test', 'Done');
+  // The second has no paper, and is tested from its card.
+  printer.setFault('paper', true);
+  await press(page, 'Save and test');
+  await expect(page.getByRole('dialog')).toContainText('is not ready; check its paper');
+  await press(page.getByRole('dialog'), 'Close');
+  printer.setFault('paper', false);
+  await press(page, 'Test page', 'Done');
   await expect(page.getByTestId('printer').first()).toContainText(/Ready.*Selected.*Tells the kiosk/);
   printer.setPaperLow(true);
   await expect(page.getByText('Paper is low: Receipt printer')).toBeVisible();

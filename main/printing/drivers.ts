@@ -1,4 +1,4 @@
-import { isPrinterUsable } from '../../shared/api/printing';
+import { createNotReadyError, isPrinterUsable } from '../../shared/api/printing';
 import { type AckKind, isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
@@ -33,7 +33,8 @@ export async function printPage(drivers: Drivers, printer: string, page: Slip, f
   const { spooler, render } = findDriver(drivers, printer);
   // Refuse a receipt printer that has a fault. The page would wait until the fault is cleared, and there would be no way to cancel it.
   const view = (await drivers.receipt.spooler.printers()).find(({ name }) => name === printer);
-  if (view !== undefined && !isPrinterUsable(view.state)) throw appError('printer_not_ready', view.label);
+  if (view?.state === 'untested') throw appError('printer_untested', view.label);
+  if (view !== undefined && !isPrinterUsable(view.state)) throw createNotReadyError(view.state, view.label);
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
   const result = await spooler.submit({ name, printer, ...(await renderSlips([page], format, render)) });
   if (result.kind !== 'accepted') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');

@@ -64,12 +64,19 @@ interface PrinterCardProps {
 function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: PrinterCardProps) {
   const { name, state, detail, receipt } = printer;
   const [test, openDrawer] = [useCall('testReceiptPrinter'), useCall('openDrawer')];
+  /** Whether the test that was last started is the one that this printer needs before it can be used. */
+  const [isFirstTest, setFirstTest] = useState(false);
   const language = useLanguage();
   const paperOptions = usePaperOptions();
   const texts = messages.receiptPrinter;
   const isSelected = name === choice.printer;
   const isUsable = isPrinterUsable(state);
   const mayTest = isUsable || state === 'untested';
+  const select = () => onChoose({ printer: name, paper: choice.paper });
+  const printTestPage = (settings: ReceiptPrinterSettings) => {
+    setFirstTest(settings.proof === null);
+    test.mutate({ name: settings.name, language });
+  };
   const Icon = name === null ? FileText : Printer;
   const StateIcon = state === 'ready' ? CircleCheck : state === 'untold' ? CircleHelp : TriangleAlert;
   const confirmationText = receipt?.proof === null ? '' : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
@@ -90,7 +97,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
           icon={isSelected ? Check : undefined}
           aria-pressed={isSelected}
           disabled={!isSelected && receipt?.proof === null}
-          onClick={() => onChoose({ printer: name, paper: choice.paper })}
+          onClick={select}
         >
           {isSelected ? messages.print.selected : messages.print.select}
         </Button>
@@ -120,7 +127,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
         )
       ) : (
         <div className="printer-actions cluster">
-          <Button disabled={test.isPending || !mayTest} onClick={() => test.mutate({ name: receipt.name, language })}>
+          <Button disabled={test.isPending || !mayTest} onClick={() => printTestPage(receipt)}>
             {texts.test}
           </Button>
           {isSelected && receipt.hasDrawer && mayOpenDrawer && <Button onClick={() => openDrawer.mutate()}>{texts.openDrawer}</Button>}
@@ -137,6 +144,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
         <TestPageDialog
           label={printer.label}
           test={test}
+          onWhole={() => isFirstTest && select()}
           onEdit={
             onEdit &&
             (() => {

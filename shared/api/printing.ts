@@ -1,5 +1,5 @@
 import type { Paper } from '../domain/paper';
-import type { LocalizedMessage } from '../i18n/messages';
+import { type AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { isUsbAddress, type ReceiptPrinterSettings } from './receiptPrinter';
 
 /**
@@ -67,6 +67,11 @@ export type PrinterState = (typeof PRINTER_STATES)[number];
 
 export function isPrinterUsable(state: PrinterState): boolean {
   return state === 'ready' || state === 'paper_low' || state === 'untold';
+}
+
+/** Says what to check at a printer that can't take a page now. */
+export function createNotReadyError(state: PrinterState, label: string): AppError {
+  return appError(['out_of_paper', 'cover_open', 'faulty'].includes(state) ? 'printer_not_ready' : 'printer_unreachable', label);
 }
 
 /** Reports whether somebody should see to a printer: it can't print, or soon won't. */

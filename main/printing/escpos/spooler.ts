@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
-import { isPrinterUsable, type PrinterState, type PrinterView, type PrintJob } from '../../../shared/api/printing';
+import { createNotReadyError, isPrinterUsable, type PrinterState, type PrinterView, type PrintJob } from '../../../shared/api/printing';
 import {
   type AckKind,
   isUsbAddress,
@@ -229,7 +229,7 @@ export class ReceiptSpooler implements Spooler {
     const signal = AbortSignal.timeout(FIRST_RESPONSE_TIMEOUT_MS);
     while (!signal.aborted && (printer.lastState === 'unreachable' || printer.lastState === 'untold'))
       await once(this.events, 'change', { signal }).catch(() => undefined);
-    const notReady = () => appError('printer_not_ready', printer.settings.label);
+    const notReady = () => createNotReadyError(printer.lastState, printer.settings.label);
     if (!isPrinterUsable(printer.lastState)) throw notReady();
     let page!: Page;
     let onChange!: () => void;

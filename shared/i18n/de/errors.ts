@@ -433,8 +433,8 @@ export const errors: Catalogue['errors'] = {
   printer_exists: (label) => `der Drucker ${label} hat diese Adresse bereits; bitte diesen Drucker ändern`,
   printer_taken: (kiosk) => `${kiosk} verwendet diesen Drucker bereits; jeder Kiosk braucht einen eigenen`,
   printer_untested: (label) => `der Drucker ${label} ist nicht getestet; bitte eine Testseite drucken`,
-  printer_not_ready: (label) =>
-    `der Drucker ${label} ist nicht bereit; Papier, Deckel, Kabel und Adresse prüfen und ob ein anderer Kiosk ihn belegt`,
+  printer_not_ready: (label) => `„${label}“ ist nicht bereit; Papier und Deckel prüfen`,
+  printer_unreachable: (label) => `„${label}“ ist nicht erreichbar; Strom, Kabel und Adresse prüfen und ob ein anderer Kiosk ihn belegt`,
   print_gone: () => 'dieser Druckauftrag ist nicht mehr in der Warteschlange; den Verkauf ansehen',
   print_never_given: () => 'diese Tickets wurden nie an einen Drucker gesendet: bitte drucken',
   print_not_failed: () => 'dieser Druckauftrag ist nicht fehlgeschlagen: eine Wiederholung ist nicht nötig',

@@ -438,8 +438,9 @@ export const errors = {
   printer_exists: (label: string) => `the printer ${label} already has this address; edit that one instead`,
   printer_taken: (kiosk: string) => `${kiosk} already uses this printer; each kiosk needs its own`,
   printer_untested: (label: string) => `the printer ${label} has not been tested; print a test page`,
-  printer_not_ready: (label: string) =>
-    `the printer ${label} is not ready; check its paper, cover, cable and address, and that no other kiosk uses it`,
+  printer_not_ready: (label: string) => `“${label}” is not ready; check its paper and its cover`,
+  printer_unreachable: (label: string) =>
+    `“${label}” can't be reached; check its power, cable and address, and that no other kiosk uses it`,
   print_gone: () => 'this print job is no longer in the queue; see its sale',
   print_never_given: () => 'these tickets were never sent to a printer: print them',
   print_not_failed: () => 'this print job has not failed: there is nothing to print again',
