@@ -180,6 +180,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await press(page.getByRole('dialog'), 'Open');
     await goToScreen(page, 'Sell');
     await expect(page.locator('.why')).toContainText('No reserve here: try another kiosk');
+    await expect(page.getByTestId('result')).toContainText('This event can’t be sold here now');
     await auditSizes('no reserve');
     await sellAndPrint(page, cashOrder(1));
     await goToScreen(page, 'Reports');

@@ -2,6 +2,7 @@ import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { PendingSale } from '../../shared/api/checkout';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events';
 import type { SoldItem } from '../../shared/domain/sales';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
@@ -25,6 +26,8 @@ import { type CompletedSale, reduceCartToAvailable, type SaleController } from '
 export interface ResultPanelProps {
   readonly sale: SaleController;
   readonly view: KioskView;
+  /** The selected event, with the stock that this kiosk can sell. */
+  readonly event: EventState | null;
   readonly printing: PrintProgress | PrinterState;
   /** How many tickets of the sale are in the print queue. */
   readonly queuedCount: number;
@@ -70,6 +73,13 @@ function ResultContent(props: ResultPanelProps) {
           <>
             <h2>{messages.result.notNow}</h2>
             <p>{describeRemedy(view)}</p>
+          </>
+        );
+      if (offline && props.event?.remaining === 0)
+        return (
+          <>
+            <h2>{messages.reserve.notThisEvent}</h2>
+            <p>{messages.reserve.notThisEventText}</p>
           </>
         );
       return (

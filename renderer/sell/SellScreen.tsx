@@ -164,7 +164,16 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
         {showsCart ? (
           <CartList order={order} events={events} school={school} site={view.site} onRemove={removeLine} onClear={clearCart} />
         ) : (
-          <ResultPanel sale={sale} view={view} school={school} onUndo={undo} onRetry={retry} onChange={restoreCart} {...printProps} />
+          <ResultPanel
+            sale={sale}
+            view={view}
+            event={event}
+            school={school}
+            onUndo={undo}
+            onRetry={retry}
+            onChange={restoreCart}
+            {...printProps}
+          />
         )}
         <CheckoutPanel view={view} order={order} events={events} disabledReason={disabledReason}>
           {disabledReason === 'no_shift' ? (

@@ -162,6 +162,8 @@ export const reserve: Catalogue['reserve'] = {
   working: 'Weiterarbeiten',
   keepSelling: 'Getrennt: weiter verkaufen',
   workingText: 'Verkäufe aus dem Vorrat und Scans werden gemeldet, sobald das Netzwerk wieder da ist.',
+  notThisEvent: 'Dafür gibt es hier gerade nichts',
+  notThisEventText: 'An einen anderen Kiosk verweisen. Was hier noch vorrätig ist, lässt sich verkaufen.',
   usedUp: 'Der Vorrat ist aufgebraucht',
   usedUpText: 'An einen anderen Kiosk verweisen und das Netzwerk prüfen.',
   left: (n) => `Hier noch ${n}`,

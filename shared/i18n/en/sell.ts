@@ -164,6 +164,8 @@ export const reserve = {
   working: 'Keep working',
   keepSelling: 'Cut off: keep selling',
   workingText: 'Sales from the reserve and scans are reported when the network is back.',
+  notThisEvent: 'This event can’t be sold here now',
+  notThisEventText: 'Send the customer to another kiosk. Events with tickets left here still sell.',
   usedUp: 'The reserve is used up',
   usedUpText: 'Send customers to another kiosk, and check the network.',
   left: (n: string) => `${n} left here`,
