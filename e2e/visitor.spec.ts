@@ -251,7 +251,9 @@ test('the guide leads through the story, and the diagram has what the other kios
   await confirmCrash(buyPage);
   await expectTicks(3);
   await expect(page.locator('.diagram-lane[data-lost=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
-  await expect(sentence).toHaveText('This kiosk reaches 1 of 3 kiosks. Without a majority, nothing can be chosen.');
+  await expect(sentence).toHaveText(
+    /^This kiosk reaches 1 of 3 kiosks\. Without a majority, nothing can be chosen\.It sells only its reserve/,
+  );
   await animation.addFrame('One kiosk of three is no majority, and chooses nothing.', 3, [page]);
 
   await demoButton(page, 'Restart').click();

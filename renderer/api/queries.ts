@@ -77,7 +77,7 @@ export function sessionKey({ session: { state, clerk } }: KioskView): string {
 
 /** Subscribes the cache to updates from the main process. Call it once, before the first query. */
 export function subscribeToKiosk(): void {
-  const logPosition = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
+  const logPosition = (view?: KioskView) => `${view?.applied} ${view?.ballot} ${view?.reserve?.unreported.length}`;
   /**
    * The last pushed result of each route, which is the base for the next patch. The query cache can't be used for this, because ordinary
    * fetches also write to it.
@@ -94,7 +94,7 @@ export function subscribeToKiosk(): void {
     const nextView = getCached('view');
     if (previousView && nextView && sessionKey(previousView) !== sessionKey(nextView))
       queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
-    // Refetch when the log advances, and also when the print queue or the open sales change, which can happen without a log entry.
+    // Refetch when the log advances, and also when the ballot, the print queue or the open sales change, which needs no log entry.
     if (route === 'printQueue' || route === 'openSales' || logPosition(previousView) !== logPosition(nextView))
       for (const query of queryClient.getQueryCache().getAll()) void refetch(query);
   });

@@ -6,6 +6,7 @@ import type { TracedSlot, TraceTopic } from '../../shared/commands/trace';
 import { isMember } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { useRoute, windowMode } from '../api/queries';
+import { countLocalStock, isOffline } from '../features/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -86,11 +87,12 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
     setLastSeenSeq(Number.POSITIVE_INFINITY);
     setPaused(null);
   };
+  const sellsFromReserve = isOffline(view) && countLocalStock(view) > 0;
   const describe = () => {
     if (lastSeenSeq === null && outcome === undefined) return [texts.notKept];
     if (paused === null && live.isSkipping) return [texts.tooFast];
     if (paused === null && view.connection !== 'starting' && view.memberCount > 0 && 2 * view.reachableMemberCount <= view.memberCount)
-      return [texts.say.noMajority(view.reachableMemberCount, view.memberCount)];
+      return [texts.say.noMajority(view.reachableMemberCount, view.memberCount), ...(sellsFromReserve ? [texts.say.reserve] : [])];
     return describeNewest(seenEvents, self);
   };
 

@@ -53,6 +53,7 @@ describe('the sentence', () => {
     const loser = { ballot: '2.0.1' };
     const duel = [message(3, 2, 'prepare'), message(1, 2, 'prepare', loser), message(2, 1, 'reject', loser), message(3, 2, 'commit')];
     expect(sayAll(...duel)).toEqual([expect.stringMatching(/^Kiosk 3 sends Prepare/), expect.stringMatching(/^Kiosk 3 leads/)]);
+    expect(say({ kind: 'leader', ballot: '2.0.2' }, ...duel.slice(1, 3))).toMatch(/^Kiosk 2 leads/);
     expect(sayAll(...duel, chosen(3, { hasSale: true }))).toEqual([expect.stringMatching(/^Slot 7 is chosen/)]);
   });
 

@@ -13,7 +13,7 @@ const ROLES: readonly string[] = ['follower', 'candidate', 'leader'];
  * late. The sentence about a key event stays above those that follow within STORY_MS, so that there is time to read it.
  */
 export function describeNewest(allEvents: readonly TraceEvent[], self: KioskId): string[] {
-  const events = allEvents.filter((event) => !isLateHeartbeat(event, allEvents));
+  const events = allEvents.filter((event) => !isLateHeartbeat(event, allEvents) && !isLateRival(event, allEvents, self));
   const since = (events.at(-1)?.at ?? 0) - STORY_MS;
   const keyEvents = events.filter((event) => event.at > since && isKey(event, events));
   const key = keyEvents.at(-1);
@@ -55,6 +55,15 @@ function isLateHeartbeat(event: TraceEvent, events: readonly TraceEvent[]): bool
   if (event.kind !== 'message') return false;
   if (!event.isMissed) return event.type === 'pong';
   return events.some((other) => other.seq > event.seq && other.kind === 'message' && other.type === 'pong' && other.from === event.to);
+}
+
+/** Reports whether an event is a rival's Prepare that came when this kiosk had already won, or the refusal of it. */
+function isLateRival(event: TraceEvent, events: readonly TraceEvent[], self: KioskId): boolean {
+  if (event.kind !== 'message' || !['prepare', 'reject'].includes(event.type)) return false;
+  return (
+    events.findLast(({ kind, seq }) => seq < event.seq && ROLES.includes(kind))?.kind === 'leader' &&
+    events.some((other) => other.kind === 'message' && other.type === 'reject' && other.from === self && other.ballot === event.ballot)
+  );
 }
 
 function isLoss(event: TraceEvent): boolean {

@@ -34,6 +34,7 @@ export const protocol: Catalogue['protocol'] = {
     nothing: 'Noch keine Nachrichten. Sie erscheinen hier, sobald etwas verkauft wird.',
     founded: 'Eintrag 1 nennt die ersten Mitglieder. Alle haben ihn unterschrieben.',
     noMajority: (reached, members) => `Dieser Kiosk erreicht ${reached} von ${members} Kiosken. Ohne Mehrheit wird nichts beschlossen.`,
+    reserve: 'Er verkauft nur seinen Vorrat: wenige Tickets, die er vorher bekommen hat.',
     forward: (from, to) => `Kiosk ${from} gibt einen Auftrag an Kiosk ${to} weiter, denn nur der Hauptkiosk macht Vorschläge.`,
     accept: (leader, what) => `Kiosk ${leader}, der Hauptkiosk, bittet die anderen, ${what} zu akzeptieren.`,
     acceptAgain: (leader, what) =>

@@ -35,6 +35,7 @@ export const protocol = {
     founded: 'Slot 1 names the first members. All of them have signed it.',
     noMajority: (reached: number, members: number) =>
       `This kiosk reaches ${reached} of ${members} kiosks. Without a majority, nothing can be chosen.`,
+    reserve: 'It sells only its reserve: a few tickets that the log lent it before.',
     forward: (from: number, to: number) => `Kiosk ${from} passes a request to kiosk ${to}, because only the leader proposes.`,
     accept: (leader: number, what: string) => `Kiosk ${leader}, the leader, asks the others to accept ${what}.`,
     acceptAgain: (leader: number, what: string) =>
