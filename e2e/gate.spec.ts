@@ -118,14 +118,14 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await press(page, 'Call off this event');
   await auditScreen(page, 'call-off');
   await press(page, 'Postpone instead');
-  await expect(dialog).toContainText(/Sold tickets stay valid.*Holds still expire/);
+  await expect(dialog).toContainText(/Sold tickets stay valid.*Its holds wait/);
   await press(page, 'Postpone');
   await expect(card).toHaveAttribute('data-phase', 'postponed');
   await auditSizes(app, page, 'postponed');
   await goToScreen(page, 'Sell');
   await expect(page.locator('.event', { hasText: 'Postponed' })).toBeDisabled();
   await goToScreen(page, 'Holds');
-  await expect(page.locator('.holds')).toContainText(/Postponed.*Lee.*until [A-Z][a-z]+ \d+/);
+  await expect(page.locator('.holds')).toContainText(/Postponed.*Lee.*waits for the new date/);
   await goToScreen(page, 'Sales');
   await page.getByRole('button', { name: MEN }).click();
   await expect(page.getByTestId('sale-details')).toContainText(`${MEN} Postponed`);

@@ -155,6 +155,9 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await button(page, 'New hold').click();
   await dialog(page).getByLabel('Name').fill('Smith');
   await tapDuringStall(cluster, button(page, 'Hold'), page.locator('.hold'));
+  await button(page, 'Edit hold for Smith').click();
+  await dialog(page).getByLabel('Quantity').fill('3');
+  await tapDuringStall(cluster, button(page, 'Save'), page.locator('.hold', { hasText: '3 tickets' }));
   await tapDuringStall(cluster, button(page, 'Release hold for Smith'), button(page, 'Undo the release for Smith'));
   await tapDuringStall(cluster, button(page, 'Undo the release for Smith'), button(page, 'Sell to Smith'));
 

@@ -32,9 +32,9 @@ export class Holds {
     return this.heldTotal;
   }
 
-  /** Returns when the next hold, or lost hold, expires, or `Infinity` if there is none. */
-  findDeadline(now: number): number {
-    return Math.min(...[...this.all, ...this.listLost(now)].map(({ until }) => parseTime(until)));
+  /** Returns when the next hold, or lost hold, expires, or `Infinity` if there is none. A postponed event's holds wait for its new date. */
+  findDeadline(now: number, isPostponed: boolean): number {
+    return Math.min(...[...(isPostponed ? [] : this.all), ...this.listLost(now)].map(({ until }) => parseTime(until)));
   }
 
   /** Returns the holds that have lapsed although their time has not come. */
@@ -46,9 +46,18 @@ export class Holds {
     return this.byId.get(id);
   }
 
+  /** Adds a hold, or replaces the one with the same id. */
   add(hold: Hold): void {
+    this.heldTotal += hold.n - (this.byId.get(hold.id)?.n ?? 0);
     this.byId.set(hold.id, hold);
-    this.heldTotal += hold.n;
+  }
+
+  /** Gives each hold the end that `move` returns for it, if that is later. */
+  extend(move: (until: string) => string | null): void {
+    for (const hold of this.all) {
+      const until = move(hold.until);
+      if (until !== null && parseTime(until) > parseTime(hold.until)) this.add({ ...hold, until });
+    }
   }
 
   /** Takes up to `n` tickets from a hold, and removes the hold if none are left. */

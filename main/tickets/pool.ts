@@ -1,6 +1,6 @@
 import type { HeldBackRanges } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
-import { type EventTimes, getSalesEndTime, isOver, sortByDate } from '../../shared/domain/eventTimes';
+import { type EventTimes, getSalesEndTime, isOver, moveTime, sortByDate } from '../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
@@ -196,7 +196,7 @@ export class Pool {
   /** The pool's next deadline (the end of sales, of a hold or of a recall), in ms since 1970, or `Infinity` if there is none. */
   get deadline(): number {
     const ends = [this.salesEndTime, this.reopening?.end].filter((end) => end != null).filter((end) => end > this.now);
-    return Math.min(...ends, this.holds.findDeadline(this.now), this.recallDeadline);
+    return Math.min(...ends, this.holds.findDeadline(this.now, this.isPostponed), this.recallDeadline);
   }
 
   /** Moves to the log's new time, which may end a recall, and may let holds lapse or return. */
@@ -204,7 +204,7 @@ export class Pool {
     const { reopening, now: before } = this;
     this.now = now;
     if (now < before || now >= this.recallDeadline) this.activeRecall = null;
-    this.holds.expire(now);
+    if (!this.isPostponed) this.holds.expire(now);
     if (now < before) this.holds.restore(now, this.available);
     // If the time was set back after the event was reopened, and now passes the end of sales for real, the reopening was only the answer
     // to a wrong clock. The end then applies again. It also does if it had already passed when a large error was corrected.
@@ -222,7 +222,7 @@ export class Pool {
   reopen(): void {
     const { spec, now, isPastSalesEnd } = this;
     this.isOpen = true;
-    this.isPostponed = false;
+    this.endPostponement();
     if (isPastSalesEnd) this.reopening = { end: getSalesEndTime(spec)!, salesEnd: spec.salesEnd, ...this.reopening, at: now };
     if (isPastSalesEnd && !isOver(spec, now)) this.spec = { ...spec, salesEnd: undefined };
     this.isReopened = this.isPastSalesEnd;
@@ -241,13 +241,25 @@ export class Pool {
     this.holds = new Holds();
   }
 
-  /** Changes the event's times; null removes a time. A start ends a postponement, and a later one puts a past event back on sale. */
+  /**
+   * Changes the event's times; null removes a time. A start ends a postponement. A later one moves the holds along, and puts a past event
+   * back on sale.
+   */
   setTimes(times: EventTimesPatch): void {
+    const { starts, allDay } = times;
+    if (typeof starts === 'string') {
+      this.holds.extend((until) => moveTime(until, this.spec, starts, allDay ?? undefined));
+      this.endPostponement();
+    }
     const retained = Object.entries({ ...this.spec, ...times }).filter(([, value]) => value !== null && value !== undefined);
     this.spec = Object.fromEntries(retained) as unknown as PoolSpec;
-    if (typeof times.starts === 'string') this.isPostponed = false;
     this.isReopened &&= this.isPastSalesEnd;
     this.reopening = undefined;
+  }
+
+  private endPostponement(): void {
+    this.isPostponed = false;
+    this.holds.expire(this.now);
   }
 
   private get isPastSalesEnd(): boolean {

@@ -108,7 +108,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     {
       op: 'hold',
       action: random.chance(0.7)
-        ? { kind: 'make', event: pickEvent(), n: pick(1, 4), for: 'Smith', until: pickTime() }
+        ? { kind: 'make', event: pickEvent(), n: pick(1, 4), for: 'Smith', until: pickTime(), replaces: sometimes(0.3, hold) }
         : { kind: 'release', hold },
     },
     { op: 'cancel', target: pick(nearbyId, target?.requestId ?? nearbyId) },

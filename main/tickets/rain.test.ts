@@ -62,6 +62,19 @@ describe('a postponed game', () => {
     expect(sell('25T20:00')).toMatchObject({ said: { code: 'sales_ended' } });
   });
 
+  it.each([
+    ['a later date', () => office.changeEvent({ starts: toIso('25T19:00') }), [{ until: toIso('25T18:30') }]],
+    ['an earlier date', () => office.changeEvent({ starts: toIso('17T19:00') }), undefined],
+    ['its old date', () => manage('open', '22T12:00'), undefined],
+  ])('keeps its holds until it gets %s', (_, resume, holds) => {
+    office.execute({ op: 'hold', action: { kind: 'make', event: 'match', n: 2, for: 'Lee', until: toIso('18T18:30') } });
+    manage('postpone', '18T18:00');
+    sell('22T12:00');
+    expect([office.matchEvent.holds?.length, office.tickets.deadline]).toEqual([1, null]);
+    resume();
+    expect(office.matchEvent.holds?.map(({ until }) => ({ until }))).toEqual(holds);
+  });
+
   it('takes its reserves back, and keeps what a kiosk sold before it knew', () => {
     office.sellOffline('offline', '1 match');
     manage('postpone');

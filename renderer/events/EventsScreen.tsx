@@ -156,7 +156,7 @@ function ConfirmDialog({
   return (
     <Dialog title={title} onClose={onClose}>
       <p>{text}</p>
-      {kind === 'postpone' && event.holds && <p className="dialog-warning">{texts.holdsExpire}</p>}
+      {kind === 'postpone' && event.holds && <p>{texts.holdsFollow}</p>}
       <DialogActions close={close} confirm={confirm} danger={isStop} onConfirm={onConfirm}>
         {isStop && !event.postponed && <Button onClick={onPostpone}>{texts.postponeInstead}</Button>}
       </DialogActions>
@@ -182,7 +182,8 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
       ? null
       : formatEventDate(event.starts, site.timeZone, new Date(getSiteTime()), event.allDay);
   const prices = event.categories.map(
-    ({ name, price }) => `${name}\u00a0${price === 0 ? messages.sell.free : formatMoney(price, site.currency, true)}`,
+    ({ name, price, comp }) =>
+      `${name}\u00a0${price === 0 ? (comp ? messages.events.comp : messages.sell.free) : formatMoney(price, site.currency, true)}`,
   );
   const counts = [
     texts.sold(formatNumber(event.sold)),

@@ -339,7 +339,8 @@ function describeShiftAction(action: ShiftAction, { currency }: SiteContext): st
 function describeHoldAction(action: HoldAction, site: SiteContext): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
   const subject = `${messages.common.tickets(action.n)}, ${eventName(action.event, site)}`;
-  return messages.commands.hold(subject, action.for, formatTimeRange(Date.parse(action.until), null, site.timeZone));
+  const describe = action.replaces === undefined ? messages.commands.hold : messages.commands.holdChanged;
+  return describe(subject, action.for, formatTimeRange(Date.parse(action.until), null, site.timeZone));
 }
 
 function joinParts(...parts: readonly (string | false)[]): string {

@@ -1,4 +1,4 @@
-import { BookmarkPlus, X } from 'lucide-react';
+import { BookmarkPlus, Pencil, X } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { CUSTOMER_NAME_LENGTH_MAX, HOUR_MS, MAX_TICKETS_PER_BUY } from '../../shared/constants';
@@ -42,7 +42,8 @@ interface HoldListItem {
 
 /** Lists the holds, grouped by event with the next event first. Within an event, they are sorted by customer name. */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
-  const [dialogOpen, setDialogOpen] = useState(false);
+  /** The hold being edited. It is null while a new hold is being made, and undefined while the dialog is closed. */
+  const [edited, setEdited] = useState<HoldListItem | null>();
   const [search, setSearch] = useState('');
   const [released, setReleased] = useState<readonly HoldListItem[]>([]);
   /** The id of the hold that the clerk last acted on. If the action fails, the error is shown in that hold's row. */
@@ -89,7 +90,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
           onValue={setSearch}
         />
         {search !== '' && <IconButton icon={X} label={texts.clear} onClick={() => setSearch('')} />}
-        <Button icon={BookmarkPlus} onClick={() => setDialogOpen(true)}>
+        <Button icon={BookmarkPlus} onClick={() => setEdited(null)}>
           {texts.create}
         </Button>
       </div>
@@ -115,6 +116,8 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
                     {...row}
                     timeZone={view.site.timeZone}
                     now={now}
+                    isPostponed={event.postponed === true}
+                    onEdit={event.open && !row.isLost ? () => setEdited(row) : undefined}
                     error={row.hold.id === latestId ? error : null}
                     onRelease={() => void release(row)}
                     onUndo={() => void undo(row)}
@@ -127,7 +130,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
         })}
       </div>
       {dialog}
-      {dialogOpen && <HoldDialog view={view} onClose={() => setDialogOpen(false)} />}
+      {edited !== undefined && <HoldDialog view={view} edited={edited} onClose={() => setEdited(undefined)} />}
     </div>
   );
 }
@@ -135,17 +138,19 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
 interface HoldRowProps extends HoldListItem {
   readonly timeZone: string;
   readonly now: number;
+  readonly isPostponed: boolean;
   readonly error: DisplayError | null;
   readonly onRelease: () => void;
   readonly onUndo: () => void;
   /** Undefined while the event is not on sale, and for a lost hold. */
   readonly onSell: (() => void) | undefined;
+  readonly onEdit: (() => void) | undefined;
 }
 
 /**
  * The row for one hold. Its buttons ignore the second tap of a double tap, because the first tap may move another button under the finger.
  */
-function HoldRow({ hold, isReleased, isLost, timeZone, now, error, onRelease, onUndo, onSell }: HoldRowProps) {
+function HoldRow({ hold, isReleased, isLost, timeZone, now, isPostponed, error, onRelease, onUndo, onSell, onEdit }: HoldRowProps) {
   const texts = messages.holds;
   const until = parseTime(hold.until);
   return (
@@ -165,6 +170,8 @@ function HoldRow({ hold, isReleased, isLost, timeZone, now, error, onRelease, on
           <span className="hold-count semibold">{messages.common.tickets(hold.n)}</span> ·{' '}
           {isReleased ? (
             texts.released
+          ) : isPostponed && !isLost ? (
+            texts.waits
           ) : (
             <span className={isLost || until - now < EXPIRES_SOON_MS ? 'text-warn semibold' : undefined}>
               {isLost ? texts.lost : texts.until(formatTimeRange(until, null, timeZone))}
@@ -173,25 +180,29 @@ function HoldRow({ hold, isReleased, isLost, timeZone, now, error, onRelease, on
         </span>
       </div>
       {!isReleased && (
-        <Button className="hold-release" aria-label={texts.releaseLabel(hold.for)} onClick={ignoreDoubleTap(onRelease)}>
-          {texts.release}
-        </Button>
+        <div className="strip">
+          <IconButton icon={Pencil} label={texts.edit(hold.for)} disabled={!onEdit} onClick={onEdit && ignoreDoubleTap(onEdit)} />
+          <Button className="hold-release" aria-label={texts.releaseLabel(hold.for)} onClick={ignoreDoubleTap(onRelease)}>
+            {texts.release}
+          </Button>
+        </div>
       )}
       <ErrorLine error={error} />
     </li>
   );
 }
 
-function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+/** Makes a new hold, or changes the one that is `edited`. */
+function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldListItem | null; onClose: () => void }) {
   const { timeZone } = view.site;
-  const [name, setName] = useState('');
-  const [quantity, setQuantity] = useState('2');
-  const [eventId, setEventId] = useState('');
+  const [name, setName] = useState(edited?.hold.for ?? '');
+  const [quantity, setQuantity] = useState(String(edited?.hold.n ?? 2));
+  const [eventId, setEventId] = useState(edited?.event ?? '');
   // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
-  const events = sortByDate(view.events, getSiteTime()).filter((other) => canBeSold(other) || other.id === eventId);
+  const events = sortByDate(view.events, getSiteTime()).filter((other) => (edited === null && canBeSold(other)) || other.id === eventId);
   if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
   // The hold's expiry is derived from the selected event until the clerk edits it.
-  const defaultExpiry = getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime());
+  const defaultExpiry = edited?.hold.until ?? getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime());
   const [until = toDateTimeInput(defaultExpiry, timeZone), setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
@@ -199,11 +210,18 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   const submit = async () => {
     if (!canSubmit) return;
     const expiry = fromDateTimeInput(until, timeZone, defaultExpiry);
-    const action = { kind: 'make', event: eventId, n: count, for: name.trim(), until: expiry } as const;
+    const action = {
+      kind: 'make',
+      event: eventId,
+      n: count,
+      for: name.trim(),
+      until: expiry,
+      ...(edited && { replaces: edited.hold.id }),
+    } as const;
     if ((await run({ op: 'hold', action }))?.ok) onClose();
   };
   return (
-    <Dialog title={messages.holds.create} onClose={onClose}>
+    <Dialog title={edited === null ? messages.holds.create : messages.holds.edit(edited.hold.for)} onClose={onClose}>
       <p>{messages.holds.text}</p>
       <DialogForm onSubmit={submit}>
         <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={setName} />
@@ -222,7 +240,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
         </div>
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions confirm={messages.holds.confirm} disabled={!canSubmit} />
+      <DialogActions confirm={edited === null ? messages.holds.confirm : messages.common.save} disabled={!canSubmit} />
       {dialog}
     </Dialog>
   );

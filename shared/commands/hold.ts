@@ -25,6 +25,8 @@ const TIME_OF_DAY_PATTERN = /^([01]\d|2[0-3]):[0-5]\d$/;
 const opSchema = z.literal('hold');
 const quantitySchema = z.int().min(1).max(MAX_TICKETS_PER_BUY);
 const { until: untilSchema, for: holderSchema } = holdSchema.shape;
+/** The hold that gets these terms, and keeps its id. Without it, the hold is new. */
+const replacesSchema = saleIdSchema.optional();
 const releaseSchema = z.strictObject({ kind: z.literal('release'), hold: saleIdSchema });
 const requestSchema = z.strictObject({
   op: opSchema,
@@ -37,6 +39,7 @@ const requestSchema = z.strictObject({
       for: holderSchema,
       /** When the hold expires: an ISO 8601 time with offset, or a time of day such as 18:30. */
       until: z.union([untilSchema, z.string().regex(TIME_OF_DAY_PATTERN, 'must be a time such as 18:30')]),
+      replaces: replacesSchema,
     }),
     releaseSchema,
   ]),
@@ -45,7 +48,14 @@ const requestSchema = z.strictObject({
 const commandSchema = z.strictObject({
   op: opSchema,
   action: z.discriminatedUnion('kind', [
-    z.strictObject({ kind: z.literal('make'), event: nameIdSchema, n: quantitySchema, for: holderSchema, until: untilSchema }),
+    z.strictObject({
+      kind: z.literal('make'),
+      event: nameIdSchema,
+      n: quantitySchema,
+      for: holderSchema,
+      until: untilSchema,
+      replaces: replacesSchema,
+    }),
     releaseSchema,
   ]),
   ...commandFields,
@@ -76,8 +86,8 @@ export const hold = {
   commandSchema,
   help: [
     {
-      usage: 'hold <n> [event] --until TIME --for NAME',
-      description: 'hold tickets for somebody; TIME is for example 18:30; NAME takes the rest of the line',
+      usage: 'hold <n> [event] [--replaces HOLD] --until TIME --for NAME',
+      description: 'hold tickets for somebody, or change a hold; TIME is for example 18:30; NAME takes the rest of the line',
     },
     { usage: 'hold release <hold>', description: 'sell them to anybody again' },
   ],
@@ -88,7 +98,7 @@ export const hold = {
       return { op: 'hold', action: { kind: 'release', hold: parseHoldId(id) }, ...parseRequestOptions(options) };
     }
     const { before, text } = splitFreeText(words, 'for', CUSTOMER_NAME_LENGTH_MAX);
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'until']);
+    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'until', 'replaces']);
     const [countText, event, ...extra] = positional;
     const time = options.get('until');
     if (countText === undefined || time === undefined || text === undefined || extra.length > 0)
@@ -97,7 +107,8 @@ export const hold = {
       throw new ParseError(`--until is a time such as 18:30 or 2026-11-28T18:30:00-08:00, not ${quote(time)}`);
     const quantity = parseInteger(countText, 'the number of tickets', 1, MAX_TICKETS_PER_BUY);
     const action = { kind: 'make', event: parseOptional(event, parseEventId), n: quantity, for: text, until: time } as const;
-    return { op: 'hold', action, ...parseRequestOptions(options) };
+    const replaces = parseOptional(options.get('replaces'), parseHoldId);
+    return { op: 'hold', action: { ...action, ...(replaces && { replaces }) }, ...parseRequestOptions(options) };
   },
   formatResponse: ({ hold: id, event, n: quantity, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${quantity} of ${event} until ${time}, ${remaining} left for others (${requestId})`,
@@ -107,7 +118,7 @@ export const hold = {
     formatCommand: ({ action: { action } }) =>
       action.kind === 'release'
         ? `hold release ${action.hold}`
-        : `hold ${action.n} ${action.event} until ${action.until} for ${action.for}`,
+        : `hold ${action.n} ${action.event}${action.replaces ? ` replaces ${action.replaces}` : ''} until ${action.until} for ${action.for}`,
     formatResult: ({ hold }) => `hold ${hold}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -54,19 +54,21 @@ export function isOver(event: EventTimes, now: number): boolean {
 }
 
 /**
- * Returns the end and the end of sales of an event that gets a new start. They keep their distance from the start, and take its UTC offset.
- * If the event gains or loses its time of day, that distance means nothing, so they are null, which stands for their defaults.
+ * Moves a time along with an event that gets a new start. It keeps its distance from the start, and takes its UTC offset. If the event
+ * gains or loses its time of day, that distance means nothing, so the result is null.
  */
-export function moveTimes(event: EventTimes, starts: string, allDay: true | undefined): Record<'ends' | 'salesEnd', string | null> {
+export function moveTime(time: string | undefined, event: EventTimes, starts: string, allDay: true | undefined): string | null {
+  if (time === undefined || event.starts === undefined) return time ?? null;
   const offset = starts.endsWith('Z') ? 'Z' : starts.slice(-6);
   const offsetMs = -Date.parse(`1970-01-01T00:00:00${offset}`);
-  const move = (time: string | undefined) => {
-    if (time === undefined || event.starts === undefined) return time ?? null;
-    const local = new Date(Date.parse(time) + Date.parse(starts) - Date.parse(event.starts) + offsetMs).toISOString();
-    // No schema accepts a year that has more than four digits or a sign.
-    return event.allDay === allDay && /^\d/.test(local) ? local.replace(/(\.000)?Z$/, offset) : null;
-  };
-  return { ends: move(event.ends), salesEnd: move(event.salesEnd) };
+  const local = new Date(Date.parse(time) + Date.parse(starts) - Date.parse(event.starts) + offsetMs).toISOString();
+  // No schema accepts a year that has more than four digits or a sign.
+  return event.allDay === allDay && /^\d/.test(local) ? local.replace(/(\.000)?Z$/, offset) : null;
+}
+
+/** Returns the end and the end of sales of an event that gets a new start. Null stands for their defaults. */
+export function moveTimes(event: EventTimes, starts: string, allDay: true | undefined): Record<'ends' | 'salesEnd', string | null> {
+  return { ends: moveTime(event.ends, event, starts, allDay), salesEnd: moveTime(event.salesEnd, event, starts, allDay) };
 }
 
 /** Returns the phase of an event at `now`, which is in ms since 1970. */

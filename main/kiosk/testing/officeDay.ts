@@ -75,6 +75,7 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   const { hold } = await run<HoldResponse>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
   await buy(`2 ${gala} --hold ${hold}`);
   const secondHold = await run<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
+  await run(`hold 2 ${gala} --replaces ${secondHold.hold} --until 2090-11-28T19:00:00-08:00 --for Jones`);
   await run(`hold release ${secondHold.hold}`);
 
   await send({ op: 'print', sale: cashSale.sale, tickets: ticketsOf(cashSale) });

@@ -356,14 +356,17 @@ export class Model {
     }
     const event = this.events.get(action.event);
     if (event === undefined) return refuse('unknown_event');
+    const { replaces: id = this.newId() } = action;
+    if (action.replaces !== undefined && !event.holds.has(id)) return refuse('unknown_hold');
     if (!event.isOnSale(this.now)) return refuse('closed');
-    const remaining = event.available() + this.countLent(event, without);
+    const available = event.available() + (event.holds.get(id)?.n ?? 0);
+    const remaining = available + this.countLent(event, without);
     if (action.n > remaining) return { ...refuseShortage(remaining), remaining };
     const until = Date.parse(action.until);
     if (until <= this.now || until > event.salesEnd) return refuse('too_late');
-    if (action.n > event.available()) return refuse('lent');
-    event.holds.set(this.newId(), { n: action.n, until });
-    return this.succeed({ hold: this.newId(), n: action.n, until: action.until, remaining: this.remaining(event) });
+    if (action.n > available) return refuse('lent');
+    event.holds.set(id, { n: action.n, until });
+    return this.succeed({ hold: id, n: action.n, until: action.until, remaining: this.remaining(event) });
   }
 
   private cancel({ requestId, target, incarnation }: Pick<CommandOf<'cancel'>, 'requestId' | 'target' | 'incarnation'>): ExpectedResult {

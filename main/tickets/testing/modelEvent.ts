@@ -112,7 +112,7 @@ export class ModelEvent {
   /** Moves from the time `before` to `now`, which may be earlier. Both are in ms since 1970. */
   setTime(now: number, before: number): void {
     const move = (id: string, from: ModelEvent['holds'], to: ModelEvent['holds']) => to.set(id, from.get(id)!) && from.delete(id);
-    for (const [id, { until }] of this.holds) if (now >= until) move(id, this.holds, this.lapsed);
+    for (const [id, { until }] of this.holds) if (now >= until && !this.isPostponed) move(id, this.holds, this.lapsed);
     const oldestFirst = now < before ? [...this.lapsed].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })) : [];
     for (const [id, { n, until }] of oldestFirst) if (now < until && n <= this.available()) move(id, this.lapsed, this.holds);
     const { lifted } = this;
@@ -128,6 +128,7 @@ export class ModelEvent {
     if (action.kind === 'revalidate') return null;
     if (action.kind !== 'close') this.isPostponed = action.kind === 'postpone';
     if (action.kind === 'postpone') return null;
+    for (const [id, hold] of this.holds) if (!this.isPostponed && now >= hold.until && this.holds.delete(id)) this.lapsed.set(id, hold);
     this.status = ({ open: 'open', close: 'closed', cancel: 'cancelled' } as const)[action.kind];
     if (action.kind === 'cancel') for (const holds of [this.holds, this.lapsed]) holds.clear();
     if (action.kind === 'open' && now >= this.salesEnd) {

@@ -21,7 +21,7 @@ export const events: Catalogue['events'] = {
   postponeTitle: (name) => `${name} verschieben?`,
   postponeText:
     'Verkauf und Einlass ruhen bis zum neuen Termin. Verkaufte Tickets bleiben gültig. An Kiosken ohne Netz bitte Bescheid geben: Sie erfahren es erst später.',
-  holdsExpire: 'Reservierungen verfallen weiter zur alten Zeit. Bitte die Namen notieren und für den neuen Termin neu reservieren.',
+  holdsFollow: 'Reservierungen bleiben bestehen und wandern zum neuen Termin.',
   postponed: (name) => `${name} ist verschoben.`,
   oldDate: (start) => `Bisher: ${start}`,
   newDate: 'Neuer Termin',

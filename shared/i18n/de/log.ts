@@ -144,6 +144,7 @@ export const commands: Catalogue['commands'] = {
   admitted: 'eingelassen',
   scan: (kind, number, event, sale) => `${kind}: Ticket ${number} für ${event}, Verkauf ${formatId(sale)}`,
   hold: (what, name, until) => `Für ${name} reservieren: ${what}, bis ${until}`,
+  holdChanged: (what, name, until) => `Reservierung für ${name} ändern: ${what}, bis ${until}`,
   held: (hold) => `Reservierung ${formatId(hold)}`,
   release: (hold) => `Reservierung ${formatId(hold)} freigeben`,
   lend: 'Vorrat anlegen',

@@ -134,6 +134,8 @@ export const holds: Catalogue['holds'] = {
   none: 'Keine Reservierungen',
   noneHint: 'Tickets für Kunden reservieren, die später bezahlen.',
   until: (time) => `bis ${time}`,
+  waits: 'wartet auf den neuen Termin',
+  edit: (name) => `Reservierung für ${name} ändern`,
   sellTo: (name) => `An ${name} verkaufen`,
   release: 'Freigeben',
   releaseLabel: (name) => `Reservierung für ${name} freigeben`,

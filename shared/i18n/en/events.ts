@@ -20,7 +20,7 @@ export const events = {
   postponeTitle: (name: string) => `Postpone ${name}?`,
   postponeText:
     'Sales and entry pause until you give it a new date. Sold tickets stay valid. Tell any kiosk that is cut off: it can’t know yet.',
-  holdsExpire: 'Holds still expire at their old time. Note the names under Holds, and hold their tickets again for the new date.',
+  holdsFollow: 'Its holds wait, and move to the new date.',
   postponed: (name: string) => `${name} is postponed.`,
   oldDate: (start: string) => `Was: ${start}`,
   newDate: 'New date',

@@ -144,6 +144,7 @@ export const commands = {
   admitted: 'admitted',
   scan: (kind: string, number: number, event: string, sale: string) => `${kind}: ticket ${number} of ${event}, sale ${formatId(sale)}`,
   hold: (what: string, name: string, until: string) => `Hold for ${name}: ${what}, until ${until}`,
+  holdChanged: (what: string, name: string, until: string) => `Change the hold for ${name}: ${what}, until ${until}`,
   held: (hold: string) => `hold ${formatId(hold)}`,
   release: (hold: string) => `Release hold ${formatId(hold)}`,
   lend: 'Take a reserve',

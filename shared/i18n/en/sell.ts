@@ -134,6 +134,8 @@ export const holds = {
   none: 'No tickets on hold',
   noneHint: 'Hold tickets for a customer to pay later.',
   until: (time: string) => `until ${time}`,
+  waits: 'waits for the new date',
+  edit: (name: string) => `Edit hold for ${name}`,
   sellTo: (name: string) => `Sell to ${name}`,
   release: 'Release hold',
   releaseLabel: (name: string) => `Release hold for ${name}`,
