@@ -181,12 +181,11 @@ export class ClerkSession {
   private isProbingDrawer(request: Request, { permissions }: ClerkView): boolean {
     if (request.op !== 'shift' || permissions.includes('reports')) return false;
     const { action } = request;
-    if (action.kind !== 'out' && action.kind !== 'float') return false;
+    if (action.kind !== 'out') return false;
     const drawer = this.findShift();
     if (drawer === null || (action.shift ?? drawer.shift) !== drawer.shift) return false;
     const count = this.overdraftAttempts.get(drawer.shift) ?? 0;
-    const cents = action.kind === 'float' ? drawer.float - action.float : action.cents;
-    if (cents > drawer.expected) this.overdraftAttempts.set(drawer.shift, count + 1);
+    if (action.cents > drawer.expected) this.overdraftAttempts.set(drawer.shift, count + 1);
     return count >= OVERDRAFT_ATTEMPTS_MAX;
   }
 

@@ -210,16 +210,17 @@ describe('a clerk without the permission for reports', () => {
     const { apply, execute, report } = await createKiosk();
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
     apply({ op: 'shift', action: { kind: 'open', float: 10_000 }, clerk: 'bob' });
-    expect(await execute({ op: 'shift', action: { kind: 'float', float: 5_000 } })).toMatchObject({ needs: 'clerks' });
+    expect(await execute({ op: 'shift', action: { kind: 'float', float: 15_000 } })).toMatchObject({ needs: 'clerks' });
     expect(await report()).toMatchObject({ clerks: ['ann'] });
   });
 
-  it('can’t find the expected cash by lowering the float', async () => {
+  it('may raise their own starting cash, but needs a manager to lower it', async () => {
     const { execute } = await createKiosk();
     const setFloat = (float: number) => execute({ op: 'shift', action: { kind: 'float', float } });
+    expect(await setFloat(15_000)).toMatchObject({ ok: true });
     await execute(payOut(10_000));
-    for (const float of [0, 5_000]) expect(await setFloat(float)).toMatchObject({ said: { code: 'float_spent' } });
-    expect(await setFloat(6_400)).toMatchObject({ reason: 'not_permitted', needs: 'reports' });
+    // The refusal is the same whatever the drawer holds.
+    for (const float of [0, 14_999]) expect(await setFloat(float)).toMatchObject({ reason: 'not_permitted', needs: 'clerks' });
   });
 
   it('can’t find the expected cash by trying pay-outs', async () => {

@@ -15,8 +15,8 @@ export type RequiredPermission = Permission | 'clerk' | 'operator';
 /** The signed-in clerk and the kiosk's open shift, as passed to a command's permission check. */
 export interface ClerkContext {
   readonly id: string;
-  /** This kiosk's open shift, and the clerk who opened it. */
-  readonly shift: { readonly shift: number; readonly clerk: string } | null;
+  /** This kiosk's open shift, the clerk who opened it, and its starting cash. */
+  readonly shift: { readonly shift: number; readonly clerk: string; readonly float: number } | null;
   /** Looks up one of this kiosk's pending commands by its request id. Returns null if no such command is pending. */
   readonly findPendingCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
 }

@@ -58,8 +58,8 @@ export const shift = {
   op: 'shift',
   permission: ({ action }: ShiftRequest, { id, shift: own }) => {
     if (action.kind !== 'open' && action.shift !== undefined && action.shift !== own?.shift) return 'clerks';
-    // Lowering a colleague's starting cash would hide a shortage.
-    return action.kind === 'float' && own !== null && own.clerk !== id ? 'clerks' : 'sell';
+    // Lowering the starting cash would hide a shortage, and raising a colleague's would blame one on them.
+    return action.kind === 'float' && own !== null && (action.float < own.float || own.clerk !== id) ? 'clerks' : 'sell';
   },
   refusalPhrase: 'changed',
   requestSchema,
