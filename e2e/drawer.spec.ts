@@ -84,8 +84,8 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
     await countAndClose(page, 16_000);
     await expect(report).toContainText('Difference$2.00 short');
     await relieve(page, BEN, ANN);
-    await expect(page.getByRole('region', { name: 'Shifts' }).getByRole('button')).toHaveText([/^Z report 1/]);
-    await press(page, /^Z report 1/);
+    await expect(page.getByRole('region', { name: 'Shifts' }).getByRole('button')).toHaveText([/^Shift 1.*Z report 1/]);
+    await press(page, /Z report 1/);
     await expect(report).toContainText('Cash$36.00$24.00$12.00Card$36.00$0.00$36.00Total$72.00$24.00$48.00Tickets624');
     await expect(report).toContainText(/Payment changed from Cash to Card.*-\$36.00/);
     await auditScreen(page, 'drawer-z');

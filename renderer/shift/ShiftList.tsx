@@ -27,7 +27,7 @@ function formatShiftHours({ shift: { openedAt, closed }, view }: ShiftProps): st
 }
 
 function formatShiftNumber({ shift, closed }: ShiftView): string {
-  return closed === null ? messages.shift.numbered(shift) : messages.shift.z(closed.z);
+  return closed === null ? messages.shift.numbered(shift) : `${messages.shift.numbered(shift)} · ${messages.shift.z(closed.z)}`;
 }
 
 function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
@@ -41,6 +41,7 @@ export function ShiftSummary(props: ShiftProps) {
       <h3>{formatKiosk(props)}</h3>
       <StateChip shift={props.shift} />
       <p className="note">
+        {props.shift.closed && `${messages.shift.numbered(props.shift.shift)} · `}
         {formatOpener(props)} · <span>{formatShiftHours(props)}</span>
       </p>
     </div>
@@ -91,13 +92,17 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
             >
               <span className="row-text">
                 <strong>
-                  {formatShiftNumber(shift)} · {formatKiosk({ shift, view })}
+                  {messages.shift.numbered(shift.shift)} · {formatKiosk({ shift, view })}
                 </strong>
                 <span>{formatOpener({ shift, view })}</span>
                 <span>{formatShiftHours({ shift, view })}</span>
               </span>
               <span className="row-amount flex-column numeric">
-                <StateChip shift={shift} />
+                {shift.closed === null ? (
+                  <StateChip shift={shift} />
+                ) : (
+                  <span className="chip chip-closed">{messages.shift.z(shift.closed.z)}</span>
+                )}
                 {shift.closed !== null && <CashDifference closed={shift.closed} currency={view.site.currency} />}
               </span>
             </button>

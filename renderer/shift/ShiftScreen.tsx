@@ -76,7 +76,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
               )}
               {session.shift === null && (
                 <Button kind="primary" disabled={!maySell} onClick={() => setDrawerStep('open')}>
-                  {messages.shift.open}
+                  {shown === null || shown.kiosk === view.kiosk.id ? messages.shift.open : messages.shift.openAt(view.kiosk.name)}
                 </Button>
               )}
               {isOwnShift && (

@@ -48,6 +48,7 @@ export const shift: Catalogue['shift'] = {
   expectedWithout: 'Sollbestand ohne Abbrüche',
   differenceWithout: 'Differenz ohne Abbrüche',
   open: 'Schicht öffnen',
+  openAt: (kiosk) => `Schicht an ${kiosk} öffnen`,
   in: 'Einlage',
   out: 'Entnahme',
   close: 'Kassenabschluss',

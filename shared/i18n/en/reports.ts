@@ -47,6 +47,7 @@ export const shift = {
   expectedWithout: 'Expected without them',
   differenceWithout: 'Difference without them',
   open: 'Open a shift',
+  openAt: (kiosk: string) => `Open a shift at ${kiosk}`,
   in: 'Pay in',
   out: 'Pay out',
   close: 'Count and close',
