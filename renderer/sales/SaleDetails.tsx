@@ -3,6 +3,7 @@ import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { isInProgress } from '../../shared/api/printing';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import type { Payment } from '../../shared/domain/payment';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
@@ -15,9 +16,10 @@ import { findSupersedingReplacement } from '../features/TicketChoice';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { ReplacedCodeWarning, VoidDialog } from '../features/VoidDialog';
+import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, toDisplayError } from '../ui/errors';
 import { describeEventDate, formatMoney, formatShortDateTime } from '../ui/format';
 import { ReplaceDialog } from './ReplaceDialog';
@@ -36,6 +38,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const { currency, timeZone } = view.site;
   const clerkName = (id: string) => findName(view.session.clerks, id);
   const { payment, reversals, replacements = [], corrections = [] } = sale;
+  const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
   const formatStart = (item: SaleView['items'][number]) => {
     const event = view.events.find(({ id }) => id === item.event);
@@ -59,6 +62,23 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
       </header>
       <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
       {sale.unreported && <p className="dialog-warning">{messages.reserve.unreported}</p>}
+      <div className="details-payment flex-row">
+        <div className="flex-column fill">
+          <strong>{[sale.total > 0 && money(sale.total), messages.payment.kinds[payment.kind]].filter(Boolean).join(' · ')}</strong>
+          {payment.kind === 'split' && (
+            <span className="note">{messages.payment.parts(money(payment.given), money(sale.total - payment.given))}</span>
+          )}
+          {payment.kind === 'cash' && payment.change > 0 && (
+            <>
+              <span className="note">{messages.payment.givenAmount(money(payment.given))}</span>
+              <span className="note">{messages.sales.change(money(payment.change))}</span>
+            </>
+          )}
+          {refunded > 0 && <span className="text-warn semibold">{`${messages.reports.refunded} ${money(refunded)}`}</span>}
+          {payment.rounding !== 0 && <span className="note">{`${messages.shift.rounding} ${money(payment.rounding)}`}</span>}
+        </div>
+        {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.editPayment}</Button>}
+      </div>
       <div className="details-body">
         <div className="stack">
           {groupByEvent(sale.items).map((items) => (
@@ -93,9 +113,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
                   .join(' · ')}
               </SummaryRow>
             ))}
-            {reversals.length > 0 && (
-              <SummaryRow label={messages.sales.net} amount={money(reversals.reduce((rest, { total }) => rest - total, sale.total))} />
-            )}
+            {reversals.length > 0 && <SummaryRow label={messages.sales.net} amount={money(sale.total - refunded)} />}
             {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((replacement) => {
               const numbers = replacements.filter(({ slot }) => slot === replacement.slot).map(({ number }) => number);
               return (
@@ -118,22 +136,6 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
             ))}
           </ul>
           {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
-          <div className="details-payment flex-row">
-            <div className="flex-column fill">
-              <strong>{messages.payment.kinds[payment.kind]}</strong>
-              {payment.kind === 'split' && (
-                <span className="note">{messages.payment.parts(money(payment.given), money(sale.total - payment.given))}</span>
-              )}
-              {payment.kind === 'cash' && payment.change > 0 && (
-                <>
-                  <span className="note">{messages.payment.givenAmount(money(payment.given))}</span>
-                  <span className="note">{messages.sales.change(money(payment.change))}</span>
-                </>
-              )}
-              {payment.rounding !== 0 && <span className="note">{`${messages.shift.rounding} ${money(payment.rounding)}`}</span>}
-            </div>
-            {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.editPayment}</Button>}
-          </div>
         </div>
       </div>
       {sale.status === 'live' && (
@@ -256,24 +258,46 @@ function SummaryRow({ label, amount, children }: { label: string; amount?: strin
 
 function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
   const { run, busy, error, dialog } = useAction(onClose);
-  const correctPayment = async (kind: 'cash' | 'card') => {
-    if ((await run({ op: 'payment', sale: sale.sale, payment: { kind } }))?.ok) onClose();
+  /** The part in cash of a split payment. It is undefined until the clerk chooses a split, and null while the amount is invalid. */
+  const [cash, setCash] = useState<number | null>();
+  const { currency } = view.site;
+  const correctPayment = async (payment: Payment) => {
+    if ((await run({ op: 'payment', sale: sale.sale, payment }))?.ok) onClose();
   };
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.editPayment} onClose={onClose} />;
+  if (cash !== undefined) {
+    const isPart = cash !== null && cash > 0 && cash < sale.total;
+    return (
+      <Dialog key="split" title={messages.sales.editPayment} onClose={onClose}>
+        <p className="semibold">
+          {isPart
+            ? messages.payment.parts(formatMoney(cash, currency), formatMoney(sale.total - cash, currency))
+            : `${messages.common.total} ${formatMoney(sale.total, currency)}`}
+        </p>
+        <DialogForm className="form-beside" onSubmit={() => isPart && correctPayment({ kind: 'split', cash })}>
+          <AmountPad label={messages.payment.partInCash} currency={currency} maxPlausibleCents={sale.total} onAmountChange={setCash} />
+          <ErrorLine error={error} />
+        </DialogForm>
+        <DialogActions confirm={messages.common.save} disabled={busy || !isPart} />
+        {dialog}
+      </Dialog>
+    );
+  }
   return (
     <Dialog title={messages.sales.editPayment} onClose={onClose}>
       <p className="semibold">
-        {[messages.result.sale(sale.sale), formatMoney(sale.total, view.site.currency), messages.payment.kinds[sale.payment.kind]].join(
-          ' · ',
-        )}
+        {[messages.result.sale(sale.sale), formatMoney(sale.total, currency), messages.payment.kinds[sale.payment.kind]].join(' · ')}
       </p>
       <p>{messages.sales.editPaymentText}</p>
       <ErrorLine error={error} />
       <DialogActions>
+        <Button disabled={busy} onClick={() => setCash(0)}>
+          {messages.payment.partInCash}
+        </Button>
         {(['cash', 'card'] as const)
           .filter((kind) => kind !== sale.payment.kind)
           .map((kind) => (
-            <Button kind="primary" key={kind} disabled={busy} onClick={() => void correctPayment(kind)}>
+            <Button kind="primary" key={kind} disabled={busy} onClick={() => void correctPayment({ kind })}>
               {messages.payment.kinds[kind]}
             </Button>
           ))}

@@ -19,7 +19,7 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
-import { formatSoldCategories, formatSoldEvents, spansSeveralEvents } from '../features/orderText';
+import { formatSoldCategories, formatSoldEvents, groupByEvent, spansSeveralEvents } from '../features/orderText';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -238,7 +238,11 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
           </span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
-        <span className="sale-event clamp">{spansSeveralEvents(items) ? formatSoldEvents(items) : items[0]!.eventName}</span>
+        {groupByEvent(items).map((group) => (
+          <span key={group[0]!.event} className="sale-event clamp">
+            {spansSeveralEvents(items) ? formatSoldEvents(group) : group[0]!.eventName}
+          </span>
+        ))}
         <span className="sale-line strip note">
           <span className="sale-key">{messages.result.sale(sale.sale)}</span>
           <span className="sale-numbers fill truncate">
