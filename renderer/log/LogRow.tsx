@@ -258,7 +258,8 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
 function CommandText({ command, site }: { command: LoggedCommand; site: SiteContext }) {
   const { op, result } = command;
   const isWaiting = !result.ok && result.reason === 'lent';
-  const isGood = result.ok && !('notes' in result && result.notes.some(isConflictNote));
+  const isMiscounted = op === 'shift' && result.ok && (result.closed?.difference ?? 0) !== 0;
+  const isGood = result.ok && !isMiscounted && !('notes' in result && result.notes.some(isConflictNote));
   const isRoutine = ['print', 'confirm', 'lend', 'settle'].includes(op) && listNewSales(command).length === 0;
   const text = describeLoggedCommand(command, site);
   const outcome = describeOutcome(command, site);

@@ -77,7 +77,7 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   const rows =
     matches === null
       ? addLeaderRows(createFoldedRows(section, logLayout.folds), section, logLayout.ballots, isLeaderShown ? view.ballot : null)
-      : createFilteredRows(matches);
+      : createFilteredRows(matches, logLayout.folds);
   const { count } = rows;
 
   const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 24 : 68));
@@ -108,8 +108,11 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
     scrollTop + (virtualizer.scrollRect?.height ?? 0) >= virtualizer.getTotalSize();
 
   useEffect(() => {
-    if (matches !== null && lastRow + PREFETCH_MATCH_COUNT > matchLimit) setMatchLimit(lastRow + 2 * PREFETCH_MATCH_COUNT);
-  }, [matches, lastRow, matchLimit]);
+    if (matches === null) return;
+    // A row may stand for several matches.
+    const shownCount = lastRow + matches.length - count;
+    if (shownCount + PREFETCH_MATCH_COUNT > matchLimit) setMatchLimit(shownCount + 2 * PREFETCH_MATCH_COUNT);
+  }, [matches, count, lastRow, matchLimit]);
 
   // Keep the visible rows in place when entries are added or collapsed. Read the scroll offset during rendering, because the browser clamps
   // it as soon as the list gets shorter.

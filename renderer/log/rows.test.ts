@@ -114,7 +114,13 @@ describe('the rows of leaders', () => {
 });
 
 it('finds the next older match of a filter', () => {
-  expect([10, 9, 8, 4].map(createFilteredRows([9, 6, 4]).findRowOfSlot)).toEqual([0, 0, 1, 2]);
+  expect([10, 9, 8, 4].map(createFilteredRows([9, 6, 4], []).findRowOfSlot)).toEqual([0, 0, 1, 2]);
+});
+
+it('a search shows the print entries of a sale in one row', () => {
+  const prints = { from: 5, to: 8, group: '4.1 1 ann' };
+  const rows = createFilteredRows([9, 8, 7, 6, 5, 4], [{ ...prints, ballot: '1.0.1' }]);
+  expect([rows.count, rows.getRowSlots(1), rows.findRowOfSlot(6), rows.findRowOfSlot(4)]).toEqual([3, prints, 1, 2]);
 });
 
 const ROW_PX = 72;

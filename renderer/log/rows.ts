@@ -166,11 +166,19 @@ export function addLeaderRows(rows: Rows, { newest, oldest }: LogSection, runs: 
   };
 }
 
-/** Returns one row per slot. `slots` must be in descending order. */
-export function createFilteredRows(slots: readonly Slot[]): Rows {
+/** Returns one row per slot, except that the print entries of a sale share one. `slots` must be in descending order. */
+export function createFilteredRows(slots: readonly Slot[], folds: Folds): Rows {
+  const printFolds = folds.filter(({ group }) => group !== NO_OPS && group !== HOUSEKEEPING);
+  const rows: RowSlots[] = [];
+  for (const slot of slots) {
+    const previous = rows.at(-1);
+    const fold = previous?.from === slot + 1 && printFolds.find(({ from, to }) => from <= slot && previous.to <= to);
+    if (fold) rows[rows.length - 1] = { from: slot, to: previous.to, group: fold.group };
+    else rows.push({ from: slot, to: slot });
+  }
   return {
-    count: slots.length,
-    getRowSlots: (row) => ({ from: slots[row] ?? 0, to: slots[row] ?? 0 }),
-    findRowOfSlot: (slot) => slots.findLastIndex((other) => other > slot) + 1,
+    count: rows.length,
+    getRowSlots: (row) => rows[row] ?? { from: 0, to: 0 },
+    findRowOfSlot: (slot) => rows.findLastIndex(({ from }) => from > slot) + 1,
   };
 }
