@@ -155,3 +155,13 @@ describe('the connection limiter', () => {
     }
   });
 });
+
+it('lifts the limits from one connection, and not from another with the same address and port', () => {
+  const { connect, authenticate } = createLimiter();
+  const first = connect();
+  lastPort -= 1;
+  const twin = connect();
+  authenticate(first);
+  vi.advanceTimersByTime(CONNECT_TIMEOUT_MS);
+  expect([first.destroyed, twin.destroyed]).toEqual([false, true]);
+});

@@ -22,7 +22,7 @@ interface PendingConnection {
  * is evicted, or the oldest of all if none is idle.
  */
 export class ConnectionLimiter {
-  private readonly connections = new Map<string, PendingConnection>();
+  private readonly connections = new Map<Socket, PendingConnection>();
   private readonly remoteBudget = createWorkBudget();
   /** All kiosks on this machine have one address, and those that are refused must not use up the share of the others. */
   private readonly localBudget = createWorkBudget(LOCAL_KIOSKS_MAX);
@@ -46,7 +46,6 @@ export class ConnectionLimiter {
    * @param serve called once there is something to read, unless the budget is used up. It must do all later work through the meter
    */
   admit(socket: Socket, serve: (meter: Meter) => void): void {
-    const key = connectionKey(socket);
     const address = peerAddress(socket);
     const group = this.groups.get(address) ?? 'unknown';
     const meter = new Meter(address === '127.0.0.1' || address === '::1' ? this.localBudget : this.remoteBudget, address, group);
@@ -63,10 +62,10 @@ export class ConnectionLimiter {
     else if (sameGroup.length >= UNAUTHENTICATED_MAX) this.evictOldest(sameGroup);
     const close = () => socket.destroy();
     const connection: PendingConnection = { address, group, socket, timer: setTimeout(close, FIRST_BYTE_TIMEOUT_MS), meter: null };
-    this.connections.set(key, connection);
+    this.connections.set(socket, connection);
     socket.on('error', close).once('close', () => {
       clearTimeout(connection.timer);
-      if (this.connections.get(key) === connection) this.connections.delete(key);
+      this.connections.delete(socket);
     });
     socket.once('readable', () => {
       // `readable` also fires, with no data, when the peer closes the connection without sending anything.
@@ -86,19 +85,18 @@ export class ConnectionLimiter {
     };
   }
 
-  /** Lifts all limits from a connection, and refunds its cost. `socket` may be the TCP or the TLS socket. */
+  /** Lifts all limits from a connection, and refunds its cost. `socket` is the one that was passed to `admit`. */
   markAuthenticated(socket: Socket, isThrottled?: () => boolean): void {
-    const key = connectionKey(socket);
-    const connection = this.connections.get(key);
+    const connection = this.connections.get(socket);
     clearTimeout(connection?.timer);
     connection?.meter?.onAuthenticated(isThrottled);
-    this.connections.delete(key);
+    this.connections.delete(socket);
   }
 
   private evictOldest(connections: readonly PendingConnection[]): void {
     const oldest = connections.find(({ meter }) => meter === null) ?? connections[0]!;
     this.onFlood(oldest.address);
-    this.connections.delete(connectionKey(oldest.socket));
+    this.connections.delete(oldest.socket);
     oldest.socket.destroy();
   }
 }
@@ -111,9 +109,4 @@ export function peerAddress({ remoteAddress }: Socket): string {
 /** Removes the prefix that dual-stack sockets add to an IPv4 address, as in ::ffff:10.0.0.1. */
 function normalizeAddress(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '');
-}
-
-/** Returns a key that is the same for a TCP socket and for the TLS socket that wraps it. */
-function connectionKey(socket: Socket): string {
-  return `${peerAddress(socket)} ${socket.remotePort ?? 0}`;
 }

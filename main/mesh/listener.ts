@@ -32,6 +32,7 @@ const STRANGER = 'stranger';
 /** A connection whose key belongs to the site. */
 interface Caller extends Pick<MeteredTls, 'limitBytes'> {
   readonly key: PeerKey | null;
+  readonly tcpSocket: TcpSocket;
   hasGreeted: boolean;
 }
 
@@ -78,6 +79,10 @@ export class Listener {
       connectTimeout: CONNECT_TIMEOUT_MS,
       perMessageDeflate: false,
     });
+    // Despite `allowUpgrades`, a request with a session's id would move that session to a connection that is not the one being guarded.
+    this.socketIoServer.engine.use(({ _query }: { readonly _query: object }, _response: unknown, next: (error?: Error) => void) =>
+      next('sid' in _query ? new Error('no upgrades') : undefined),
+    );
     this.socketIoServer.use((socket, next) => this.authorize(socket, next));
     this.socketIoServer.on('connection', (socket) => this.onSocket(socket));
   }
@@ -164,20 +169,20 @@ export class Listener {
     };
     connection.socket.once('error', onHandshakeError).once('secure', () => {
       connection.socket.off('error', onHandshakeError);
-      this.onSecureConnection(connection);
+      this.onSecureConnection(connection, socket);
     });
   }
 
-  private onSecureConnection({ socket, readPeerKey, limitBytes }: MeteredTls): void {
+  private onSecureConnection({ socket, readPeerKey, limitBytes }: MeteredTls, tcpSocket: TcpSocket): void {
     const peer = readPeerKey();
     if (peer !== null && socket.alpnProtocol === PAIRING_PROTOCOL) {
-      this.options.onPairing(socket, peer, () => this.limiter.markAuthenticated(socket));
+      this.options.onPairing(socket, peer, () => this.limiter.markAuthenticated(tcpSocket));
       return;
     }
     const check = checkKey(this.options, peer);
     if (!check.ok) return void this.refuse(socket, check);
     limitBytes(findHelloBytesMax(this.options, check.kiosk));
-    this.callers.set(socket, { key: peer, limitBytes, hasGreeted: false });
+    this.callers.set(socket, { key: peer, tcpSocket, limitBytes, hasGreeted: false });
     this.http.emit('connection', socket);
   }
 
@@ -221,7 +226,7 @@ export class Listener {
       this.callbacks.onUnlink(hello.kiosk, socket);
     });
     const tlsSocket = socket.request.socket as TLSSocket;
-    const { key, limitBytes } = this.callers.get(tlsSocket)!;
+    const { key, tcpSocket, limitBytes } = this.callers.get(tlsSocket)!;
     // A peer can leave this connection pending for a while before choosing it as the link, and may be marked as stolen meanwhile. The mesh
     // does not close pending connections, so check the key again before acting on anything that the peer sends.
     socket.once(LINK_REFUSED_EVENT, (refusal) => {
@@ -231,7 +236,7 @@ export class Listener {
     const link = () => {
       limitBytes(Number.POSITIVE_INFINITY);
       guardConnection(socket, socket.conn, tlsSocket);
-      this.limiter.markAuthenticated(tlsSocket, () => !this.options.believes(hello.kiosk, 'history-request'));
+      this.limiter.markAuthenticated(tcpSocket, () => !this.options.believes(hello.kiosk, 'history-request'));
       this.limiter.setGroup(peerAddress(tlsSocket), `kiosk ${hello.kiosk}`);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };

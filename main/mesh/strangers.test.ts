@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import https from 'node:https';
 import net from 'node:net';
 import { setImmediate } from 'node:timers/promises';
@@ -208,6 +209,22 @@ describe('rogue peers', () => {
     await two.waitForLinks('+1');
     await new Promise((resolve) => engine.write('1').once('close', resolve));
     expect(two.links).toEqual(['+1', '-1']);
+  });
+
+  it('a peer cannot move its session to another connection', async () => {
+    const two = await network.startMesh(2, keys[1]);
+    const { engine } = rogueClient(two, keys[0], makeHello(1)).io;
+    await two.waitForLinks('+1');
+    const headers = {
+      connection: 'upgrade',
+      upgrade: 'websocket',
+      'sec-websocket-version': '13',
+      'sec-websocket-key': `${'A'.repeat(22)}==`,
+    };
+    const url = `https://127.0.0.1:${two.mesh.port}/socket.io/?EIO=4&transport=websocket&sid=${engine.id}`;
+    const request = https.get(url, { ...tlsOptions(keys[0]), headers });
+    await expect(once(request, 'upgrade')).rejects.toThrow('socket hang up');
+    expect(two.links).toEqual(['+1']);
   });
 
   describe.each(['dials', 'is dialled'])('a peer that %s', (role) => {
