@@ -41,6 +41,13 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
     await openShift(page, 1_500);
     await sell(1);
     await press(page, 'Correct the starting cash');
+    await expect(dialog).toContainText('It was entered as $15.00.');
+    await typeAmount(page, 'Starting cash', 1_000);
+    await press(dialog, 'Change to $10.00');
+    await expect(page.getByTestId('approval-subject')).toContainText('from $15.00 to $10.00');
+    await press(dialog, 'Cancel');
+    await press(dialog, 'Cancel');
+    await press(page, 'Correct the starting cash');
     await typeAmount(page, 'Starting cash', 15_000);
     await press(dialog, 'Change to $150.00');
     await expect(report).toContainText('Starting cash changed from $15.00 to $150.00');

@@ -207,7 +207,11 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 
   await selectSale(page);
   await button(page, 'Edit payment').click();
-  await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.details-payment', { hasText: 'Cash' }));
+  await button(page, 'Part in cash').click();
+  await typeAmount(page, 'Part in cash', 1_000);
+  await tapDuringStall(cluster, button(page, 'Save'), page.locator('.details-payment', { hasText: '$10.00 in cash' }));
+  await button(page, 'Edit payment').click();
+  await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.details-payment strong', { hasText: /Cash$/ }));
   await button(page, 'Replace').click();
   await button(page, /^1 · /).click();
   await tapDuringStall(cluster, button(page, 'Replace and print 1 ticket'), text('Ticket 1 has a new code.'));

@@ -98,6 +98,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
     await expect(page.locator('.cart-line')).toHaveCount(line + 1);
     if ([1, 4, 10].includes(line + 1)) await expectSteady(`${line + 1} lines`);
   }
+  await expect(page.getByTestId('cart')).toContainText('10 lines: scroll to see all');
   // A double tap removes only one line, although the next line moves under the finger.
   await page.locator('.cart-line .icon-button').first().dblclick();
   await expect(page.locator('.cart-line')).toHaveCount(9);

@@ -1,7 +1,8 @@
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { compareWithLastCount } from '../../shared/i18n/shiftText';
-import { useRoute } from '../api/queries';
+import { routeQuery, useRoute } from '../api/queries';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
@@ -30,7 +31,7 @@ interface DrawerDialogProps {
 
 /** Asks for the starting cash (the float) of a shift, or for an amount of cash to add to or remove from the drawer. */
 export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
-  const [cents, setCents] = useState<number | null>(0);
+  const [cents, setCents] = useState<number | null>(step === 'float' ? null : 0);
   const [reason, setReason] = useState('');
   const { run, busy, error, dialog } = useAction(onClose);
   const isCashMovement = step === 'in' || step === 'out';
@@ -38,8 +39,14 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const money = (amount: number) => formatMoney(amount, view.site.currency);
   const canSubmit = !busy && cents !== null && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
   const { shift } = view.session;
+  const report = useQuery({ ...routeQuery('shiftReport', shift?.shift ?? 0), enabled: step === 'float' }).data;
   const texts = messages.shift.steps[step];
   const floatWarning = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
+  // A missing decimal point would make the starting cash about a hundred times the last count.
+  const maxPlausibleCents = Math.max(
+    PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency),
+    isCashMovement ? 0 : 50 * (lastCount ?? 0),
+  );
   const submit = async () => {
     if (!canSubmit) return;
     const action = isCashMovement ? { kind: step, cents, reason: reason.trim() } : { kind: step, float: cents };
@@ -51,6 +58,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p>{step !== 'open' && shift !== null ? messages.shift.owner(view.kiosk.name, shift.shift) : messages.shift.floatHint}</p>
+      {step === 'float' && report && <p className="semibold">{messages.shift.floatNow(money(report.float))}</p>}
       {!isCashMovement && lastCount !== null && (
         <p className={floatWarning === null ? undefined : 'text-warn'} role="status">
           {floatWarning ?? messages.shift.lastCount(money(lastCount))}
@@ -67,15 +75,13 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
             ))}
           </div>
         )}
-        <AmountPad
-          label={texts.amount}
-          currency={view.site.currency}
-          maxPlausibleCents={PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency)}
-          onAmountChange={setCents}
-        />
+        <AmountPad label={texts.amount} currency={view.site.currency} maxPlausibleCents={maxPlausibleCents} onAmountChange={setCents} />
         <ErrorLine error={error} />
       </DialogForm>
-      <DialogActions confirm={texts.done(money(cents ?? 0))} disabled={!canSubmit} />
+      <DialogActions
+        confirm={cents === null && step === 'float' ? messages.common.save : texts.done(money(cents ?? 0))}
+        disabled={!canSubmit}
+      />
       {dialog}
     </Dialog>
   );

@@ -1,4 +1,5 @@
 import type { KioskView } from '../../shared/api/service';
+import { isTooOld } from '../../shared/readiness/updates';
 import { showsProtocol } from '../features/AgreementDots';
 import { isOffline } from '../features/offline';
 import { messages } from '../messages';
@@ -29,7 +30,7 @@ export function describeConnection(view: KioskView): string {
   const cause = view.notSellingCause?.kind;
   if (cause === 'stolen') return texts.stolen;
   if (view.role === 'removed') return texts.notMember;
-  if (view.role === 'faulty') return texts.startAgain;
+  if (view.role === 'faulty') return isTooOld(view) ? texts.update : texts.startAgain;
   if (view.connection === 'starting') return texts.connecting;
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
@@ -9,7 +9,7 @@ import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
-import { useEffect } from '../ui/effects';
+import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatDayAndMonth, formatMoney } from '../ui/format';
 import { type Cart, countTickets, findCategory } from './cart';
 import { EventName } from './EventName';
@@ -30,10 +30,17 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
   const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
   const heldCount = countTickets(cart.filter(({ event }) => event === heldEvent?.id));
   const panel = useRef<HTMLElement>(null);
+  const lines = useRef<HTMLUListElement>(null);
+  const [isTooLong, setTooLong] = useState(false);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() => setTooLong(lines.current!.offsetHeight > panel.current!.clientHeight));
+    for (const element of [panel.current!, lines.current!]) observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
   useEffect(() => {
     panel.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
-  }, [cart, order.event?.id, order.category?.id]);
+  }, [cart, order.event?.id, order.category?.id, isTooLong]);
   const hasSeveralEvents = spansSeveralEvents(cart);
   const today = getDayRange(getSiteTime(), timeZone, 0);
   const renderEventName = ({ event }: Cart[number]) => {
@@ -72,10 +79,13 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
   };
   return (
     <section className="cart stack scroll" aria-label={messages.cart.title} data-testid="cart" ref={panel}>
+      {isTooLong && <p className="cart-more text-warn semibold">{messages.cart.more(cart.length)}</p>}
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
       {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
       {cart[0] !== undefined && !hasSeveralEvents && <p className="cart-event semibold">{renderEventName(cart[0])}</p>}
-      <ul className="cart-lines stack">{cart.map(renderLine)}</ul>
+      <ul className="cart-lines stack" ref={lines}>
+        {cart.map(renderLine)}
+      </ul>
       <Button className="cart-clear" onClick={ignoreDoubleTap(onClear)}>
         {messages.cart.clear}
       </Button>

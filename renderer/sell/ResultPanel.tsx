@@ -116,7 +116,14 @@ function ResultContent(props: ResultPanelProps) {
         </>
       );
     case 'sold':
-      return <SoldDetails sold={state.sold} {...props} />;
+      return (
+        <>
+          {(offline ? props.event?.remaining === 0 : view.connection === 'cut_off') && (
+            <p className="result-next dialog-warning semibold">{messages.result.nextElsewhere}</p>
+          )}
+          <SoldDetails sold={state.sold} {...props} />
+        </>
+      );
     case 'undone': {
       const { payment, total } = state.sold;
       return (

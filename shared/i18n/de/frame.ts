@@ -71,6 +71,7 @@ export const majority: Catalogue['majority'] = {
   stolen: 'als gestohlen eingetragen',
   faulty: 'Gestoppt',
   startAgain: 'diesen Kiosk neu starten',
+  update: 'Update nötig',
   reached: (n, total) => `${n} von ${total} ${total === 1 ? 'Kiosk' : 'Kiosken'}`,
   leader: (id) => `Hauptkiosk ${id}`,
   noLeader: 'kein Hauptkiosk',

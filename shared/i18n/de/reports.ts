@@ -77,6 +77,8 @@ export const shift: Catalogue['shift'] = {
     alreadyClosed: 'Diese Schicht wurde inzwischen geschlossen.',
     closeWith: (amount) => `Mit ${amount} schließen`,
   },
+  floatNow: (amount) => `Eingegeben wurden ${amount}.`,
+  fromTo: (from, to) => `von ${from} auf ${to}`,
   floatHint: 'Das Geld zählen, das jetzt in der Kasse ist.',
   reasons: { in: { change: 'Wechselgeld', safe: 'Aus dem Tresor' }, out: { safe: 'In den Tresor', supplies: 'Einkauf' } },
   steps: {

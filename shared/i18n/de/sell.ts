@@ -61,6 +61,7 @@ export const sell: Catalogue['sell'] = {
 export const cart: Catalogue['cart'] = {
   newPrice: (total) => `Zum neuen Preis: ${total}`,
   title: 'Warenkorb',
+  more: (lines) => `${lines} Zeilen: bitte blättern`,
   notToday: (day) => `Nicht heute: ${day}`,
   clear: 'Leeren',
   remove: (line) => `${line} entfernen`,
@@ -100,6 +101,7 @@ export const result: Catalogue['result'] = {
   none: 'Bereit für den nächsten Verkauf',
   noneHint: 'Veranstaltung und Anzahl wählen, dann Verkaufen drücken.',
   notNow: 'Zurzeit kein Verkauf',
+  nextElsewhere: 'Getrennt: für diese Veranstaltung an einen anderen Kiosk verweisen.',
   selling: 'Wird verkauft …',
   sellingHint: 'Warten auf Bestätigung der anderen Kioske.',
   sold: 'Verkauft',

@@ -70,6 +70,7 @@ export const majority = {
   stolen: 'marked as stolen',
   faulty: 'Stopped',
   startAgain: 'restart this kiosk',
+  update: 'update this kiosk',
   reached: (n: number, total: number) => `${n} of ${total} ${total === 1 ? 'kiosk' : 'kiosks'}`,
   leader: (id: number) => `kiosk ${id} leads`,
   noLeader: 'no leader',

@@ -76,6 +76,8 @@ export const shift = {
     alreadyClosed: 'This shift has been closed in the meantime.',
     closeWith: (amount: string) => `Close with ${amount}`,
   },
+  floatNow: (amount: string) => `It was entered as ${amount}.`,
+  fromTo: (from: string, to: string) => `from ${from} to ${to}`,
   floatHint: 'Count the cash that is in the drawer now.',
   reasons: { in: { change: 'Change from the bank', safe: 'From the safe' }, out: { safe: 'Safe drop', supplies: 'Supplies' } },
   steps: {

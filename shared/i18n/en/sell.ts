@@ -61,6 +61,7 @@ export const sell = {
 export const cart = {
   newPrice: (total: string) => `Use the new price: ${total}`,
   title: 'Cart',
+  more: (lines: number) => `${lines} lines: scroll to see all`,
   notToday: (day: string) => `Not today: ${day}`,
   clear: 'Clear',
   remove: (line: string) => `Remove ${line}`,
@@ -100,6 +101,7 @@ export const result = {
   none: 'Ready for the next sale',
   noneHint: 'Choose a price and a quantity, then press Sell.',
   notNow: 'Not selling now',
+  nextElsewhere: 'Cut off: send the next customer for this event to another kiosk.',
   selling: 'Selling …',
   sellingHint: 'Waiting for the other kiosks to confirm.',
   sold: 'Sold',
