@@ -12,7 +12,7 @@ import { createWorkBudget } from './meter';
 import type { PeerKey } from './meteredTls';
 import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
 import { RefusalLog, sanitizeForLog, sanitizeTexts } from './refusals';
-import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS } from './settings';
+import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS, VOUCHED_LINKS_MAX } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
 
@@ -209,9 +209,11 @@ export class Mesh {
     this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
-    if (this.options.keyring.trustLevel(hello.kiosk) === 'vouched')
-      this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
+    const isVouched = (kiosk: KioskId) => this.options.keyring.trustLevel(kiosk) === 'vouched';
+    if (isVouched(hello.kiosk)) this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
     this.options.onConnected(hello, address);
+    for (const [kiosk, link] of [...this.links].filter(([kiosk]) => isVouched(kiosk)).slice(0, -VOUCHED_LINKS_MAX))
+      this.dropLink(kiosk, link.socket);
   }
 
   private dropLink(kiosk: KioskId, socket: LinkSocket): void {

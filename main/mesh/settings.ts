@@ -44,6 +44,8 @@ export const CLOSE_GRACE_MS = 500;
 export const MESSAGE_BYTES_MAX = 1_000_000;
 /** A link is closed if this much waits to be sent. */
 export const QUEUED_BYTES_MAX = 16 * MESSAGE_BYTES_MAX;
+/** Whoever has one vouched key can make any number, so the oldest such link gives way beyond this many. It is a whole site. */
+export const VOUCHED_LINKS_MAX = 9;
 /** Within this interval, each distinct refusal is logged only once, and at most `LOGGED_REFUSALS_MAX` refusals are logged in total. */
 export const REFUSAL_LOG_INTERVAL_MS = 60_000;
 export const LOGGED_REFUSALS_MAX = 100;

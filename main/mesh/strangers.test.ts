@@ -203,12 +203,15 @@ describe('rogue peers', () => {
     expect(two.links).toEqual(['+1', '-1', '+1']);
   });
 
-  it('a peer that leaves its link loses its connection too', async () => {
+  it.each([
+    ['leaves its link', '1'],
+    ['asks for another namespace', '0/other,'],
+  ])('a peer that %s loses its connection', async (_, packet) => {
     const two = await network.startMesh(2, keys[1]);
     const { engine } = rogueClient(two, keys[0], makeHello(1)).io;
     await two.waitForLinks('+1');
-    await new Promise((resolve) => engine.write('1').once('close', resolve));
-    expect(two.links).toEqual(['+1', '-1']);
+    await new Promise((resolve) => engine.write(packet).once('close', resolve));
+    await two.waitForLinks('+1', '-1');
   });
 
   it('a peer cannot move its session to another connection', async () => {

@@ -84,7 +84,8 @@ export function guardConnection(
     if (queuedBytes + tlsSocket.writableLength > QUEUED_BYTES_MAX) destroy();
   });
   engine.on('flush', () => (queuedBytes = 0));
-  // No kiosk sends the WebSocket's own pings.
+  // No kiosk asks for a second namespace, whose name socket.io would echo, or sends the WebSocket's own pings.
+  engine.on('data', (packet: unknown) => typeof packet === 'string' && packet[0] === CONNECT[1] && destroy());
   (engine.transport.ws ?? engine.transport.socket)!.on('ping', destroy);
   link.once('disconnect', () => {
     engine.close();

@@ -20,6 +20,7 @@ import {
   REMOVED_GRACE_MS,
   SELECT_LINK_EVENT,
   UNAUTHENTICATED_PER_ADDRESS_MAX,
+  VOUCHED_LINKS_MAX,
 } from './settings';
 import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
@@ -92,6 +93,15 @@ describe('a vouched kiosk', () => {
       { kind: 'vouched-link', kiosk: 5, address: '127.0.0.1' },
       { kind: 'refused-link', reason: 'unlisted', kiosk: 5, address: '127.0.0.1' },
     ]);
+  });
+
+  it('loses its link once too many others have come after it', async () => {
+    const one = await network.startMesh(1, keys1);
+    for (let kiosk = 10; kiosk <= 10 + VOUCHED_LINKS_MAX; kiosk += 1) {
+      one.mesh.setPeers([at(kiosk, await network.startMesh(kiosk, await enrol(kiosk, keys2)))]);
+      await one.until(() => one.links.includes(`+${kiosk}`));
+    }
+    expect(one.mesh.linkedKiosks()).toEqual(Array.from({ length: VOUCHED_LINKS_MAX }, (_, index) => 11 + index));
   });
 
   it('shows at most 16 enrolments, so it links only with a kiosk that pins the signer of one of them', async () => {
