@@ -47,6 +47,7 @@ const FULL_RESULT = {
   ok: true,
   sale: '7002',
   tickets: [7009],
+  items: [{ event: 'e7003', tickets: [7009] }],
   copies: [0, 1],
   hold: '7010.1',
   total: 714,
@@ -100,8 +101,12 @@ describe('the words for a command in the log', () => {
     expect(description.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(expected);
   });
 
+  const match = (...tickets: number[]) => ({ event: 'match', tickets });
   it.each([
-    [{ op: 'buy', result: { ok: true, sale: '7', tickets: [1, 2], total: 0 } }, 'sale 7, Free, tickets 1-2'],
+    [
+      { op: 'buy', result: { ok: true, sale: '7', items: [match(1), { event: 'cup', tickets: [1] }, match(2)], total: 0 } },
+      'sale 7, Free, tickets 1-2 + 1',
+    ],
     [
       { op: 'payment', result: { ok: true, total: 6_000, payment: { kind: 'split', given: 2_000 } } },
       'now €20.00 in cash + €40.00 by card',
@@ -115,8 +120,8 @@ describe('the words for a command in the log', () => {
       '2 sales reported, tickets 7-8, €39.00',
     ],
     [{ op: 'cancel', result: { ok: true } }, 'never sold'],
-    [{ op: 'cancel', result: { ok: true, sale: '7', tickets: [3] } }, 'sale 7 undone, ticket 3 back in the pool'],
-    [{ op: 'void', result: { ok: true, tickets: [1, 2], total: 2_400 } }, 'tickets 1-2 refunded, €24.00'],
+    [{ op: 'cancel', result: { ok: true, sale: '7', items: [match(3)] } }, 'sale 7 undone, ticket 3 back in the pool'],
+    [{ op: 'void', result: { ok: true, items: [match(1, 2)], total: 2_400 } }, 'tickets 1-2 refunded, €24.00'],
     [{ op: 'print', result: { ok: true, copies: [0] } }, 'original cleared for printing'],
     [{ op: 'print', result: { ok: true, copies: [0, 0] } }, 'originals cleared for printing'],
     [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 original, 1 copy cleared for printing'],
@@ -135,6 +140,10 @@ describe('the words for a command in the log', () => {
       { event: 'gala', category: 'child', n: 3 },
     ];
     expect(describeCommand({ ...FULL_COMMAND, op: 'buy', items } as CommandView, SITE)).toBe('Buy 5 × gala (2 × adult + 3 × child)');
+    const twoEvents = [...items, { n: 1, event: 'cup', category: 'adult' }];
+    expect(describeCommand({ ...FULL_COMMAND, op: 'buy', items: twoEvents } as CommandView, SITE)).toMatch(
+      /^Buy 6 tickets for 2 events: 5 × gala/,
+    );
   });
 
   it('call a run of prints issued only when all of it is confirmed', () => {

@@ -14,7 +14,7 @@ import { formatLineAmount } from '../../shared/i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney, formatTimeRange } from '../ui/format';
-import { findLineNames, findName, formatSoldItems, groupByEvent } from './orderText';
+import { findLineNames, findName, formatSoldItems, groupByEvent, spansSeveralEvents } from './orderText';
 
 /** The site data needed to describe a command. */
 export interface SiteContext {
@@ -40,25 +40,25 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatCommand: ({ items, guest }, { events }) =>
       joinParts(guest !== undefined && messages.comps.for(guest), messages.commands.buy(describeItems(items, events))),
     formatResult: (result, site) =>
-      `${messages.commands.sale(result.sale)}, ${describePayment(result, site)}, ${formatTicketNumbers(result.tickets)}`,
+      `${messages.commands.sale(result.sale)}, ${describePayment(result, site)}, ${formatItemNumbers(result.items)}`,
   },
   cancel: {
     formatCommand: ({ target }) => messages.commands.cancel(target),
-    formatResult: ({ sale, tickets }) => {
+    formatResult: ({ sale, items }) => {
       if (sale === undefined) return messages.commands.neverSold;
-      return messages.commands.undone(sale) + (tickets.length === 0 ? '' : `, ${messages.commands.freed(formatTicketNumbers(tickets))}`);
+      return messages.commands.undone(sale) + (items.length === 0 ? '' : `, ${messages.commands.freed(formatItemNumbers(items))}`);
     },
   },
   void: {
     formatCommand: ({ sale, n, reason }) =>
       (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
-    formatResult: ({ tickets, total }, { currency }) =>
-      `${messages.commands.refunded(formatTicketNumbers(tickets))}, ${formatMoney(total, currency)}`,
+    formatResult: ({ items, total }, { currency }) =>
+      `${messages.commands.refunded(formatItemNumbers(items))}, ${formatMoney(total, currency)}`,
   },
   replace: {
     formatCommand: ({ sale }) => messages.commands.replace(sale),
-    formatResult: ({ tickets }) => messages.commands.replaced(formatTicketNumbers(tickets)),
+    formatResult: ({ items }) => messages.commands.replaced(formatItemNumbers(items)),
   },
   payment: {
     formatCommand: ({ sale }) => messages.commands.correctPayment(sale),
@@ -212,12 +212,17 @@ export function eventName(id: string, { events }: SiteContext): string {
 /** Describes the items of a `buy` command, in the same format that the Sales screen uses for a sale. */
 function describeItems(items: CommandView<'buy'>['items'], events: SiteContext['events']): string {
   // The tickets have no numbers yet. Placeholders will do, because `formatSoldItems` only counts them.
-  return formatSoldItems(items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) })));
+  const named = items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) }));
+  if (!spansSeveralEvents(items)) return formatSoldItems(named);
+  // A row may have room for only the first event, so it begins with the whole.
+  const count = items.reduce((sum, { n }) => sum + n, 0);
+  return `${messages.commands.forEvents(count, groupByEvent(items).length)}: ${formatSoldItems(named)}`;
 }
 
-/** Formats ticket numbers, for example "tickets 4-5". */
-function formatTicketNumbers(tickets: readonly number[]): string {
-  return messages.commands.numbers(formatTicketRanges(tickets), tickets.length);
+/** Formats the ticket numbers of each event in turn, for example "tickets 4-5 + 1-3". */
+function formatItemNumbers(items: readonly TicketNumbers[]): string {
+  const numbers = groupByEvent(items).map((group) => group.flatMap(({ tickets }) => tickets));
+  return messages.commands.numbers(numbers.map((tickets) => formatTicketRanges(tickets)).join(' + '), numbers.flat().length);
 }
 
 /** Formats a reserve's ticket numbers by event, for example "Match 11-20, Final 1-5". */
@@ -241,7 +246,7 @@ function describeOfflineSalesReport(
   const total = sales.reduce((sum, sale) => sum + sale.total, 0);
   const events = groupByEvent(sales.flatMap(({ items }) => items));
   const sold = events.map((items) => ({ event: items[0]!.event, tickets: items.flatMap(({ tickets }) => tickets) }));
-  const numbers = sold.length === 1 ? formatTicketNumbers(sold[0]!.tickets) : formatReserve(sold, site);
+  const numbers = sold.length === 1 ? formatItemNumbers(sold) : formatReserve(sold, site);
   return joinParts(
     sales.length === 0 ? reported : `${reported}, ${numbers}, ${formatMoney(total, site.currency)}`,
     ...notes.map((note) => messages.formatMessage(describeReconciliationNote(note, site.timeZone))),

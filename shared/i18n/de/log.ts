@@ -117,6 +117,7 @@ export const commands: Catalogue['commands'] = {
   done: 'eingetragen',
   sale: (sale) => `Verkauf ${formatId(sale)}`,
   numbers: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
+  forEvents: (tickets, events) => `${tickets} Tickets für ${events} Veranstaltungen`,
   buy: (order) => `Kauf ${order}`,
   cancel: (request) => `${request} abbrechen`,
   inCash: (amount) => `${amount} bar`,

@@ -117,6 +117,7 @@ export const commands = {
   done: 'recorded',
   sale: (sale: string) => `sale ${formatId(sale)}`,
   numbers: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
+  forEvents: (tickets: number, events: number) => `${tickets} tickets for ${events} events`,
   buy: (order: string) => `Buy ${order}`,
   cancel: (request: string) => `Cancel ${request}`,
   inCash: (amount: string) => `${amount} in cash`,
