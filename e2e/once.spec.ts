@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { ShowResponse } from '../shared/api/responses';
@@ -69,6 +70,8 @@ async function stallNextChange(cluster: Cluster): Promise<void> {
 }
 
 async function resume(cluster: Cluster): Promise<void> {
+  // With a slow disk, the screen shows a stall before the kiosks are paused. Resumed too early, they would stay paused.
+  for (const kiosk of [2, 3]) await expect.poll(() => readFile(`/proc/${cluster.process(kiosk).pid}/stat`, 'utf8')).toMatch(/\) T /);
   await runInKioskThread(cluster.kiosk(1).app, () => (process as NodeJS.EventEmitter).emit('resume-ledger'));
   for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
 }
