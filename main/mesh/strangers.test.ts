@@ -206,6 +206,7 @@ describe('rogue peers', () => {
   it.each([
     ['leaves its link', '1'],
     ['asks for another namespace', '0/other,'],
+    ['asks for one with a space, which socket.io reads as 0', ' /other,'],
   ])('a peer that %s loses its connection', async (_, packet) => {
     const two = await network.startMesh(2, keys[1]);
     const { engine } = rogueClient(two, keys[0], makeHello(1)).io;

@@ -13,6 +13,8 @@ const DISCONNECT = '41';
 const CONNECT_ERROR = '44{';
 /** An event has a name and asks for no acknowledgement. The bytes of a snapshot follow their event in a binary frame. */
 const EVENT_PATTERN = /^4(2|51-)\["/;
+/** The types of socket.io's packets on a link, without engine.io's prefix: disconnect, event and binary event. */
+const LINK_PACKET_PATTERN = /^[125]/;
 
 /** All kiosks have the same settings, and the ids are never used, so the peer's own versions of these two packets are not even parsed. */
 const OPEN_PACKET =
@@ -85,7 +87,7 @@ export function guardConnection(
   });
   engine.on('flush', () => (queuedBytes = 0));
   // No kiosk asks for a second namespace, whose name socket.io would echo, or sends the WebSocket's own pings.
-  engine.on('data', (packet: unknown) => typeof packet === 'string' && packet[0] === CONNECT[1] && destroy());
+  engine.on('data', (packet: unknown) => typeof packet === 'string' && !LINK_PACKET_PATTERN.test(packet) && destroy());
   (engine.transport.ws ?? engine.transport.socket)!.on('ping', destroy);
   link.once('disconnect', () => {
     engine.close();
