@@ -8,7 +8,7 @@ import type { EventState } from '../../shared/domain/events';
 import type { TicketNumbers } from '../../shared/domain/reserves';
 import type { DrawerCount } from '../../shared/domain/shifts';
 import type { CategorySpec } from '../../shared/domain/site';
-import { computeTakings } from '../../shared/domain/takings';
+import { computeTakings, type Takings } from '../../shared/domain/takings';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { formatLineAmount } from '../../shared/i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
@@ -53,8 +53,10 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatCommand: ({ sale, n, reason }) =>
       (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
-    formatResult: ({ items, total }, { currency }) =>
-      `${messages.commands.refunded(formatItemNumbers(items))}, ${formatMoney(total, currency)}`,
+    formatResult: ({ items, refund }, site) =>
+      `${messages.commands.refunded(describeTakings(refund, site))}: ${groupByEvent(items)
+        .map((group) => `${formatItemNumbers(group)} (${eventName(group[0]!.event, site)})`)
+        .join(', ')}`,
   },
   replace: {
     formatCommand: ({ sale }) => messages.commands.replace(sale),
@@ -175,11 +177,14 @@ export function describeOutcome(command: LoggedCommand, site: SiteContext): stri
 }
 
 /** Describes a sale's total and its payment, for example "$45.00 by card". */
-export function describePayment({ total, payment }: Pick<ResultView<'payment'>, 'total' | 'payment'>, { currency }: SiteContext): string {
-  if (total === 0) return messages.payment.kinds.free;
+export function describePayment({ total, payment }: Pick<ResultView<'payment'>, 'total' | 'payment'>, site: SiteContext): string {
+  return total === 0 ? messages.payment.kinds.free : describeTakings(computeTakings(payment, total, site.currency), site);
+}
+
+function describeTakings({ cash, card }: Takings, { currency }: SiteContext): string {
   const money = (cents: number) => formatMoney(cents, currency);
-  const { cash, card } = computeTakings(payment, total, currency);
-  return [cash > 0 && messages.commands.inCash(money(cash)), card > 0 && messages.payment.charge(money(card))].filter(Boolean).join(' + ');
+  const parts = [cash > 0 && messages.commands.inCash(money(cash)), card > 0 && messages.payment.charge(money(card))];
+  return parts.filter(Boolean).join(' + ') || money(0);
 }
 
 /** Summarizes the first printing of a sale's tickets (its `print` and `confirm` commands) as one log row. `commands` must not be empty. */

@@ -32,7 +32,15 @@ function buy(...events: string[]): LoggedCommand {
 
 function refund(event: string): LoggedCommand {
   const result = { ok: true as const, sale: '3.1', tickets: [4], items: [{ event, category: 'adult', n: 1, tickets: [4] }], total: 0 };
-  return { requestId: 'c', kiosk: 1, clerk: 'operator', at: 0, op: 'void', sale: '3.1', result };
+  return {
+    requestId: 'c',
+    kiosk: 1,
+    clerk: 'operator',
+    at: 0,
+    op: 'void',
+    sale: '3.1',
+    result: { ...result, refund: { cash: 0, card: 0, rounding: 0 } },
+  };
 }
 
 function entries({ from, to }: SlotRange): LogEntryView[] {
@@ -135,6 +143,7 @@ it.each([
   ['3', false],
   ['mueller refund ', true],
   ['smith', false],
+  ['match cash', true],
   ['21.1', true],
   ['$45', true],
   ['$32', false],
@@ -146,7 +155,8 @@ it.each([
   ['connor oconnor wom', true],
 ])('a search for "%s" finds a refund of tickets 31 to 33: %s', (search, isFound) => {
   const tickets = [31, 32, 33];
-  const result = { ok: true as const, sale: '21.1', tickets, items: [{ event: 'match', category: 'adult', n: 3, tickets }], total: 4_500 };
+  const items = [{ event: 'match', category: 'adult', n: 3, tickets }];
+  const result = { ok: true as const, sale: '21.1', tickets, items, total: 4_500, refund: { cash: 4_500, card: 0, rounding: 0 } };
   const command = { ...refund('match'), clerk: 'zoe', sale: '21.1', reason: "Women's game, O'Connor", result } as LoggedCommand;
   expect(matchesFilter({ ...entry(2), commands: [command] }, within(null, search), SITE)).toBe(isFound);
 });

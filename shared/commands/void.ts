@@ -91,7 +91,7 @@ export const voidSale = {
       ...(tickets && { n: tickets.length }),
       ...(reason !== undefined && { reason }),
     }),
-    result: ({ sale, items, total }: VoidResult) => ({ sale, ...withTicketNumbers(items), total }),
+    result: ({ sale, items, total, refund }: VoidResult) => ({ sale, ...withTicketNumbers(items), total, refund }),
     formatCommand: ({ n, sale, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
     formatResult: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
   }),
