@@ -24,21 +24,11 @@ import { readArchive, SnapshotFolder } from '../storage';
 import { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
-import {
-  createSiteFromRelease,
-  RELEASES,
-  RELEASES_FOLDER,
-  type RecordedResponses,
-  unpackReleaseData,
-  unpackReleaseProgram,
-} from './testing/keptRelease';
+import { createSiteFromRelease, RELEASES, type RecordedResponses, unpackReleaseData, unpackReleaseProgram } from './testing/keptRelease';
 import { runOfficeDay } from './testing/officeDay';
-import { recordRelease } from './testing/recordRelease';
 
 /** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
 
-/** Until a version has been released, the current sources stand in for it. */
-const VERSIONS = RELEASES.length > 0 ? RELEASES : [APP_VERSION];
 const KIOSKS = [1, 2, 3];
 const DATA_FOLDERS = ['k1', 'k2', 'k3'];
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
@@ -56,14 +46,6 @@ const UPDATE_MESSAGE = /update this kiosk/;
 
 let site: Site;
 let recordedResponses: RecordedResponses;
-let releases = RELEASES_FOLDER;
-
-beforeAll(async () => {
-  if (RELEASES.length > 0) return;
-  releases = await mkdtemp(path.join(os.tmpdir(), 'qk-releases-'));
-  await recordRelease(releases);
-  return () => rm(releases, { recursive: true });
-}, 300_000);
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
 async function buildNextRelease(folder: string): Promise<string> {
@@ -139,12 +121,12 @@ async function enabledVersions(kiosk: number) {
 }
 
 // If one of these tests fails, existing sites can't be upgraded: change the code, not the test.
-describe.each(VERSIONS)('release %s', (version) => {
+describe.each(RELEASES)('release %s', (version) => {
   let folder: string;
   let release: Awaited<ReturnType<typeof unpackReleaseData>>;
   beforeAll(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'qk-kept-'));
-    release = await unpackReleaseData(releases, version, folder);
+    release = await unpackReleaseData(version, folder);
   });
   afterAll(() => rm(folder, { recursive: true }));
 
@@ -192,7 +174,7 @@ describe('the last release', () => {
   afterEach(() => site.remove());
 
   it('can be replaced by the current program, which continues with its data', { timeout: 200_000 }, async () => {
-    ({ site, said: recordedResponses } = await createSiteFromRelease(releases, VERSIONS[0]!));
+    ({ site, said: recordedResponses } = await createSiteFromRelease(RELEASES[0]!));
     // Start only two of the three kiosks, which is enough for a majority.
     await start(BUILD_FOLDER, [1, 2]);
     const { state, log } = await site.waitForConvergence([1, 2]);
@@ -210,9 +192,9 @@ describe('the last release', () => {
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
-    ({ site, said: recordedResponses } = await createSiteFromRelease(releases, VERSIONS[0]!));
+    ({ site, said: recordedResponses } = await createSiteFromRelease(RELEASES[0]!));
     const [oldProgram, nextProgram] = await Promise.all([
-      unpackReleaseProgram(releases, path.join(site.folder, 'old')),
+      unpackReleaseProgram(path.join(site.folder, 'old')),
       buildNextRelease(path.join(site.folder, 'next')),
     ]);
     await start(oldProgram);

@@ -1,5 +1,4 @@
-import { RELEASES_FOLDER } from './keptRelease';
 import { recordRelease } from './recordRelease';
 
 // This runs during the import, because Vite's module runner can't serve dynamic imports afterwards.
-await recordRelease(RELEASES_FOLDER);
+await recordRelease();

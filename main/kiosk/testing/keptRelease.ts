@@ -16,7 +16,7 @@ import { APP_VERSION } from '../../version';
 
 /** The folder with the data that earlier releases wrote and the last release's program. `releases/README.md` explains how they are made. */
 
-export const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
+const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
 const PROGRAM = 'cli.js.br';
 const DATA_FILE_PATTERN = /^data-(.+)\.json\.br$/;
 const KIOSKS = [1, 2, 3];
@@ -27,8 +27,8 @@ export const RELEASES = readdirSync(RELEASES_FOLDER)
   .sort(new Intl.Collator('en', { numeric: true }).compare)
   .reverse();
 
-function dataFile(releases: string, version: string): string {
-  return path.join(releases, `data-${version}.json.br`);
+function dataFile(version: string): string {
+  return path.join(RELEASES_FOLDER, `data-${version}.json.br`);
 }
 
 /** The responses that a release gave for its data. */
@@ -47,7 +47,7 @@ interface ReleaseData {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export async function saveRelease(releases: string, site: Site, program: string, responses: RecordedResponses): Promise<void> {
+export async function saveRelease(site: Site, program: string, responses: RecordedResponses): Promise<void> {
   const files: Record<string, string> = {};
   for (const folder of [site.siteFolder, ...KIOSKS.map((kiosk) => site.dataFolder(kiosk))]) {
     for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
@@ -57,19 +57,19 @@ export async function saveRelease(releases: string, site: Site, program: string,
   }
   const { uid } = await site.readSite();
   const release: ReleaseData = { uid, said: responses, files };
-  await writeFile(path.join(releases, PROGRAM), brotliCompressSync(await readFile(program)));
-  await writeFile(dataFile(releases, APP_VERSION), brotliCompressSync(JSON.stringify(release)));
+  await writeFile(path.join(RELEASES_FOLDER, PROGRAM), brotliCompressSync(await readFile(program)));
+  await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(release)));
 }
 
-/** Unpacks the last release's program from the folder `releases` into `folder`, and returns `folder`. */
-export async function unpackReleaseProgram(releases: string, folder: string): Promise<string> {
+/** Unpacks the last release's program into `folder`, and returns `folder`. */
+export async function unpackReleaseProgram(folder: string): Promise<string> {
   await mkdir(folder, { recursive: true });
-  await writeFile(path.join(folder, 'cli.js'), brotliDecompressSync(await readFile(path.join(releases, PROGRAM))));
+  await writeFile(path.join(folder, 'cli.js'), brotliDecompressSync(await readFile(path.join(RELEASES_FOLDER, PROGRAM))));
   return folder;
 }
 
-export async function unpackReleaseData(releases: string, version: string, folder: string): Promise<Omit<ReleaseData, 'files'>> {
-  const { files, ...rest } = JSON.parse(brotliDecompressSync(await readFile(dataFile(releases, version))).toString()) as ReleaseData;
+export async function unpackReleaseData(version: string, folder: string): Promise<Omit<ReleaseData, 'files'>> {
+  const { files, ...rest } = JSON.parse(brotliDecompressSync(await readFile(dataFile(version))).toString()) as ReleaseData;
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(folder, name);
     await mkdir(path.dirname(file), { recursive: true });
@@ -93,12 +93,9 @@ async function adopt(folder: string): Promise<void> {
 }
 
 /** Creates a site with the data of a release. */
-export async function createSiteFromRelease(
-  releases: string,
-  version: string,
-): Promise<{ readonly site: Site; readonly said: RecordedResponses }> {
+export async function createSiteFromRelease(version: string): Promise<{ readonly site: Site; readonly said: RecordedResponses }> {
   const site = await Site.create();
-  const { said } = await unpackReleaseData(releases, version, site.folder);
+  const { said } = await unpackReleaseData(version, site.folder);
   await assignFreePorts(site.siteFile);
   return { site, said };
 }

@@ -77,6 +77,9 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   const secondHold = await run<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
   await run(`hold 2 ${gala} --replaces ${secondHold.hold} --until 2090-11-28T19:00:00-08:00 --for Jones`);
   await run(`hold release ${secondHold.hold}`);
+  await run(`event postpone ${gala}`);
+  await run(`event change ${gala} --starts 2090-12-05T19:30:00-08:00`);
+  await run(`event revalidate ${gala}`);
 
   await send({ op: 'print', sale: cashSale.sale, tickets: ticketsOf(cashSale) });
   await send({ op: 'confirm', sale: cashSale.sale, tickets: ticketsOf(cashSale) });

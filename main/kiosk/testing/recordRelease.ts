@@ -27,8 +27,8 @@ const LOST_KIOSK = 6;
 const WAIT_LIMIT_MS = 60_000;
 const POLL_INTERVAL_MS = 50;
 
-/** Builds the current sources, runs a workload, and saves the program and its data in `folder`, as a release to upgrade from. */
-export async function recordRelease(folder: string): Promise<void> {
+/** Builds the current sources, runs a workload, and saves the program and its data as a release to upgrade from. */
+export async function recordRelease(): Promise<void> {
   const buildsFolder = await mkdtemp(path.join(os.tmpdir(), 'qk-release-'));
   const releaseBuild = path.join(buildsFolder, 'release');
   // A second build that takes snapshots much more often, so that the saved data include one.
@@ -42,7 +42,7 @@ export async function recordRelease(folder: string): Promise<void> {
       kiosks: LOST_KIOSK,
       members: MEMBERS.length,
     });
-    await saveRelease(folder, site, path.join(releaseBuild, 'cli.js'), await runWorkload(site, earlySnapshotBuild, releaseBuild));
+    await saveRelease(site, path.join(releaseBuild, 'cli.js'), await runWorkload(site, earlySnapshotBuild, releaseBuild));
   } finally {
     await site?.remove();
     await rm(buildsFolder, { recursive: true });
