@@ -269,6 +269,16 @@ describe('rogue peers', () => {
     });
   });
 
+  it('a server that pings without a pause loses its link', async () => {
+    const one = await dialRogueServer((server) =>
+      server.on('connection', (socket) => {
+        socket.emit(HELLO_EVENT, makeHello(2));
+        socket.once(SELECT_LINK_EVENT, () => socket.conn.transport.send([{ type: 'ping' }, { type: 'ping' }]));
+      }),
+    );
+    await one.until(() => one.links.includes('-2'));
+  });
+
   it('the messages that a server sends before its hello are ignored, and so are further hellos', async () => {
     const onConnection = (socket: ServerSocket) => {
       socket.emit(MESSAGE_EVENT, makeMessage(1));

@@ -34,6 +34,7 @@ const CONNECT_PACKET = `${CONNECT}{"sid":"link"}`;
  */
 export class StrictWebSocket extends NodeWebSocket {
   private phase: 'opening' | 'greeting' | 'connected' | 'ended' = 'opening';
+  private lastPingAt = Number.NEGATIVE_INFINITY;
 
   protected override onData(data: unknown): void {
     if (this.phase === 'ended') return;
@@ -51,7 +52,13 @@ export class StrictWebSocket extends NodeWebSocket {
       this.phase = 'greeting';
       return text.startsWith(OPEN) ? OPEN_PACKET : null;
     }
-    if (text === PING || text === CLOSE) return text;
+    if (text === CLOSE) return text;
+    if (text === PING) {
+      // A kiosk waits for the pong, and then for the interval. Every further ping would queue a pong.
+      const isEarly = performance.now() - this.lastPingAt < PING_INTERVAL_MS / 2;
+      this.lastPingAt = performance.now();
+      return isEarly ? null : text;
+    }
     if (this.phase === 'connected') return EVENT_PATTERN.test(text) || text === DISCONNECT ? text : null;
     if (text.startsWith(CONNECT)) {
       this.phase = 'connected';
