@@ -264,9 +264,14 @@ describe('an attacker', () => {
     await thief.send({ t: 'log-page', entries, commitIndex: applied + 1, generation: 1, recovery: '' });
     await site.expectStatus(ABSENT, { applied: applied + 1 });
     await thief.leave();
-    const accomplice = await Attacker.dial(site, forged, ABSENT, NO_EPOCHS);
-    expect(accomplice.isLinked).toBe(true);
-    await accomplice.leave();
+    // He dials again if he comes before the kiosk has taken the key from its log.
+    const linkAccomplice = async () => {
+      const accomplice = await Attacker.dial(site, forged, ABSENT, NO_EPOCHS);
+      const { isLinked } = accomplice;
+      await accomplice.leave();
+      return isLinked;
+    };
+    await expect.poll(linkAccomplice).toBe(true);
     await site.kill(ABSENT, 'SIGTERM');
 
     await site.startAll([1, 2, 3]);
