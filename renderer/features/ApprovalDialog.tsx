@@ -59,7 +59,7 @@ function Subject({ request }: { request: PageRequest }) {
   const view = useRoute('view').data!;
   const { data: sale } = useQuery({ ...routeQuery('sale', 'sale' in request ? request.sale : ''), enabled: request.op === 'payment' });
   const { data: shift } = useQuery({ ...routeQuery('shiftReport', view.session.shift?.shift ?? 0), enabled: request.op === 'shift' });
-  const [action, ...amounts] = describeRequest(request, view, request.op === 'shift' ? shift?.float : sale?.total);
+  const [action, ...amounts] = describeRequest(request, view, { saleTotal: sale?.total, oldFloat: shift?.float });
   if (action === undefined) return null;
   return (
     <p className="approval-subject flex-column" data-testid="approval-subject">
@@ -71,11 +71,12 @@ function Subject({ request }: { request: PageRequest }) {
   );
 }
 
-/**
- * Returns the action and then its amounts. It returns nothing for a request whose dialog or console line already names it.
- * @param oldCents the total of the sale whose payment is corrected, or the starting cash that is
- */
-function describeRequest(request: PageRequest, { site, session, events }: KioskView, oldCents: number | undefined): readonly string[] {
+/** Returns the action and then its amounts. It returns nothing for a request whose dialog or console line already names it. */
+function describeRequest(
+  request: PageRequest,
+  { site, session, events }: KioskView,
+  { saleTotal, oldFloat }: Record<'saleTotal' | 'oldFloat', number | undefined>,
+): readonly string[] {
   const texts = messages.approval.actions;
   const money = (cents: number) => formatMoney(cents, site.currency);
   switch (request.op) {
@@ -88,12 +89,12 @@ function describeRequest(request: PageRequest, { site, session, events }: KioskV
       ];
     }
     case 'payment':
-      return [texts.payment(request.sale, messages.payment.kinds[request.payment.kind]), ...(oldCents ? [money(oldCents)] : [])];
+      return [texts.payment(request.sale, messages.payment.kinds[request.payment.kind]), ...(saleTotal ? [money(saleTotal)] : [])];
     case 'shift': {
       const { action } = request;
       if (action.kind === 'close') return [messages.shift.close, money(action.counted)];
-      if (action.kind === 'float' && action.shift === undefined && oldCents !== undefined)
-        return [messages.shift.steps.float.title, messages.shift.fromTo(money(oldCents), money(action.float))];
+      if (action.kind === 'float' && action.shift === undefined && oldFloat !== undefined)
+        return [messages.shift.steps.float.title, messages.shift.fromTo(money(oldFloat), money(action.float))];
       if (action.kind === 'open' || action.kind === 'float') return [messages.shift.steps[action.kind].title, money(action.float)];
       return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
     }
