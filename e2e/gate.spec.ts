@@ -61,9 +61,10 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await scanBarcode(page, evening[1]);
   await expect(verdict).toContainText('Wrong event');
 
-  // The page's clock stands still, so that a slow machine can't make the second reading late.
+  // The page's clock moves only with the keys, as those of a very slow scanner, so that a slow machine can't make the second reading late.
   await page.evaluate(() => {
-    const now = performance.now();
+    let now = performance.now();
+    window.addEventListener('keydown', () => (now += 150), true);
     performance.now = () => now;
   });
   await scanBarcode(page, noon[0]);

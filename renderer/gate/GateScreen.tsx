@@ -33,7 +33,7 @@ const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 const HISTORY_LENGTH = 12;
 /** How long a result is shown. A result that needs the clerk's attention, such as a refusal or an ID check, stays longer. */
 const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
-/** A scanner may read a code twice. If the same code follows a check-in or check-out within this time, it is not sent again. */
+/** A scanner may read a code twice. If it begins the same code within this time after a check-in or check-out, that is not sent again. */
 const REPEAT_WINDOW_MS = 3_000;
 
 interface Scan {
@@ -71,7 +71,8 @@ export function GateScreen({ view }: { view: KioskView }) {
   const field = useRef<HTMLInputElement>(null);
   const scanSequence = useRef({ started: 0, shown: 0 });
   /** The last scan, if it checked a guest in or out, and when it did so by `performance.now()`. */
-  const lastPassage = useRef<{ readonly code: string | undefined; readonly action: string; readonly at: number } | null>(null);
+  const lastPassage = useRef<{ readonly code: string | undefined; readonly action: string; at: number } | null>(null);
+  const readingStartedAt = useRef(0);
   useScannerField(field);
 
   const unreportedCount = view.reserve?.scans ?? 0;
@@ -125,7 +126,8 @@ export function GateScreen({ view }: { view: KioskView }) {
     const last = lastPassage.current;
     // The first reading may have been the whole code, and the second only its head.
     const isSameCode = code !== undefined && last?.code?.slice(0, CODE_HEAD_LENGTH) === code.slice(0, CODE_HEAD_LENGTH);
-    return isSameCode && last?.action === mode && performance.now() - last.at < REPEAT_WINDOW_MS;
+    const startedAt = isReading ? readingStartedAt.current : performance.now();
+    return isSameCode && last?.action === mode && startedAt - last.at < REPEAT_WINDOW_MS;
   };
   /** Shows the last result again. It plays no sound, which could be taken for a second guest's. */
   const showRepeat = () => {
@@ -153,7 +155,14 @@ export function GateScreen({ view }: { view: KioskView }) {
     takesHeads: true,
     onScanningChange(isNowReading) {
       setReading(isNowReading);
-      if (isNowReading) resetInput(null);
+      const last = lastPassage.current;
+      if (isNowReading) {
+        readingStartedAt.current = performance.now();
+        resetInput(null);
+      } else if (last !== null && last.at >= readingStartedAt.current) {
+        // A slow scanner types on for seconds after the verdict, and can't begin its second reading before that.
+        last.at = performance.now();
+      }
     },
   });
   /** Undoes a scan. A check-out is undone by checking in again. */
