@@ -175,9 +175,10 @@ async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
 }
 
 async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<void> {
-  const [tickets, , revenue] = tally(listLines(evening));
-  const rows = parseCsv(await reports.exportCsv({ what: 'sales', query: {} }, 'en')).filter(({ status }) => status === 'live');
-  expect([sum(rows, (row) => Number(row.tickets)), sum(rows, ({ amount }) => toCents(amount))]).toEqual([tickets, revenue]);
+  const [tickets, , revenue, cash, card] = tally(listLines(evening));
+  const rows = parseCsv(await reports.exportCsv({ what: 'sales', query: {} }, 'en'));
+  const sums = ['net revenue', 'cash of the sale', 'card of the sale'].map((column) => sum(rows, (row) => toCents(row[column])));
+  expect([sum(rows, (row) => (row.status === 'sold' ? Number(row.tickets) : 0)), ...sums]).toEqual([tickets, revenue, cash, card]);
   const verifier = new HistoryVerifier();
   for (const entry of evening.entries) expect(verifier.verify(JSON.parse(JSON.stringify(entry)))).toBeNull();
   expect(verifier.totals.taken - verifier.totals.givenBack).toBe(revenue);

@@ -5,6 +5,7 @@ import { toDateInput } from '../../shared/domain/day';
 import { findReplacements } from '../../shared/domain/sales';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { VenueSettings } from '../../shared/domain/site';
+import { computeTakings } from '../../shared/domain/takings';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
@@ -14,7 +15,8 @@ type CsvTexts = Catalogue['csv'];
 const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['columns'])[]>> = {
   sales: [
     ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
-    ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'approvedBy', 'reason', 'replaced', 'manual'] as const),
+    ...(['price', 'revenue', 'refundedAmount', 'saleCash', 'saleCard', 'guest'] as const),
+    ...(['requestId', 'undoneAt', 'undoneBy', 'approvedBy', 'reason', 'replaced', 'manual'] as const),
   ],
   report: [
     ...(['from', 'to', 'by', 'of', 'name', 'sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
@@ -39,6 +41,13 @@ interface ExportSource {
   report(query: ReportQuery): Promise<SalesReport>;
   shifts(before: number | null, limit: number): readonly ShiftView[];
   shiftReport(shift: ShiftView): Promise<ShiftReport>;
+  clerkName(clerk: string): string;
+}
+
+interface RowContext extends VenueSettings {
+  readonly texts: CsvTexts;
+  /** Returns a clerk's name, or an empty text for nobody. */
+  readonly nameOf: (clerk: string | null | undefined) => string;
 }
 
 export async function buildExport(
@@ -49,61 +58,70 @@ export async function buildExport(
 ): Promise<CsvTable> {
   const header = COLUMNS[query.what].map((column) => texts.columns[column]);
   const table = new CsvTable(header, { ...venueSettings, decimalComma: texts.decimalComma });
+  const context: RowContext = { ...venueSettings, texts, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
   switch (query.what) {
     case 'sales':
       for (let before: number | null | undefined; before !== null; ) {
         const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
-        table.add(page.sales.flatMap((sale) => toSaleRows(sale, texts)));
+        table.add(page.sales.flatMap((sale) => toSaleRows(sale, context)));
         before = page.next;
         // Let other work run between pages.
         await setImmediate();
       }
       return table;
     case 'report':
-      return table.add(toReportRows(await source.report(query.query), query.query, venueSettings.timeZone, texts));
+      return table.add(toReportRows(await source.report(query.query), query.query, context));
     case 'shifts':
-      return table.add(source.shifts(null, SHIFTS_MAX).map(toShiftRow));
+      return table.add(source.shifts(null, SHIFTS_MAX).map((shift) => toShiftRow(shift, context)));
     case 'pay-ins-and-outs':
-      for (const shift of source.shifts(null, SHIFTS_MAX)) table.add(toMovementRows(await source.shiftReport(shift), texts));
+      for (const shift of source.shifts(null, SHIFTS_MAX)) table.add(toMovementRows(await source.shiftReport(shift), context));
       return table;
   }
 }
 
-/** Returns a sale's rows. Each item gets one row for its unrefunded tickets, and one more for each refund of its tickets. */
-function toSaleRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
-  return sale.items.flatMap((item) => {
+/**
+ * Returns a sale's rows. Each item gets one row for its unrefunded tickets, and one more for each refund of its tickets. A payment is for
+ * the whole sale, so what is left of it after refunds stands in the first row.
+ */
+function toSaleRows(sale: SaleView, { texts, currency, nameOf }: RowContext): CsvCell[][] {
+  const groups = sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
     const refundedGroups = sale.reversals.flatMap((reversal) =>
       reversal.items
         .filter(({ event, category }) => event === item.event && category === item.category)
-        .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), reversal })),
+        .map(({ tickets }) => ({ item, tickets: tickets.filter((number) => item.tickets.includes(number)), reversal })),
     );
-    return [{ tickets: liveTickets, reversal: null }, ...refundedGroups]
-      .filter(({ tickets }) => tickets.length > 0)
-      .map(({ tickets, reversal }) => [
-        { id: formatId(sale.sale) },
-        { at: sale.at },
-        sale.kiosk,
-        { id: sale.clerk },
-        sale.shift ?? '',
-        texts.statuses[reversal === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
-        texts.payments[sale.payment.kind],
-        { id: item.event },
-        item.eventName,
-        item.categoryName,
-        tickets.length,
-        { id: formatTicketRanges(tickets) },
-        { cents: item.price },
-        { cents: item.price * tickets.length },
-        { id: sale.requestId },
-        reversal === null ? '' : { at: reversal.at },
-        { id: reversal?.clerk ?? '' },
-        { id: reversal?.approver ?? '' },
-        reversal?.reason ?? '',
-        { id: formatTicketRanges(tickets.filter((number) => findReplacements(sale, { event: item.event, number }).length > 0)) },
-        { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
-      ]);
+    return [{ item, tickets: liveTickets, reversal: null }, ...refundedGroups].filter(({ tickets }) => tickets.length > 0);
   });
+  const netCents = groups.reduce((sum, { item, tickets, reversal }) => sum + (reversal === null ? item.price * tickets.length : 0), 0);
+  const { cash, card } = computeTakings(sale.payment, netCents, currency);
+  return groups.map(({ item, tickets, reversal }, index) => [
+    { id: formatId(sale.sale) },
+    { at: sale.at },
+    sale.kiosk,
+    nameOf(sale.clerk),
+    sale.shift ?? '',
+    texts.statuses[reversal === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
+    texts.payments[sale.payment.kind],
+    { id: item.event },
+    item.eventName,
+    item.categoryName,
+    tickets.length,
+    { id: formatTicketRanges(tickets) },
+    { cents: item.price },
+    { cents: reversal === null ? item.price * tickets.length : 0 },
+    { cents: reversal === null ? 0 : item.price * tickets.length },
+    index === 0 ? { cents: cash } : '',
+    index === 0 ? { cents: card } : '',
+    sale.comp?.guest ?? sale.heldFor ?? '',
+    { id: sale.requestId },
+    reversal === null ? '' : { at: reversal.at },
+    nameOf(reversal?.clerk),
+    nameOf((reversal ?? sale.comp)?.approver),
+    reversal?.reason ?? '',
+    { id: formatTicketRanges(tickets.filter((number) => findReplacements(sale, { event: item.event, number }).length > 0)) },
+    { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
+  ]);
 }
 
 /** Returns the first and the last day of a period, such as 2026-12-01. An end that is open is empty. */
@@ -112,7 +130,7 @@ export function listPeriodDates({ from, to }: ReportQuery, timeZone: string): re
 }
 
 /** Returns the tables of the Reports screen, in its order. Each row begins with the period and the name of its table. */
-function toReportRows(report: SalesReport, query: ReportQuery, timeZone: string, texts: CsvTexts): CsvCell[][] {
+function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts, nameOf }: RowContext): CsvCell[][] {
   type Cells = Partial<Record<keyof CsvTexts['columns'], CsvCell>>;
   const [from, to] = listPeriodDates(query, timeZone);
   const row = (table: keyof CsvTexts['groups'], of: CsvCell, name: string, cells: Cells) => {
@@ -135,7 +153,7 @@ function toReportRows(report: SalesReport, query: ReportQuery, timeZone: string,
     grossTickets: figures.tickets,
   });
   return [
-    row('total', '', '', amounts(report.totals)),
+    row('total', { id: query.event ?? '' }, report.events.find(({ event }) => event === query.event)?.name ?? '', amounts(report.totals)),
     ...report.attendance.map((game) =>
       row('attendance', { id: game.event }, game.name, {
         ...startOf(game),
@@ -148,7 +166,7 @@ function toReportRows(report: SalesReport, query: ReportQuery, timeZone: string,
       row('earlierAttendance', { id: event }, name, { ...dateOf(day), admitted }),
     ),
     ...report.comps.map(({ sale, guest, tickets, eventName, clerk, approver }) =>
-      row('comp', { id: formatId(sale) }, guest, { tickets, eventName, approvedBy: { id: approver ?? clerk } }),
+      row('comp', { id: formatId(sale) }, guest, { tickets, eventName, approvedBy: nameOf(approver ?? clerk) }),
     ),
     ...report.events.map((event) => row('event', { id: event.event }, event.name, { ...amounts(event), ...startOf(event) })),
     ...report.events.flatMap((event) =>
@@ -168,12 +186,12 @@ function toReportRows(report: SalesReport, query: ReportQuery, timeZone: string,
   ];
 }
 
-function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, closed }: ShiftView): CsvCell[] {
+function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, closed }: ShiftView, { nameOf }: RowContext): CsvCell[] {
   return [
     shift,
     closed?.z ?? '',
     kiosk,
-    { id: clerk },
+    nameOf(clerk),
     { at: openedAt },
     closed === null ? '' : { at: closed.at },
     { cents: float },
@@ -199,13 +217,16 @@ function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, cl
  * Returns a row for each pay-in (positive) and pay-out (negative). If this kiosk's history lacks some of them, a final row shows their net
  * amount.
  */
-function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, texts: CsvTexts): CsvCell[][] {
+function toMovementRows(
+  { shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport,
+  { texts, nameOf }: RowContext,
+): CsvCell[][] {
   const start = [shift, closed?.z ?? '', kiosk];
   let balance = totals.cashIn - totals.cashOut;
   const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): CsvCell[] => {
     const signedCents = kind === 'in' ? cents : -cents;
     balance -= signedCents;
-    return [...start, { at }, { cents: signedCents }, reason, { id: clerk }, { id: approver ?? '' }];
+    return [...start, { at }, { cents: signedCents }, reason, nameOf(clerk), nameOf(approver)];
   });
   return hasAllMovements ? rows : [...rows, [...start, '', { cents: balance }, texts.notListed, '', '']];
 }

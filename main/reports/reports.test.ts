@@ -414,7 +414,7 @@ describe('reports', () => {
       '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
     );
     expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n')[1]).toBe(
-      `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,24.00,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,`,
+      `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,0.00,24.00,0.00,0.00,,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,`,
     );
   });
 
@@ -442,9 +442,9 @@ describe('reports', () => {
     expect(sales).toMatchObject({ name: 'ucsb-sales.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
     expect(lines[1]).toBe(
-      '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,24.00,r3,1970-01-01 01:00:00,max,,,,',
+      '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,0.00,24.00,0.00,0.00,,r3,1970-01-01 01:00:00,max,,,,',
     );
-    expect(lines[4]).toBe('\t2-1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,,,');
+    expect(lines[4]).toBe('\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,match,Event match,Child,1,\t1,5.00,5.00,0.00,,,,r2,,,,,,');
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     expect(report.text.split('\r\n').slice(1)).toEqual([
       ',,total,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',
@@ -465,10 +465,14 @@ describe('reports', () => {
       ',,hour,1970-01-01 01:00:00,,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
       '',
     ]);
+    expect(await reports.exportCsv({ what: 'report', query: { event: 'gala' } }, 'en')).toMatchObject({
+      name: 'ucsb-report-gala.csv',
+      text: expect.stringContaining(',,total,gala,Event gala,1,2,0,24.00,'),
+    });
     expect(await reports.exportCsv({ what: 'shifts' }, 'en')).toMatchObject({ rows: 0 });
     const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text.split('\r\n');
     expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;Ersetzte Nummern;manuell eingelassen$/);
-    expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
+    expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;0,00;24,00;0,00;0,00;;r3;');
     const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
     expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
     expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;\r\n');

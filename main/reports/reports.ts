@@ -43,9 +43,13 @@ export class Reports {
   /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
   async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
     const table = await buildExport(query, CATALOGUES[language].csv, this.deps.venueSettings(), this);
-    const dates = 'query' in query ? listPeriodDates(query.query, this.deps.venueSettings().timeZone) : [];
-    const name = [this.deps.site, query.what, ...new Set(dates.filter(Boolean))].join('-');
+    const scope = 'query' in query ? [query.query.event, ...listPeriodDates(query.query, this.deps.venueSettings().timeZone)] : [];
+    const name = [this.deps.site, query.what, ...new Set(scope.filter(Boolean))].join('-');
     return { name: `${name}.csv`, text: table.toText(), rows: table.rowCount };
+  }
+
+  clerkName(clerk: string): string {
+    return this.deps.tickets().clerks.get(clerk)?.name ?? clerk;
   }
 
   /** Returns the shifts, open or closed, whose number is less than `before`, newest first. */

@@ -58,7 +58,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         />
         <div className="page-actions cluster">
           <CsvButton query={{ what: 'report', query }} />
-          <PdfButton name={['report', ...formatDays(toDateInput)].join('-')} />
+          <PdfButton name={['report', ...formatDays(toDateInput), ...(event === ALL ? [] : [event])].join('-').slice(0, 64)} />
         </div>
       </div>
       {period.kind === 'dates' && (

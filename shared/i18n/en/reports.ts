@@ -145,6 +145,9 @@ export const csv = {
     numbers: 'numbers',
     price: 'price',
     amount: 'amount',
+    saleCash: 'cash of the sale',
+    saleCard: 'card of the sale',
+    guest: 'guest',
     requestId: 'request id',
     undoneAt: 'undone at',
     undoneBy: 'undone by',
@@ -202,6 +205,6 @@ export const csv = {
     earlierAttendance: 'attendance before tickets were made valid again',
   },
   notListed: 'not yet known at this kiosk',
-  statuses: { live: 'live', cancelled: 'cancelled', void: 'refunded' },
+  statuses: { live: 'sold', cancelled: 'cancelled', void: 'refunded' },
   payments: { cash: 'cash', card: 'card', free: 'free', split: 'cash and card' },
 };
