@@ -41,6 +41,14 @@ describe('the form of an event', () => {
       expect(submitPrice(text, currency)).toEqual({ ok: false, error: 'price' });
   });
 
+  it('does not move an event that is still to come into the past', () => {
+    const move = (old: EventState) => toEventAction({ ...toEventForm(old, SITE), starts: '2020-11-21T19:00' }, old, [], SITE);
+    const refusal = { ok: false, error: 'past' };
+    expect(move({ ...event, starts: '2090-11-28T19:00:00-08:00' })).toEqual(refusal);
+    expect(move({ ...event, starts: '2020-11-28T19:00:00-08:00', postponed: true })).toEqual(refusal);
+    expect(move({ ...event, starts: '2020-11-28T19:00:00-08:00' })).toMatchObject({ ok: true });
+  });
+
   it('sends the start together with whether its time is to be announced', () => {
     const starts = '2026-11-28T00:00:00-08:00';
     expect(submitChange({ allDay: true, starts: '2026-11-28T00:00' })).toMatchObject({ action: { starts, allDay: true } });

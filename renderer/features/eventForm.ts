@@ -1,11 +1,12 @@
 import type { EventAction } from '../../shared/commands/event';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shared/constants';
-import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
+import { fromDateTimeInput, toDateInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { type EventTimes, moveTimes } from '../../shared/domain/eventTimes';
 import { parseCount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
+import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
 import { formatExampleAmount, formatMoney, formatTypedAmount, usesDecimalComma } from '../ui/format';
 
@@ -44,7 +45,7 @@ export interface CategoryForm {
 }
 
 export type FormError =
-  'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
+  'name' | 'time' | 'past' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
 
 /** Returns a message that explains a form error and how to correct it. */
@@ -120,6 +121,13 @@ export function toEventAction(
   const keep = Number(form.keep);
   if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_RESERVE_PER_EVENT) return { ok: false, error: 'keep' };
   if (TIME_FIELDS.some((time) => form[time] !== '' && Number.isNaN(Date.parse(`${form[time]}:00Z`)))) return { ok: false, error: 'time' };
+  const today = toDateInput(getSiteTime(), timeZone);
+  const isPast = (starts: string) => starts !== '' && starts < today;
+  const wasPast = event?.starts !== undefined && isPast(toDateTimeInput(event.starts, timeZone));
+  // Moving an event that is still to come into the past would end its sales and turn its guests away.
+  const isToCome = event !== null && (event.postponed === true || !wasPast);
+  if (isToCome && isPast(form.starts) && form.starts !== toEventForm(event, { timeZone, currency }).starts)
+    return { ok: false, error: 'past' };
   if (form.ends !== '' && form.ends <= form.starts) return { ok: false, error: 'order' };
   if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, error: 'categories' };
   const categories: CategorySpec[] = [];

@@ -89,6 +89,7 @@ export const events: Catalogue['events'] = {
   inputErrors: {
     name: 'Bitte einen Namen eingeben.',
     time: 'Datum oder Uhrzeit ist ungültig.',
+    past: 'Dieser Tag ist vorbei. Bitte Monat und Jahr prüfen.',
     order: 'Die Veranstaltung endet, bevor sie beginnt.',
     capacity: 'Die Ticketanzahl muss eine ganze Zahl von 1 bis 1.000.000 sein.',
     categories: 'Eine Veranstaltung braucht 1 bis 20 Preise.',

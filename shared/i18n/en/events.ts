@@ -88,6 +88,7 @@ export const events = {
   inputErrors: {
     name: 'Give the event a name.',
     time: 'This is not a valid date and time.',
+    past: 'That day has passed. Check the month and the year.',
     order: 'The event ends before it starts.',
     capacity: 'The number of tickets must be a whole number from 1 to 1,000,000.',
     categories: 'An event needs 1 to 20 prices.',
