@@ -101,6 +101,7 @@ describe('texts', () => {
 
   it.each([
     ['A vs B (Postponed)', ''],
+    ['A vs B - PPD', ''],
     ['A vs B - verschoben', ''],
     ['POSTPONED: A vs B', 'STATUS:CANCELLED'],
     ['A vs B', 'STATUS:POSTPONED'],

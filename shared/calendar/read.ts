@@ -13,7 +13,7 @@ const RECURRENCE_HORIZON_MS = 366 * DAY_MS;
 const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
 /** Matches a trailing "Presented by" with no sponsor after it. Feeds from Sidearm Sports append it even to games without a sponsor. */
 const EMPTY_SPONSOR_SUFFIX = / - Presented by:?$/i;
-const POSTPONED_WORDS = /postponed|verschoben/;
+const POSTPONED_WORDS = /postponed|ppd|verschoben/;
 const CANCELLED_WORDS = `(?:cancell?ed|abgesagt|${POSTPONED_WORDS.source})`;
 const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED_WORDS}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED_WORDS}[\\])*]*$`, 'i');
 /** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
