@@ -234,7 +234,7 @@ describe('rogue peers', () => {
   describe.each(['dials', 'is dialled'])('a peer that %s', (role) => {
     /** Returns a kiosk that is linked with a rogue peer, that peer's id, and its WebSocket. */
     async function linkRogue() {
-      type Transport = Record<'ws' | 'socket', { pause(): void; ping(): void }>;
+      type Transport = Record<'ws' | 'socket', { pause(): void; ping(): void; pong(): void }>;
       if (role === 'dials') {
         const node = await network.startMesh(2, keys[1]);
         const { engine } = rogueClient(node, keys[0], makeHello(1)).io;
@@ -262,9 +262,9 @@ describe('rogue peers', () => {
       expect(sentBytes).toBeLessThan(4 * QUEUED_BYTES_MAX);
     });
 
-    it('and sends a ping of the WebSocket loses its link', async () => {
+    it.each(['ping', 'pong'] as const)('and sends a %s of the WebSocket loses its link', async (frame) => {
       const { node, peer, webSocket } = await linkRogue();
-      webSocket.ping();
+      webSocket[frame]();
       await node.until(() => node.links.includes(`-${peer}`));
     });
   });

@@ -93,9 +93,10 @@ export function guardConnection(
     if (queuedBytes + tlsSocket.writableLength > QUEUED_BYTES_MAX) destroy();
   });
   engine.on('flush', () => (queuedBytes = 0));
-  // No kiosk asks for a second namespace, whose name socket.io would echo, or sends the WebSocket's own pings.
+  // No kiosk asks for a second namespace, whose name socket.io would echo, or sends the WebSocket's own pings or pongs. Pongs could
+  // pad the fragments of a message, each of which keeps all that was read with it in memory.
   engine.on('data', (packet: unknown) => typeof packet === 'string' && !LINK_PACKET_PATTERN.test(packet) && destroy());
-  (engine.transport.ws ?? engine.transport.socket)!.on('ping', destroy);
+  (engine.transport.ws ?? engine.transport.socket)!.on('ping', destroy).on('pong', destroy);
   link.once('disconnect', () => {
     engine.close();
     // A refusal may still be on its way.
