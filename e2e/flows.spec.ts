@@ -13,7 +13,7 @@ import { type Cluster, expect, killApp, test } from './harness/cluster';
 import { launchApp } from './harness/launch';
 import { call } from './helpers/api';
 import { signInByTouch } from './helpers/boxOffice';
-import { button, createManager, goToScreen, openKioskWithShift, sellAndDismiss } from './helpers/clerk';
+import { button, createManager, enterPin, goToScreen, openKioskWithShift, sellAndDismiss } from './helpers/clerk';
 import {
   addKiosk,
   changeAddress,
@@ -113,6 +113,12 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(dialog).toBeHidden();
       await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
       await expect(newcomers.enrol(invitation, 'Late')).rejects.toThrow('has no valid code');
+      const unattended = await invite(page, PIN);
+      await call(page, 'lock');
+      await enterPin(page, 'Maria', PIN);
+      await goToScreen(page, 'Kiosks');
+      await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
+      await expect(newcomers.enrol(unattended, 'Late')).rejects.toThrow('has no valid code');
     });
 
     await test.step('the name and the time zone are corrected, and an event keeps its time of day', async () => {

@@ -57,7 +57,9 @@ function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
       },
       outbox: {
         view: (isVisible: (...action: string[]) => boolean) => ({
-          actions: ['ann void', 'bob buy', 'bob void'].filter((name) => isVisible(...name.split(' '))).map((name) => ({ name })),
+          actions: ['ann void', 'bob buy', 'bob void', 'bob clerk']
+            .filter((name) => isVisible(...name.split(' ')))
+            .map((name) => ({ name })),
         }),
       },
     },
@@ -204,11 +206,11 @@ it('the view has incidents only for managers', async () => {
     );
 });
 
-it('clerks see their own actions, sellers also open sales, and managers all', async () => {
+it('clerks see their own actions, sellers also those that move money, and managers all', async () => {
   const listing = (...names: string[]) => ({ value: { actions: names.map((name) => ({ name })) } });
-  expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy'));
+  expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy', 'bob void'));
   expect(await routerFor(signedIn('admit'))('actions', undefined)).toMatchObject(listing('ann void'));
-  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy', 'bob void'));
+  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy', 'bob void', 'bob clerk'));
 });
 
 it('the next clerk takes over the cart, but not the last sale', async () => {

@@ -171,9 +171,10 @@ export function createRunningRoutes(deps: RouteDeps) {
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const currentClerkId = () => session.clerk!.id;
-  /** Clerks see their own actions, and managers see all. Sellers also see other clerks' sales, as the customer may still be waiting. */
+  /** Clerks see their own actions, and managers see all. Sellers also see all that move money, because they take over the drawer. */
   const isActionVisible = (owner: string, op: string) =>
-    owner === currentClerkId() || hasAccess(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
+    owner === currentClerkId() ||
+    hasAccess(session.view(), ['buy', 'void', 'payment', 'shift'].includes(op) ? ['sell', 'clerks'] : ['clerks']);
   /**
    * A clerk without the `reports` permission counts the drawer blind: the expected cash is hidden until the count has been recorded in the
    * log.
@@ -324,6 +325,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
     /** Returns the state of the invitation that the `invite` command created. The page is not notified when it expires, and must poll. */
     invitation: route(['kiosks'], noArgument, () => service.inviter.view()),
+    /** Anyone may call this, because the dialog that shows the code also closes when the screen locks. */
+    cancelInvitation: route('anyone', noArgument, () => service.inviter.cancel()),
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),

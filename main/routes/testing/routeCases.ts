@@ -50,6 +50,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   markIncidentsSeen: { roles: 'kiosks clerks', validArgument: { marks: [{ at: 2, serial: 7 }] } },
   membershipChanges: { roles: 'kiosks', validArgument: undefined },
   invitation: { roles: 'kiosks', validArgument: undefined },
+  cancelInvitation: { roles: 'anyone', validArgument: undefined },
   checkManager: { roles: 'clerk', validArgument: approval },
   machine: { roles: 'clerk', validArgument: undefined },
   ledgers: { roles: 'clerk', validArgument: undefined },

@@ -4,7 +4,7 @@ import type { KioskSummary } from '../../../shared/api/service';
 import type { OpenInvitation } from '../../../shared/commands/invite';
 import { SECOND_MS } from '../../../shared/constants';
 import { isMember } from '../../../shared/readiness/members';
-import { send } from '../../api/call';
+import { call, send } from '../../api/call';
 import { useNow } from '../../api/clock';
 import { routeQuery } from '../../api/queries';
 import { messages } from '../../messages';
@@ -55,11 +55,11 @@ function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCo
   const [opened, setOpened] = useState<OpenInvitation | null>(null);
   const [error, setError] = useState<DisplayError | null>(null);
   useEffect(() => {
-    void sendInOrder({ op: 'invite', ...(name === undefined ? {} : { name }) }, approval).then((response) => {
+    void runInOrder(() => send({ op: 'invite', ...(name === undefined ? {} : { name }) }, approval)).then((response) => {
       if (!response.ok) setError(refusalError(response));
       else if ('code' in response && response.op === 'invite') setOpened(response);
     });
-    return () => void sendInOrder({ op: 'invite', cancel: true });
+    return () => void runInOrder(() => call('cancelInvitation'));
   }, [name, approval]);
   const query = { ...routeQuery('invitation'), queryKey: ['invitation', opened?.expiresAt] };
   const invitation = useQuery({ ...query, enabled: opened !== null, refetchInterval: POLL_MS, refetchIntervalInBackground: true }).data;
@@ -85,11 +85,11 @@ let lastRequest: Promise<unknown> = Promise.resolve();
  * Sends a request once all earlier ones have completed. Opening an invitation is slow because of the PIN check, so without this queue a
  * later request to cancel the invitation could overtake it.
  */
-const sendInOrder: typeof send = (...request) => {
-  const response = lastRequest.then(() => send(...request));
+function runInOrder<Result>(request: () => Promise<Result>): Promise<Result> {
+  const response = lastRequest.then(request, request);
   lastRequest = response;
   return response;
-};
+}
 
 function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
