@@ -52,7 +52,7 @@ export interface ClockDispute {
  * 4. The time that most clocks show, preferring one that is not behind the log's time.
  * 5. The time that was chosen last.
  *
- * Among equals the earlier time wins, because a time that is too late would stop sales.
+ * Among equals the earlier time wins, because a time that is too late would let deadlines pass.
  */
 export class ClusterTime {
   private readonly readings = new Map<NodeId, Reading>();

@@ -51,7 +51,7 @@ class Player extends TestCluster {
       deliver: () => this.take(({ from, to }) => from === first && to === others[0], false),
       drop: () => this.take(({ from, to }) => from === first && to === others[0], true),
       /** `wait 500 ms`: time passes, and every message arrives. */
-      wait: () => this.run(first),
+      wait: () => [expect(instruction).toMatch(/^wait \d+ ms$/), this.run(first)],
       /** `quietly ...`: follows the instruction without showing its messages. */
       quietly: () => {
         const { length } = this.output;
@@ -94,7 +94,7 @@ it.each(readdirSync(FOLDER))('%s', async (name) => {
   const player = new Player([1, 2, 3], []);
   for (const line of readFileSync(file, 'utf8').trimEnd().split('\n')) {
     if (/^(>|#|$)/.test(line)) player.output.push(line);
-    if (line.startsWith('> ')) player.play(line.slice(2));
+    if (line.startsWith('>')) player.play(line.slice(1).trim());
   }
   await expect(`${player.output.join('\n')}\n`).toMatchFileSnapshot(`transcripts/${name}`);
 });

@@ -174,7 +174,7 @@ export class Checker {
         assertRule(
           Math.max(this.durableState(kiosk).commitIndex, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
           'durable first',
-          `kiosk ${kiosk.id} sends Held up to slot ${message.slot} before that is on its disk`,
+          `kiosk ${kiosk.id} sends barrier-ack up to slot ${message.slot} before that is on its disk`,
         );
         return;
       case 'accept':

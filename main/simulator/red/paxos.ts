@@ -88,6 +88,12 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
     caughtBy: /quorum:|one value per slot|would change its value|another value/,
   },
   {
+    name: 'takes the promises of the old members for those of the new',
+    patches: [patch(PROMISES, 'this.majorityMembers === members', 'this.majorityMembers !== null')],
+    scenario: (scenarios) => scenarios.findValueAtNewMember(),
+    caughtBy: /the first value of the new members/,
+  },
+  {
     name: 'lets two changes of the members overlap',
     patches: [patch(LEADER, 'get isChangePending(): boolean {', '$& return false;')],
     caughtBy: /one change at a time/,

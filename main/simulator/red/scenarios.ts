@@ -4,8 +4,9 @@
  */
 import { expect } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
-import { BOOTSTRAP_RECORD, FIRST_LOG_ID, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
-import { ballot, command } from '../../paxos/fixtures';
+import { ALPHA } from '../../paxos';
+import { BOOTSTRAP_RECORD, FIRST_LOG_ID, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
+import { ballot, command, configuration } from '../../paxos/fixtures';
 import { awaitResult, execute, openSite, restartOffline, SEEDS, sell } from '../scenarios/harness';
 import { reconnect, sellThree } from '../scenarios/offline';
 
@@ -31,6 +32,25 @@ export function findTwoValues(): void {
   const entries = [{ slot: 2, ballot: ballot(5, 3), value: command('newer') }];
   node.receive(3, { t: 'promise', ballot: ownBallot, fromSlot: 2, commitIndex: 1, entries });
   expect(node.sentMessages('accept')[0]?.entries[0]?.value, 'the value of the highest ballot').toEqual(command('newer'));
+}
+
+export function findValueAtNewMember(): void {
+  const node = new TestReplica(1);
+  for (const id of [4, 5]) node.step({ type: 'connected', peer: peer(id) });
+  const ownBallot = node.becomeLeader();
+  const slot = ALPHA + 2;
+  const change = { slot: 2, ballot: ownBallot, value: configuration(1, 4, 5) };
+  node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 2, entries: [change] });
+  node.receive(2, { t: 'accepted', ballot: ownBallot, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
+  // The barrier is passed before the promise arrives, which reports what an earlier leader has proposed to the new members.
+  node.receive(4, { t: 'barrier-ack', ballot: ownBallot, slot: slot - 1 });
+  const entries = [{ slot, ballot: ballot(0, 5), value: command('found') }];
+  node.receive(4, { t: 'promise', ballot: ownBallot, fromSlot: 2, commitIndex: 1, entries });
+  const proposal = node
+    .sentMessages('accept')
+    .flatMap((accept) => accept.entries)
+    .find((entry) => entry.slot === slot);
+  expect(proposal?.value, 'the first value of the new members').toEqual(command('found'));
 }
 
 export function readWithoutPeers(): void {
