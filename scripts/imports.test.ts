@@ -15,7 +15,7 @@ const RENDERER = ['ui', 'api', 'input', 'features'];
 /** The engine and the folders below it. `biome.json` also denies them the globals for clocks, timers and the process. */
 const PURE = MAIN.slice(0, MAIN.indexOf('engine') + 1);
 
-const TEST_CODE = /\.test\.tsx?$|\/testing\/|\/fixtures\.ts$/;
+const TEST_CODE = /\.test\.tsx?$|\/testing\/|[/.]fixtures\.ts$/;
 
 /**
  * A rule for the imports of the files that match `files`. A pattern matches a path from the root, or a package's name, together with
@@ -52,6 +52,11 @@ function listFolders(part: string): string[] {
 const SCREENS = listFolders('renderer').filter((folder) => !RENDERER.includes(folder) && folder !== 'frame');
 
 const RULES: readonly Rule[] = [
+  {
+    why: 'test code is exempt from these rules, so the product must not use it',
+    files: '(main|shared|renderer|preload)(?!/simulator)',
+    never: '.*/(testing|([^/]*\\.)?fixtures)',
+  },
   ...keepOrder('main', MAIN),
   { why: 'the files directly in main/ are below all its folders', files: 'main/[^/]+\\.ts', never: anyOf('main', MAIN) },
   { why: 'main knows nothing of the page or the tools', files: 'main', never: 'renderer|preload|e2e|scripts' },
@@ -98,11 +103,13 @@ const matches = (pattern: string, name: string) => new RegExp(`^(${pattern})(/|$
 /** Returns a line for each import in `source` that breaks a rule. Imports of types, re-exports and dynamic imports count too. */
 function findViolations(file: string, source: string): string[] {
   const rules = RULES.filter(({ files, testsToo }) => matches(files, file) && (testsToo || !TEST_CODE.test(file)));
-  return [...source.matchAll(/\b(?:from |import |import\(\s*|require\()'([\w@.][\w./:?-]*)'/g)].flatMap(([, specifier = '']) => {
-    const target = specifier.startsWith('.') ? path.posix.join(file, '..', specifier) : specifier;
-    const broken = rules.find(({ only, never }) => (only && !matches(only, target)) || (never && matches(never, target)));
-    return broken ? `${file} imports ${target}, but ${broken.why}` : [];
-  });
+  return [...source.matchAll(/\b(?:from '|import '|(?:import|require)\((?:\s|\/\*.*?\*\/)*['`])([\w@.][\w./:?-]*)['`$]/g)].flatMap(
+    ([, specifier = '']) => {
+      const target = specifier.startsWith('.') ? path.posix.join(file, '..', specifier) : specifier;
+      const broken = rules.find(({ only, never }) => (only && !matches(only, target)) || (never && matches(never, target)));
+      return broken ? `${file} imports ${target}, but ${broken.why}` : [];
+    },
+  );
 }
 
 it('every folder of main has one place in the order', () => {
@@ -117,8 +124,9 @@ it('of any two folders of main, the lower one may not import the higher one, in 
   for (const [index, lower] of MAIN.entries())
     for (const higher of MAIN.slice(index + 1)) {
       const source = `import type { A } from '../../${higher}'; export * from '../../${higher}/a';
-        import '../../${higher}/a'; await import('../../../main/${higher}/a');`;
-      expect(findViolations(`main/${lower}/inner/a.ts`, source), `${lower} and ${higher}`).toHaveLength(4);
+        import '../../${higher}/a'; await import('../../../main/${higher}/a');
+        await import(/* why */ \`../../${higher}/\${name}\`);`;
+      expect(findViolations(`main/${lower}/inner/a.ts`, source), `${lower} and ${higher}`).toHaveLength(5);
     }
 });
 
@@ -132,6 +140,7 @@ it.each([
   ['main/paxos/a.test.ts', '../../shared/commands'],
   ['main/engine/a.ts', '../paxos/acceptor'],
   ['main/engine/a.ts', 'zod'],
+  ['main/engine/a.ts', './testing/a'],
   ['main/tickets/commands/a.ts', '../../paxos'],
   ['main/storage/a.ts', '../engine'],
   ['shared/a.ts', 'node:fs'],
