@@ -48,7 +48,11 @@ export function defineSubcommand(command: Command, installedSite?: string): void
 /** Sends the command in `line` to the kiosk and returns the exit status. If `line` is null, commands are read from standard input. */
 async function runClient(kiosk: KioskId, line: string | null, options: Options): Promise<number> {
   // Exit quietly if the reader closes the pipe, as in `show | head`.
-  process.stdout.on('error', () => process.exit());
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code === 'EPIPE') process.exit();
+    printError(`the output can't be written: ${error.message}`);
+    process.exit(FATAL_STATUS);
+  });
   const client = new Client({
     json: options.json === true,
     dataFolder: await findDataFolder(kiosk, options),

@@ -459,7 +459,7 @@ describe('a kiosk that dies', () => {
       op: 'buy',
       requestId: id,
       reason: 'timeout',
-      message: `the kiosk ended before it answered: outcome unknown, the request may still complete; repeat it, here or at another kiosk, with --id ${id}`,
+      message: `the kiosk ended before it answered: outcome unknown, the request may still complete; repeat it, at any kiosk that has a majority, with --id ${id}`,
     });
     expect(change).toMatchObject({
       ok: false,

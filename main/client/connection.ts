@@ -128,7 +128,7 @@ function responseOnClose(request: Request): Response {
 /** Returns a substitute for a response that never arrived. If the request changes the state, its outcome is unknown. */
 function createFallbackResponse(request: Request, cause: string): Response {
   if (!isMutating(request)) return createClientRefusal(request, 'unreachable', cause);
-  const advice = `repeat it, here or at another kiosk, with --id ${request.id ?? 'ID'}`;
+  const advice = `repeat it, at any kiosk that has a majority, with --id ${request.id ?? 'ID'}`;
   return createClientRefusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
 }
 
