@@ -335,7 +335,7 @@ export const errors: Catalogue['errors'] = {
   majority_away: (kiosks) =>
     `nichts wurde geändert: ohne einige der Kioske ${kiosks.join(', ')} gibt es keine Mehrheit; sie starten oder, wenn sie für immer verloren sind, unter „Kioske“ den Standort wiederherstellen`,
   unknown_yet: (id) =>
-    `Ergebnis unklar: die Anfrage kann noch ausgeführt werden; hier oder an einem anderen Kiosk mit der Kennung ${id} wiederholen`,
+    `Ergebnis unklar: die Anfrage kann noch ausgeführt werden; an einem verbundenen Kiosk mit der Kennung ${id} wiederholen`,
   sold_and_unsure: (id) =>
     `der Verkauf wurde gebucht, aber ohne Mehrheit ist unklar, ob er noch gilt; die Anfrage mit der Kennung ${id} wiederholen`,
   cancelling: (id) =>
@@ -345,8 +345,8 @@ export const errors: Catalogue['errors'] = {
   drawer_closed: () => 'an diesem Kiosk ist keine Schicht offen; die Kasse zählen und eine öffnen',
   cash_back_drawer: () => 'eine Barerstattung braucht eine offene Schicht an diesem Kiosk; die Kasse zählen und eine öffnen',
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
-  code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort: hier gilt es nicht',
-  code_forged: () => 'diesen Code hat dieser Standort nicht signiert: das Ticket ist gefälscht oder verändert',
+  code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort oder wurde falsch gelesen; erneut scannen, sonst kein Einlass',
+  code_forged: () => 'der Code wurde falsch gelesen, oder das Ticket ist gefälscht; erneut scannen, sonst die Leitung rufen',
   signer_unknown: (kiosk) =>
     `dieses Ticket lässt sich hier nicht prüfen, weil der Schlüssel von Kiosk ${kiosk} noch nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk`,
   signer_stolen: (kiosk) =>
@@ -419,7 +419,7 @@ export const errors: Catalogue['errors'] = {
   stick_missing: () => 'nichts wurde gespeichert, weil kein USB-Stick gefunden wurde; einen einstecken, kurz warten und erneut versuchen',
   stick_full: (name) => `nichts wurde gespeichert, weil der USB-Stick ${name} voll ist; einen anderen verwenden`,
   stick_unwritable: (name, code) =>
-    `der USB-Stick ${name} lässt sich nicht beschreiben (${code}); neu einstecken oder einen anderen verwenden`,
+    `der USB-Stick ${name} lässt sich nicht beschreiben (${code}); den Schreibschutz prüfen, neu einstecken oder einen anderen verwenden`,
   export_crowded: (names, folder) => `nichts wurde gespeichert: in ${folder} gibt es ${names} Dateien dieses Namens; einige davon löschen`,
   misunderstood: (detail) => `ungültige Anfrage; ${systemMessage(detail)}`,
   foreign_page: () => 'nur die eigene Seite des Kiosks darf Anfragen senden; bitte neu laden',

@@ -100,7 +100,7 @@ export const state: Catalogue['state'] = {
 };
 
 export const actions: Catalogue['actions'] = {
-  title: 'Verzögerte Vorgänge',
+  title: 'Späte Ergebnisse',
   checking: 'Wird geprüft …',
   checkingText: 'Noch ist unklar, ob das gebucht ist. Nicht wiederholen und noch nichts herausgeben. Das Ergebnis erscheint von selbst.',
   askElsewhere: 'Dieser Kiosk kann gerade nicht klären, ob das gebucht ist. Vor dem Wiederholen an einem anderen Kiosk nachsehen.',

@@ -335,7 +335,7 @@ export const errors = {
     `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks: readonly number[], site: string) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, use: recover ${site}`,
-  unknown_yet: (id: string) => `outcome unknown: the request may still complete; repeat it, here or at another kiosk, with the id ${id}`,
+  unknown_yet: (id: string) => `outcome unknown: the request may still complete; repeat it, at any connected kiosk, with the id ${id}`,
   sold_and_unsure: (id: string) =>
     `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with the id ${id}`,
   cancelling: (id: string) =>
@@ -345,8 +345,8 @@ export const errors = {
   drawer_closed: () => 'no shift is open at this kiosk; count the drawer and open one',
   cash_back_drawer: () => 'a cash refund needs an open shift, and this kiosk has none; count the drawer and open one',
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
-  code_of_other_site: () => 'this ticket is from another site: it is not valid here',
-  code_forged: () => 'this code was not signed by this site: the ticket is forged or was changed',
+  code_of_other_site: () => 'this ticket is from another site, or was misread; scan it again, and admit nobody if it is refused again',
+  code_forged: () => 'this code was misread, or the ticket is forged; scan it again, and call a manager if it is refused again',
   signer_unknown: (kiosk: number) =>
     `this ticket can't be checked here, because the key of kiosk ${kiosk} is not known yet; scan it at a connected kiosk`,
   signer_stolen: (kiosk: number) =>
@@ -422,7 +422,7 @@ export const errors = {
   stick_missing: () => 'nothing was saved, because no USB stick was found; plug one in, wait a few seconds and try again',
   stick_full: (name: string) => `nothing was saved, because the USB stick ${name} is full; use another one`,
   stick_unwritable: (name: string, code: string) =>
-    `the USB stick ${name} can't be written to (${code}); plug it in again, or use another one`,
+    `the USB stick ${name} can't be written to (${code}); check its write protection, plug it in again, or use another one`,
   file_not_opened: (file: string) => `${file} could not be opened; open it from the file manager`,
   export_crowded: (names: number, folder: string) =>
     `nothing was exported: there are already ${names} files with that name in ${folder}; delete some`,

@@ -99,7 +99,7 @@ export const state = {
 };
 
 export const actions = {
-  title: 'Delayed actions',
+  title: 'Late results',
   checking: 'Checking …',
   checkingText: 'It is not known yet whether this went through. Don’t repeat it, and hand nothing over yet. The outcome appears by itself.',
   askElsewhere: 'This kiosk can’t find out now whether this went through. Check at another kiosk before you repeat it.',
