@@ -46,3 +46,11 @@ it.each([0, FOLLOW_UP_VIEW_MS])('publishes an urgent change after %i ms, and a f
   vi.advanceTimersByTime(delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_INTERVAL_MS);
   expect(listener).toHaveBeenLastCalledWith({ version: 3, applied: 2 });
 });
+
+it('builds one view for all the requests that are refused at once, and a new one for the next', async () => {
+  const { state, build, feed } = idleFeed();
+  await Promise.all(Array.from({ length: 1_000 }, () => Promise.resolve().then(() => feed.sharedView)));
+  expect(build).toHaveBeenCalledOnce();
+  state.applied = 1;
+  expect(feed.sharedView.applied).toBe(1);
+});

@@ -15,12 +15,20 @@ export class ViewFeed {
   private delayMs = 0;
   private lastPublishedView: unknown = null;
   private version = 0;
+  private viewOfRound: KioskView | null = null;
 
   constructor(private readonly build: () => Omit<KioskView, 'version'>) {}
 
   /** A freshly built view. It has the version number of the last published view, but may be more recent. */
   get view(): KioskView {
     return { version: this.version, ...this.build() };
+  }
+
+  /** Like `view`, but callers in the same round of promises share one, because a thousand requests may be refused at once. */
+  get sharedView(): KioskView {
+    if (this.viewOfRound === null) queueMicrotask(() => (this.viewOfRound = null));
+    this.viewOfRound ??= this.view;
+    return this.viewOfRound;
   }
 
   /** Calls the listener with each view that differs from the one before. Returns a function that unsubscribes. */

@@ -36,7 +36,7 @@ export function explainOutcome(
 
 /** Returns the message for a request that was never sent, with the same reason that the kiosk's screen shows. */
 export function explainNotSent(refusalPhrase: RefusalPhrase, { self, feed }: HandlerDeps): MessageFields {
-  const { reserve, notSellingCause } = feed.view;
+  const { reserve, notSellingCause } = feed.sharedView;
   if (reserve?.alone && notSellingCause?.kind !== 'stalled') return messageFields('only_selling', refusalPhrase);
   return messageFields('unable', refusalPhrase, notSellingCause, self.id);
 }

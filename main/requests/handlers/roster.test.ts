@@ -46,7 +46,7 @@ function openKiosk() {
     },
     driver: { request: async (command: Command) => network.respond(command) },
     links: { addresses: new AddressBook(site as never, 1) },
-    feed: { view: { reserve: null, notSellingCause: null } },
+    feed: { sharedView: { reserve: null, notSellingCause: null } },
   } as unknown as HandlerDeps;
   const submitter = new Submitter(deps);
   const steal = async (...kiosks: number[]) => {
