@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { Store } from '../main/storage';
@@ -99,6 +99,13 @@ describe('npm start', () => {
           await Store.open({ folder: tempPath('demo', 'kiosk-2'), marksFolder: tempPath('marks'), kiosk: 2, uid: 'uid00000' })
         ).close();
         expect(isDemoOfOtherVersion()).toBe(false);
+        await rm(tempPath('demo', 'kiosk-2', 'journal.exists'));
+        expect(isDemoOfOtherVersion()).toBe(false);
+        const journal = tempPath('demo', 'kiosk-2', 'journal-000001.db');
+        const header = await readFile(journal, 'latin1');
+        await writeFile(journal, header.replace(`"version":${DATA_FORMAT}`, '"version":9'));
+        expect(isDemoOfOtherVersion()).toBe(true);
+        await writeFile(journal, header);
         await writeFile(tempPath('demo', 'kiosk-2', 'journal.exists'), JSON.stringify({ version }));
         expect(isDemoOfOtherVersion()).toBe(true);
         const files = await readdir(tempPath('demo'), { recursive: true });

@@ -36,7 +36,7 @@ export const PROTOCOL_VERSION = 9;
  * The version of the formats on disk: data folders, snapshots, ledgers, backups and installed.json. Data with another version are refused,
  * and left unchanged.
  */
-export const DATA_FORMAT = 10;
+export const DATA_FORMAT = 11;
 
 /** The newest command version that this program supports. The site may be using an older one; the log records which. */
 export const COMMANDS_VERSION = 1;

@@ -3,8 +3,9 @@ import { type FileHandle, open, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
 import { ensureAnchor, isOriginalFile } from './anchor';
-import { ioError } from './errors';
+import { ioError, StorageError } from './errors';
 import { createDurably, FILE_MODE, FOLDER_MODE, makeFolder, syncFolder } from './files';
+import { decodeLine, encodeLines } from './line';
 
 const MARK_DIGITS = 16;
 /** The errors that mean that this user has no such file. Any other error may be temporary, and may hide a mark. */
@@ -137,8 +138,13 @@ export function createMark<T>(options: MarkOptions, name: string, create: (file:
 }
 
 async function readMarkFile(file: string): Promise<MarkReading> {
-  const [, last, state, anchor] = /^(\d+) (running|stopped)\n(.*)\n/.exec((await readMark(file)) ?? '') ?? [];
-  if (last === undefined) return { lastRecordId: 0, isOriginal: false, isFinal: false };
+  const text = (await readMark(file)) ?? '';
+  // A power cut while the file was being created leaves it short, or filled with zeros.
+  if (text.length < encodeMark(0, 'running').length || /^\0+$/.test(text)) return { lastRecordId: 0, isOriginal: false, isFinal: false };
+  const [line = '', anchor] = text.split('\n');
+  const [last, state] = decodeLine(line)?.split(' ') ?? [];
+  if (last === undefined)
+    throw new StorageError('damaged', `the file ${file} is damaged, so nothing shows that the data folder is complete`);
   return { lastRecordId: Number(last), isOriginal: await isOriginalFile(file, anchor), isFinal: state === 'stopped' };
 }
 
@@ -164,5 +170,5 @@ async function overwrite(handle: FileHandle, text: string): Promise<void> {
 
 /** Returns the first line of a mark, which always has the same length. */
 function encodeMark(lastId: number, state: 'running' | 'stopped'): string {
-  return `${String(lastId).padStart(MARK_DIGITS, '0')} ${state}\n`;
+  return encodeLines([`${String(lastId).padStart(MARK_DIGITS, '0')} ${state}`]).toString();
 }

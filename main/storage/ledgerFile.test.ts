@@ -4,6 +4,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { skipOnWindows } from '../../shared/testing/platform';
 import type { LedgerRecord } from '../log/ledger';
+import { HighWaterMark } from './highWaterMark';
+import { writeCounter } from './ledgerFile';
 import { Store } from './store';
 
 const RECORDS: readonly LedgerRecord[] = [
@@ -39,13 +41,13 @@ beforeEach(async () => {
 
 describe('the ledger', () => {
   it('keeps a record that a crash left uncounted, and counts it', async () => {
-    await writeFile(counterFile(), '1\n');
+    await writeCounter(counterFile(), 1);
     expect(await restart()).toEqual({ isSame: true, ledger: RECORDS });
-    expect(await readFile(counterFile(), 'utf8')).toBe('2\n');
+    expect(await readFile(counterFile(), 'utf8')).toMatch(/ 2\n$/);
   });
 
   it('drops a torn record that was never counted', async () => {
-    await writeFile(counterFile(), '1\n');
+    await writeCounter(counterFile(), 1);
     await writeFile(ledgerFile(), twoRecordBytes.subarray(0, -9));
     expect(await restart()).toEqual({ isSame: true, ledger: RECORDS.slice(0, 1) });
   });
@@ -67,16 +69,16 @@ describe('the ledger', () => {
   const markChanges: Record<string, Change> = {
     current: noChange,
     missing: () => rm(markFile()),
-    damaged: () => writeFile(markFile(), '\0\0'),
+    torn: () => writeFile(markFile(), '\0\0'),
     copied: () => rm(`${markFile()}.anchor`),
-    ahead: async () => writeFile(markFile(), (await readFile(markFile(), 'utf8')).replace(/^\d+/, '9')),
+    ahead: async () => (await HighWaterMark.open({ folder: folder(), marksFolder: tempPath('state') }, incarnation, 9)).close(),
   };
   const counterChanges: Record<string, Change> = {
     current: noChange,
-    old: () => writeFile(counterFile(), '1\n'),
+    old: () => writeCounter(counterFile(), 1),
     missing: () => rm(counterFile()),
-    damaged: () => writeFile(counterFile(), '\0\0'),
-    ahead: () => writeFile(counterFile(), '3\n'),
+    damaged: () => readFile(counterFile(), 'utf8').then((text) => writeFile(counterFile(), text.replace(/2\n$/, '0\n'))),
+    ahead: () => writeCounter(counterFile(), 3),
   };
   const folderChanges: Record<string, Change> = {
     intact: noChange,

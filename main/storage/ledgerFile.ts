@@ -6,7 +6,7 @@ import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } fro
 import { ioError, newerFormatError, requireFormat, StorageError } from './errors';
 import { backUpAndTruncate, exists, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
-import { salvage, scan } from './line';
+import { decodeLine, encodeLines, salvage, scan } from './line';
 import { QUARANTINE_FOLDER } from './quarantine';
 
 export const LEDGER_FILE = 'ledger.db';
@@ -143,8 +143,8 @@ export class LedgerFile {
   private async readCounter(): Promise<number | null> {
     let highest: number | null = null;
     for (const file of markPaths(this.options, this.counterName)) {
-      const text = (await readMark(file)) ?? '';
-      if (!/^\d+\n$/.test(text) || Number(text) < (highest ?? 0)) continue;
+      const text = decodeLine((await readMark(file))?.trimEnd() ?? '');
+      if (text === null || Number(text) < (highest ?? 0)) continue;
       highest = Number(text);
       this.counterFile = file;
     }
@@ -152,6 +152,7 @@ export class LedgerFile {
   }
 }
 
-function writeCounter(file: string, recordCount: number): Promise<void> {
-  return writeDurably(file, `${recordCount}\n`).catch((error: unknown) => Promise.reject(ioError('write', file, error)));
+/** Writes the counter with a checksum, because a digit that has flipped could vouch for an old ledger. @throws StorageError */
+export function writeCounter(file: string, recordCount: number): Promise<void> {
+  return writeDurably(file, encodeLines([String(recordCount)])).catch((error: unknown) => Promise.reject(ioError('write', file, error)));
 }

@@ -9,6 +9,7 @@ import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import type { JournalRecord } from '../log/journal';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
+import { HighWaterMark } from './highWaterMark';
 import { StorageError, Store, type StoreOptions } from './index';
 import { encodeLine, lineBytes, scan } from './line';
 import { lockAddress } from './lock';
@@ -413,6 +414,23 @@ describe('a data folder', () => {
       else if ((await stat(file)).isFile()) await writeFile(path.join(options.folder, name), await readFile(file));
     }
     await expectRejoin(oldIncarnation, /is older than what this kiosk has written there/);
+  });
+
+  it('is not trusted if any bit of the number in its high-water mark has flipped', async () => {
+    await writeJournal([[accept(1)]]);
+    const oldIncarnation = await readIncarnation();
+    const file = path.join(options.marksFolder, oldIncarnation);
+    const mark = await readFile(file);
+    const flip = (bit: number) =>
+      writeFile(
+        file,
+        mark.map((byte, index) => (index === bit >> 3 ? byte ^ (1 << (bit % 8)) : byte)),
+      );
+    for (let bit = 0; bit < 8 * (mark.indexOf('\n') + 1); bit++) {
+      await flip(bit);
+      await expect(HighWaterMark.read(options, oldIncarnation), `bit ${bit}`).rejects.toThrow(/is damaged/);
+    }
+    await expectRejoin(oldIncarnation, /nothing shows that the data folder is complete/);
   });
 
   it('that was restored with the whole home folder is recognized as a copy', async () => {

@@ -21,7 +21,7 @@ const RETRY_MS = 250;
 /** How long an event without an end lasts at most: a whole day on which the clocks go back. */
 const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
 /** As in shared/constants.ts. */
-const DATA_FORMAT = 10;
+const DATA_FORMAT = 11;
 
 /** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
 export function appHomeFolder() {
@@ -75,7 +75,12 @@ export function resetGuide() {
 export function isDemoOfOtherVersion() {
   return ALL_KIOSKS.some((id) => {
     try {
-      return readJson(path.join(demoFolder(), `kiosk-${id}`, 'journal.exists')).version !== DATA_FORMAT;
+      const folder = path.join(demoFolder(), `kiosk-${id}`);
+      const marker = path.join(folder, 'journal.exists');
+      if (existsSync(marker)) return readJson(marker).version !== DATA_FORMAT;
+      // The first start was interrupted after the journal's header.
+      const version = /"version":(\d+),/.exec(readFileSync(path.join(folder, 'journal-000001.db'), 'latin1'))?.[1];
+      return version !== undefined && Number(version) !== DATA_FORMAT;
     } catch {
       // The kiosk has never run, or its folder is damaged. It deals with both by itself.
       return false;

@@ -11,7 +11,7 @@ import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
 import { MARKER_FILE } from '../../storage/format';
 import { markPaths } from '../../storage/highWaterMark';
-import { LEDGER_FILE, readLedger } from '../../storage/ledgerFile';
+import { LEDGER_FILE, readLedger, writeCounter } from '../../storage/ledgerFile';
 import { APP_VERSION } from '../../version';
 
 /** The folder with the data that earlier releases wrote and the last release's program. `releases/README.md` explains how they are made. */
@@ -89,7 +89,7 @@ async function adopt(folder: string): Promise<void> {
   for (const name of [owner.incarnation, counterName]) await rm(markPaths(options, name)[0], { force: true });
   const [, counter] = markPaths(options, counterName);
   await mkdir(path.dirname(counter), { recursive: true });
-  await writeFile(counter, `${(await readLedger(path.join(folder, LEDGER_FILE))).records.length}\n`);
+  await writeCounter(counter, (await readLedger(path.join(folder, LEDGER_FILE))).records.length);
 }
 
 /** Creates a site with the data of a release. */
