@@ -512,7 +512,7 @@ export const errors: Catalogue['errors'] = {
   clock_before_log: (time, logTime) =>
     `die Uhr dieses Rechners zeigt ${time}, aber die Zeit des Standorts war schon ${logTime}; bitte mit Ihrer Uhr vergleichen`,
   holds_lost: (events) =>
-    `Reservierungen für ${events} sind verfallen, während eine Uhr falsch ging, und ihre Tickets wurden vergeben; siehe „Reserviert“, und bitte die Kunden benachrichtigen`,
+    `Reservierungen für ${events} sind verfallen, während eine Uhr falsch ging, und ihre Tickets wurden verkauft oder in Vorräte gelegt; siehe „Reserviert“, und bitte neu reservieren oder die Kunden benachrichtigen`,
   site_file_differs: (file, site) =>
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 

@@ -141,7 +141,7 @@ export const holds: Catalogue['holds'] = {
   sellTo: (name) => `An ${name} verkaufen`,
   release: 'Freigeben',
   releaseLabel: (name) => `Reservierung für ${name} freigeben`,
-  lost: 'Nicht mehr reserviert: verfallen, während eine Uhr falsch ging, und die Tickets wurden vergeben',
+  lost: 'Nicht mehr reserviert: verfallen, während eine Uhr falsch ging, und die Tickets waren nicht mehr frei',
   released: 'Freigegeben, wieder im Verkauf',
   undo: 'Rückgängig',
   undoLabel: (name) => `Freigabe für ${name} rückgängig machen`,

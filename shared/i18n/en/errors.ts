@@ -515,7 +515,7 @@ export const errors = {
   clock_before_log: (time: string, logTime: string) =>
     `this machine's clock says ${time}, but the site's time was already ${logTime}; compare the clock with your watch`,
   holds_lost: (events: string) =>
-    `holds for ${events} lapsed while a clock was wrong, and their tickets were taken; see Holds, and tell the customers`,
+    `holds for ${events} lapsed while a clock was wrong, and their tickets were sold or put into reserves; see Holds, and make them again or tell the customers`,
   site_file_differs: (file: string, site: string) =>
     `this kiosk's site file says ${file}, but the site uses ${site}: replace the file with the site's`,
 

@@ -141,7 +141,7 @@ export const holds = {
   sellTo: (name: string) => `Sell to ${name}`,
   release: 'Release hold',
   releaseLabel: (name: string) => `Release hold for ${name}`,
-  lost: 'No longer held: it lapsed while a clock was wrong, and the tickets were taken',
+  lost: 'No longer held: it lapsed while a clock was wrong, and its tickets were no longer free',
   released: 'Released, and back on sale',
   undo: 'Undo',
   undoLabel: (name: string) => `Undo the release for ${name}`,
