@@ -177,8 +177,10 @@ async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
 async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<void> {
   const [tickets, , revenue, cash, card] = tally(listLines(evening));
   const rows = parseCsv(await reports.exportCsv({ what: 'sales', query: {} }, 'en'));
-  const sums = ['net revenue', 'cash of the sale', 'card of the sale'].map((column) => sum(rows, (row) => toCents(row[column])));
-  expect([sum(rows, (row) => (row.status === 'sold' ? Number(row.tickets) : 0)), ...sums]).toEqual([tickets, revenue, cash, card]);
+  const addUp = (sales: typeof rows) => ['net revenue', 'cash', 'card'].map((column) => sum(sales, (row) => toCents(row[column])));
+  expect([sum(rows, (row) => (row.status === 'sold' ? Number(row.tickets) : 0)), ...addUp(rows)]).toEqual([tickets, revenue, cash, card]);
+  for (const row of (await reports.report({})).events)
+    expect(addUp(parseCsv(await reports.exportCsv({ what: 'sales', query: { event: row.event } }, 'en')))).toEqual(toNet(row).slice(2));
   const verifier = new HistoryVerifier();
   for (const entry of evening.entries) expect(verifier.verify(JSON.parse(JSON.stringify(entry)))).toBeNull();
   expect(verifier.totals.taken - verifier.totals.givenBack).toBe(revenue);

@@ -5,7 +5,7 @@ import { toDateInput } from '../../shared/domain/day';
 import { findReplacements } from '../../shared/domain/sales';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import type { VenueSettings } from '../../shared/domain/site';
-import { computeTakings } from '../../shared/domain/takings';
+import { allocatePayment } from '../../shared/domain/takings';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
@@ -15,7 +15,7 @@ type CsvTexts = Catalogue['csv'];
 const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['columns'])[]>> = {
   sales: [
     ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
-    ...(['price', 'revenue', 'refundedAmount', 'saleCash', 'saleCard', 'guest'] as const),
+    ...(['price', 'revenue', 'refundedAmount', 'cash', 'card', 'guest'] as const),
     ...(['requestId', 'undoneAt', 'undoneBy', 'approvedBy', 'reason', 'replaced', 'manual'] as const),
   ],
   report: [
@@ -63,7 +63,7 @@ export async function buildExport(
     case 'sales':
       for (let before: number | null | undefined; before !== null; ) {
         const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
-        table.add(page.sales.flatMap((sale) => toSaleRows(sale, context)));
+        table.add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, context)));
         before = page.next;
         // Let other work run between pages.
         await setImmediate();
@@ -79,11 +79,8 @@ export async function buildExport(
   }
 }
 
-/**
- * Returns a sale's rows. Each item gets one row for its unrefunded tickets, and one more for each refund of its tickets. A payment is for
- * the whole sale, so what is left of it after refunds stands in the first row.
- */
-function toSaleRows(sale: SaleView, { texts, currency, nameOf }: RowContext): CsvCell[][] {
+/** Returns a sale's rows, or those for `onlyEvent`. Each item gets one row for its unrefunded tickets, and one for each refund. */
+function toSaleRows(sale: SaleView, onlyEvent: string | undefined, { texts, currency, nameOf }: RowContext): CsvCell[][] {
   const groups = sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
     const refundedGroups = sale.reversals.flatMap((reversal) =>
@@ -93,9 +90,9 @@ function toSaleRows(sale: SaleView, { texts, currency, nameOf }: RowContext): Cs
     );
     return [{ item, tickets: liveTickets, reversal: null }, ...refundedGroups].filter(({ tickets }) => tickets.length > 0);
   });
-  const netCents = groups.reduce((sum, { item, tickets, reversal }) => sum + (reversal === null ? item.price * tickets.length : 0), 0);
-  const { cash, card } = computeTakings(sale.payment, netCents, currency);
-  return groups.map(({ item, tickets, reversal }, index) => [
+  const lines = groups.map(({ item, tickets, reversal }) => ({ cents: reversal === null ? item.price * tickets.length : 0 }));
+  const takings = allocatePayment(sale.payment, lines, currency);
+  const rows = groups.map(({ item, tickets, reversal }, index): CsvCell[] => [
     { id: formatId(sale.sale) },
     { at: sale.at },
     sale.kiosk,
@@ -109,10 +106,10 @@ function toSaleRows(sale: SaleView, { texts, currency, nameOf }: RowContext): Cs
     tickets.length,
     { id: formatTicketRanges(tickets) },
     { cents: item.price },
-    { cents: reversal === null ? item.price * tickets.length : 0 },
+    lines[index]!,
     { cents: reversal === null ? 0 : item.price * tickets.length },
-    index === 0 ? { cents: cash } : '',
-    index === 0 ? { cents: card } : '',
+    { cents: takings[index]!.cash },
+    { cents: takings[index]!.card },
     sale.comp?.guest ?? sale.heldFor ?? '',
     { id: sale.requestId },
     reversal === null ? '' : { at: reversal.at },
@@ -122,6 +119,7 @@ function toSaleRows(sale: SaleView, { texts, currency, nameOf }: RowContext): Cs
     { id: formatTicketRanges(tickets.filter((number) => findReplacements(sale, { event: item.event, number }).length > 0)) },
     { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
   ]);
+  return rows.filter((_, index) => onlyEvent === undefined || groups[index]!.item.event === onlyEvent);
 }
 
 /** Returns the first and the last day of a period, such as 2026-12-01. An end that is open is empty. */

@@ -444,7 +444,7 @@ describe('reports', () => {
     expect(lines[1]).toBe(
       '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,0.00,24.00,0.00,0.00,,r3,1970-01-01 01:00:00,max,,,,',
     );
-    expect(lines[4]).toBe('\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,match,Event match,Child,1,\t1,5.00,5.00,0.00,,,,r2,,,,,,');
+    expect(lines[4]).toBe('\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,match,Event match,Child,1,\t1,5.00,5.00,0.00,0.00,5.00,,r2,,,,,,');
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     expect(report.text.split('\r\n').slice(1)).toEqual([
       ',,total,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',

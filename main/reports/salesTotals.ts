@@ -14,7 +14,7 @@ import { MINUTE_MS, QUARTER_HOUR_MS } from '../../shared/constants';
 import { getDayRange, toWallClock } from '../../shared/domain/day';
 import { isOver } from '../../shared/domain/eventTimes';
 import type { VenueSettings } from '../../shared/domain/site';
-import { computeTakings, type Takings } from '../../shared/domain/takings';
+import { allocatePayment, type Takings } from '../../shared/domain/takings';
 import { SerialQueue } from '../serialQueue';
 import type { Reversal, SaleReportFields, Tickets } from '../tickets';
 import { AdmittedTickets } from './admittedTickets';
@@ -151,17 +151,8 @@ export class SalesTotals {
     this.admitted!.addRefund(refund.sale, refund.ticketIndexes, events);
   }
 
-  /** Divides a payment among the lines of its sale. Cash pays for the first lines, and the first line with a price gets the rounding. */
   private allocate({ payment, lines }: SaleReportFields): readonly Takings[] {
-    const total = lines.reduce((sum, { cents }) => sum + cents, 0);
-    const takings = computeTakings(payment, total, this.deps.venueSettings().currency);
-    const firstPaidIndex = lines.findIndex(({ cents }) => cents > 0);
-    let cashLeft = takings.cash - takings.rounding;
-    return lines.map(({ cents }, index) => {
-      const [cash, rounding] = [Math.min(cents, cashLeft), index === firstPaidIndex ? takings.rounding : 0];
-      cashLeft -= cash;
-      return { cash: cash + rounding, card: cents - cash, rounding };
-    });
+    return allocatePayment(payment, lines, this.deps.venueSettings().currency);
   }
 
   /**

@@ -17,6 +17,23 @@ export function computeTakings({ kind, given }: Pick<PaymentDetails, 'kind' | 'g
   return { cash, card: 0, rounding: cash - total };
 }
 
+/** Divides a payment among the lines of its sale. Cash pays for the first lines, and the first line with a price gets the rounding. */
+export function allocatePayment(
+  paid: Pick<PaymentDetails, 'kind' | 'given'>,
+  lines: readonly { readonly cents: number }[],
+  currency: string,
+): readonly Takings[] {
+  const total = lines.reduce((sum, { cents }) => sum + cents, 0);
+  const takings = computeTakings(paid, total, currency);
+  const firstPaidIndex = lines.findIndex(({ cents }) => cents > 0);
+  let cashLeft = takings.cash - takings.rounding;
+  return lines.map(({ cents }, index) => {
+    const [cash, rounding] = [Math.min(cents, cashLeft), index === firstPaidIndex ? takings.rounding : 0];
+    cashLeft -= cash;
+    return { cash: cash + rounding, card: cents - cash, rounding };
+  });
+}
+
 /**
  * Computes a refund, in cents. `before` and `after` are the total price of the sale's valid tickets before and after the refund. Cash
  * rounding is applied to each total rather than to their difference, so that partial refunds add up to exactly what was paid.

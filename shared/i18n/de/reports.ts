@@ -145,8 +145,6 @@ export const csv: Catalogue['csv'] = {
     numbers: 'Nummern',
     price: 'Preis',
     amount: 'Betrag',
-    saleCash: 'Verkauf bar',
-    saleCard: 'Verkauf mit Karte',
     guest: 'Gast',
     requestId: 'Anfragekennung',
     undoneAt: 'storniert am',

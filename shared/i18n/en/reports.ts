@@ -145,8 +145,6 @@ export const csv = {
     numbers: 'numbers',
     price: 'price',
     amount: 'amount',
-    saleCash: 'cash of the sale',
-    saleCard: 'card of the sale',
     guest: 'guest',
     requestId: 'request id',
     undoneAt: 'undone at',
