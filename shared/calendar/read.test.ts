@@ -102,6 +102,9 @@ describe('texts', () => {
   it.each([
     ['A vs B (Postponed)', ''],
     ['A vs B - PPD', ''],
+    ['A vs B (Ppd.)', ''],
+    ['A vs B - Postponed (rain)', ''],
+    ['PPD (snow): A vs B', ''],
     ['A vs B - verschoben', ''],
     ['POSTPONED: A vs B', 'STATUS:CANCELLED'],
     ['A vs B', 'STATUS:POSTPONED'],

@@ -15,7 +15,9 @@ const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
 const EMPTY_SPONSOR_SUFFIX = / - Presented by:?$/i;
 const POSTPONED_WORDS = /postponed|ppd|verschoben/;
 const CANCELLED_WORDS = `(?:cancell?ed|abgesagt|${POSTPONED_WORDS.source})`;
-const CANCELLED_IN_NAME = new RegExp(`^[[(*]*${CANCELLED_WORDS}\\b[\\])*:\\s–-]*|[\\s,–-]+[[(*]*${CANCELLED_WORDS}[\\])*]*$`, 'i');
+/** The word, and perhaps a full stop and a reason in brackets, as in "Ppd. (rain)". */
+const CANCELLED_REMARK = `[[(*]*${CANCELLED_WORDS}\\b\\.?(?: \\([^()]{1,40}\\))?`;
+const CANCELLED_IN_NAME = new RegExp(`^${CANCELLED_REMARK}[\\])*:\\s–-]*|[\\s,–-]+${CANCELLED_REMARK}[\\])*]*$`, 'i');
 /** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
 const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED_WORDS} *$`, 'im');
 const HTML_ENTITIES = new Map(
