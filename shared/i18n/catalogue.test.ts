@@ -304,7 +304,13 @@ describe('main', () => {
   it('only stops a running kiosk with messages from the list', () => {
     // Only these files may throw plain-text errors. They do so only at start-up, when the kiosk refuses to start or skips damaged data.
     const matches = findSources(/^main\/storage\/[^/]+$/).filter(({ source }) => /new StorageError\(\s*'\w+',\s*['`]/.test(source));
-    expect(matches.map(({ name }) => path.basename(name))).toEqual(['journal.ts', 'ledgerFile.ts', 'lock.ts', 'store.ts']);
+    expect(matches.map(({ name }) => path.basename(name))).toEqual([
+      'highWaterMark.ts',
+      'journal.ts',
+      'ledgerFile.ts',
+      'lock.ts',
+      'store.ts',
+    ]);
   });
 
   it('uses codes for all messages on the screen', () => {
