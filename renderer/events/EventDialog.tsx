@@ -2,7 +2,16 @@ import { CalendarClock, CalendarX, Play, TicketCheck } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import { describeFormError, type EventForm, moveFormTimes, type TIME_FIELDS, toEventAction, toEventForm } from '../features/eventForm';
+import { getSiteTime } from '../api/clock';
+import {
+  describeFormError,
+  type EventForm,
+  endsSales,
+  moveFormTimes,
+  type TIME_FIELDS,
+  toEventAction,
+  toEventForm,
+} from '../features/eventForm';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
@@ -41,11 +50,14 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
   const savedPrices = JSON.stringify(savedForm.categories);
   /** The saved prices at the moment the manager began editing them. They are used to detect a concurrent change by another manager. */
   const [basePrices, setBasePrices] = useState(savedPrices);
+  /** Whether the manager has been told that the times in the form have passed. */
+  const [isWarned, setWarned] = useState(false);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const update = (patch: Partial<EventForm>) => {
     if (edits.categories === undefined) setBasePrices(savedPrices);
     setEdits((old) => ({ ...old, ...patch }));
     setError(null);
+    setWarned(false);
   };
   const day = form.starts.slice(0, 10);
 
@@ -70,6 +82,10 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
     const result = toEventAction(form, event, takenIds, view.site);
     if (!result.ok) return setError(inputError(() => describeFormError(result.error, currency)));
     if (result.action === null) return onClose();
+    if (!isWarned && endsSales(form, event, timeZone, getSiteTime())) {
+      setWarned(true);
+      return setError(inputError(() => messages.events.timePassed));
+    }
     // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
     if ('categories' in result.action && savedPrices !== basePrices) {
       setEdits(({ categories: _, ...others }) => others);

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventActionSchema } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
 import { setLanguage } from '../messages';
-import { type EventForm, moveFormTimes, toEventAction, toEventForm } from './eventForm';
+import { type EventForm, endsSales, moveFormTimes, toEventAction, toEventForm } from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };
 const event: EventState = {
@@ -41,12 +41,18 @@ describe('the form of an event', () => {
       expect(submitPrice(text, currency)).toEqual({ ok: false, error: 'price' });
   });
 
-  it('does not move an event that is still to come into the past', () => {
-    const move = (old: EventState) => toEventAction({ ...toEventForm(old, SITE), starts: '2020-11-21T19:00' }, old, [], SITE);
-    const refusal = { ok: false, error: 'past' };
-    expect(move({ ...event, starts: '2090-11-28T19:00:00-08:00' })).toEqual(refusal);
-    expect(move({ ...event, starts: '2020-11-28T19:00:00-08:00', postponed: true })).toEqual(refusal);
-    expect(move({ ...event, starts: '2020-11-28T19:00:00-08:00' })).toMatchObject({ ok: true });
+  it('notices times that would end the sales at once, unless they had ended anyway', () => {
+    const check = (old: EventState | null, patch: Partial<EventForm>, now: string) =>
+      endsSales({ ...form, ...patch }, old, SITE.timeZone, Date.parse(`${now}:00-08:00`));
+    for (const old of [event, null]) {
+      expect(check(old, { starts: '2026-11-28T07:00' }, '2026-11-28T13:00')).toBe(true);
+      expect(check(old, { salesEnd: '2026-11-27T19:00' }, '2026-11-28T13:00')).toBe(true);
+      expect(check(old, { starts: '2026-11-28T12:00' }, '2026-11-28T13:00')).toBe(false);
+    }
+    const postponed = { ...event, postponed: true as const };
+    expect(check(postponed, { starts: '2026-11-29T19:00' }, '2026-12-05T13:00')).toBe(true);
+    expect(check(postponed, { name: 'Derby' }, '2026-12-05T13:00')).toBe(false);
+    expect(check(event, { starts: '2026-11-29T19:00' }, '2026-12-05T13:00')).toBe(false);
   });
 
   it('sends the start together with whether its time is to be announced', () => {

@@ -1,12 +1,11 @@
 import type { EventAction } from '../../shared/commands/event';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shared/constants';
-import { fromDateTimeInput, toDateInput, toDateTimeInput } from '../../shared/domain/day';
+import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
-import { type EventTimes, moveTimes } from '../../shared/domain/eventTimes';
+import { type EventTimes, getSalesEndTime, moveTimes } from '../../shared/domain/eventTimes';
 import { parseCount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
-import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
 import { formatExampleAmount, formatMoney, formatTypedAmount, usesDecimalComma } from '../ui/format';
 
@@ -45,7 +44,7 @@ export interface CategoryForm {
 }
 
 export type FormError =
-  'name' | 'time' | 'past' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
+  'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
 
 /** Returns a message that explains a form error and how to correct it. */
@@ -105,6 +104,16 @@ export function moveFormTimes(
   return { ends: ends?.slice(0, 16) ?? '', salesEnd: salesEnd?.slice(0, 16) ?? '' };
 }
 
+/** Reports whether a valid form would end the sales of a new event, or of one that is still to come, at once. `now` is in ms since 1970. */
+export function endsSales(form: EventForm, event: EventState | null, timeZone: string, now: number): boolean {
+  const toIso = (time: string) => (time === '' ? undefined : fromDateTimeInput(time, timeZone));
+  const times = { starts: toIso(form.starts), ends: toIso(form.ends), salesEnd: toIso(form.salesEnd), allDay: form.allDay || undefined };
+  const hasEnded = (candidate: EventTimes) => (getSalesEndTime(candidate) ?? Number.POSITIVE_INFINITY) <= now;
+  if (event === null) return hasEnded(times);
+  const getsNewDate = event.postponed === true && form.starts !== (event.starts && toDateTimeInput(event.starts, timeZone));
+  return hasEnded(times) && (getsNewDate || !hasEnded(event));
+}
+
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly error: FormError };
 
 /** Validates the form and converts it to an action. The action is null if nothing was changed. */
@@ -121,13 +130,6 @@ export function toEventAction(
   const keep = Number(form.keep);
   if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_RESERVE_PER_EVENT) return { ok: false, error: 'keep' };
   if (TIME_FIELDS.some((time) => form[time] !== '' && Number.isNaN(Date.parse(`${form[time]}:00Z`)))) return { ok: false, error: 'time' };
-  const today = toDateInput(getSiteTime(), timeZone);
-  const isPast = (starts: string) => starts !== '' && starts < today;
-  const wasPast = event?.starts !== undefined && isPast(toDateTimeInput(event.starts, timeZone));
-  // Moving an event that is still to come into the past would end its sales and turn its guests away.
-  const isToCome = event !== null && (event.postponed === true || !wasPast);
-  if (isToCome && isPast(form.starts) && form.starts !== toEventForm(event, { timeZone, currency }).starts)
-    return { ok: false, error: 'past' };
   if (form.ends !== '' && form.ends <= form.starts) return { ok: false, error: 'order' };
   if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, error: 'categories' };
   const categories: CategorySpec[] = [];

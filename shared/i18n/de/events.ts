@@ -86,10 +86,10 @@ export const events: Catalogue['events'] = {
   categoryHint: 'Erwachsene, Kinder …',
   removeCategory: (n) => `Preis ${n} entfernen`,
   addCategory: 'Preis hinzufügen',
+  timePassed: 'Diese Zeit ist vorbei, es ließe sich nichts verkaufen. Datum und Uhrzeit prüfen, oder trotzdem noch einmal speichern.',
   inputErrors: {
     name: 'Bitte einen Namen eingeben.',
     time: 'Datum oder Uhrzeit ist ungültig.',
-    past: 'Dieser Tag ist vorbei. Bitte Monat und Jahr prüfen.',
     order: 'Die Veranstaltung endet, bevor sie beginnt.',
     capacity: 'Die Ticketanzahl muss eine ganze Zahl von 1 bis 1.000.000 sein.',
     categories: 'Eine Veranstaltung braucht 1 bis 20 Preise.',

@@ -85,10 +85,10 @@ export const events = {
   categoryHint: 'Adult, Child …',
   removeCategory: (n: number) => `Remove price ${n}`,
   addCategory: 'Add a price',
+  timePassed: 'That time has passed, so nothing could be sold. Check the date and the time, or save again to keep them.',
   inputErrors: {
     name: 'Give the event a name.',
     time: 'This is not a valid date and time.',
-    past: 'That day has passed. Check the month and the year.',
     order: 'The event ends before it starts.',
     capacity: 'The number of tickets must be a whole number from 1 to 1,000,000.',
     categories: 'An event needs 1 to 20 prices.',
