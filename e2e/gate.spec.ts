@@ -61,15 +61,15 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await scanBarcode(page, evening[1]);
   await expect(verdict).toContainText('Wrong event');
 
-  // The page's clock moves only with the keys, as those of a very slow scanner, so that a slow machine can't make the second reading late.
+  // The page's clock moves only with the keys, as those of a slow scanner, so that a slow machine can't make the second reading late.
   await page.evaluate(() => {
     let now = performance.now();
-    window.addEventListener('keydown', () => (now += 150), true);
+    window.addEventListener('keydown', () => (now += 25), true);
     performance.now = () => now;
   });
   await scanBarcode(page, noon[0]);
   await expect(verdict).toContainText('Checked in');
-  await scanBarcode(page, noon[0]);
+  for (let repeat = 0; repeat < 2; repeat++) await scanBarcode(page, noon[0]);
   await expect(verdict).toContainText('Just checked in here');
   await auditScreen(page, 'read-twice');
   await page.evaluate(() => {
@@ -142,6 +142,10 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await expect(dialog.getByLabel('Starts')).toBeFocused();
   const time = (await dialog.getByLabel('Starts').inputValue()).slice(10);
   const salesEndTime = (await dialog.getByLabel('Sales end').inputValue()).slice(10);
+  await dialog.getByLabel('Starts').fill(`2020-01-09${time}`);
+  await press(page, 'Save');
+  await expect(dialog.getByRole('alert')).toContainText('That time has passed');
+  await auditScreen(page, 'time-passed');
   await dialog.getByLabel('Starts').fill(`2090-01-09${time}`);
   await expect(dialog.getByLabel('Sales end')).toHaveValue(`2090-01-09${salesEndTime}`);
   await press(page, 'Save');

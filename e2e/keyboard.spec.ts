@@ -136,7 +136,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.expectFocus('Scan a ticket');
   await keys.type('4006381333931');
   await keys.press('Enter');
-  await expect(page.getByTestId('verdict')).toContainText('Not a ticket for this site');
+  await expect(page.getByTestId('verdict')).toContainText('Code not recognised');
   await keys.tabTo('Check in');
   await keys.press('ArrowRight');
   await expect(page.getByRole('radio', { name: 'Verify only' })).toBeChecked();

@@ -377,7 +377,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Checked in');
   await expect(verdict).toHaveAttribute('data-tone', 'good');
   await scan('4006381333931');
-  await expect(verdict).toContainText('Not a ticket for this site');
+  await expect(verdict).toContainText('Code not recognised');
   await scan(code, ['Tab']);
   await expect(verdict).toContainText('Already used');
   await expect(page.getByRole('textbox')).toBeFocused();

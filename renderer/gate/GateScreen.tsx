@@ -35,6 +35,8 @@ const HISTORY_LENGTH = 12;
 const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
 /** A scanner may read a code twice. If it begins the same code within this time after a check-in or check-out, that is not sent again. */
 const REPEAT_WINDOW_MS = 3_000;
+/** Each repeat extends the window, but only this far beyond the check-in or check-out, so that a ticket can't be handed back. */
+const REPEATS_MAX_MS = 10_000;
 
 interface Scan {
   readonly key: number;
@@ -45,6 +47,15 @@ interface Scan {
   readonly response: Response;
   /** Set if the scanner has read the code again. */
   readonly isRepeat?: true;
+}
+
+/** The last scan, if it checked a guest in or out. Times are those of `performance.now()`. */
+interface Passage {
+  readonly code: string | undefined;
+  readonly action: string;
+  readonly at: number;
+  /** When the scanner last typed this code. */
+  readAt: number;
 }
 
 /** Keeps the list of recent scans while the clerk is on another screen, or the kiosk is locked. */
@@ -70,8 +81,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   const action = useAction();
   const field = useRef<HTMLInputElement>(null);
   const scanSequence = useRef({ started: 0, shown: 0 });
-  /** The last scan, if it checked a guest in or out, and when it did so by `performance.now()`. */
-  const lastPassage = useRef<{ readonly code: string | undefined; readonly action: string; at: number } | null>(null);
+  const lastPassage = useRef<Passage | null>(null);
   const readingStartedAt = useRef(0);
   useScannerField(field);
 
@@ -115,7 +125,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
     if (key === sequence.shown && response.ok && response.op === 'admit')
-      lastPassage.current = { code: ticket.code, action: response.action, at: performance.now() };
+      lastPassage.current = { code: ticket.code, action: response.action, at: performance.now(), readAt: performance.now() };
     const tone = getVerdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
     setScans((old) =>
@@ -127,11 +137,12 @@ export function GateScreen({ view }: { view: KioskView }) {
     // The first reading may have been the whole code, and the second only its head.
     const isSameCode = code !== undefined && last?.code?.slice(0, CODE_HEAD_LENGTH) === code.slice(0, CODE_HEAD_LENGTH);
     const startedAt = isReading ? readingStartedAt.current : performance.now();
-    return isSameCode && last?.action === mode && startedAt - last.at < REPEAT_WINDOW_MS;
+    return isSameCode && last?.action === mode && startedAt < Math.min(last.readAt + REPEAT_WINDOW_MS, last.at + REPEATS_MAX_MS);
   };
   /** Shows the last result again. It plays no sound, which could be taken for a second guest's. */
   const showRepeat = () => {
     const sequence = scanSequence.current;
+    lastPassage.current!.readAt = performance.now();
     resetInput(null);
     sequence.started += 1;
     const key = sequence.started;
@@ -159,9 +170,9 @@ export function GateScreen({ view }: { view: KioskView }) {
       if (isNowReading) {
         readingStartedAt.current = performance.now();
         resetInput(null);
-      } else if (last !== null && last.at >= readingStartedAt.current) {
+      } else if (last !== null && last.readAt >= readingStartedAt.current) {
         // A slow scanner types on for seconds after the verdict, and can't begin its second reading before that.
-        last.at = performance.now();
+        last.readAt = performance.now();
       }
     },
   });

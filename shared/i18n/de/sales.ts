@@ -152,7 +152,7 @@ export const gate: Catalogue['gate'] = {
     already_void: 'Ticket erstattet',
     replaced: 'Ticket ersetzt',
     cancelled: 'Abgesagt',
-    bad_code: 'Kein Ticket dieses Standorts',
+    bad_code: 'Code nicht erkannt',
   },
   unconfirmed: 'Nicht bestätigt',
   refused: 'Kein Einlass',

@@ -152,7 +152,7 @@ export const gate = {
     already_void: 'Refunded ticket',
     replaced: 'Replaced ticket',
     cancelled: 'Cancelled',
-    bad_code: 'Not a ticket for this site',
+    bad_code: 'Code not recognised',
   },
   unconfirmed: 'Not confirmed',
   refused: 'Entry refused',
