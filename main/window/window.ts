@@ -95,15 +95,15 @@ export async function openWindow({ folder, title, kioskMode }: WindowSpec): Prom
  */
 function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: () => boolean): BrowserWindow {
   const tile = readNumberSwitch('window-tile');
-  const screen = getWorkArea();
+  const { width, height } = fitToScreen(DEFAULT_SIZE);
   const options = {
-    width: readNumberSwitch('window-width') ?? Math.min(DEFAULT_SIZE.width, screen.width),
-    height: readNumberSwitch('window-height') ?? Math.min(DEFAULT_SIZE.height, screen.height),
+    width: readNumberSwitch('window-width') ?? width,
+    height: readNumberSwitch('window-height') ?? height,
     ...(tile === undefined ? MIN_WINDOW_SIZE : MIN_TILE_SIZE),
     title,
   };
   const window = createAppWindow(options, tile === undefined ? computeZoomFactor : computeTileZoomFactor);
-  if (tile !== undefined) keepTiled(window, tile, screen, path.dirname(folder));
+  if (tile !== undefined) keepTiled(window, tile, getWorkArea(), path.dirname(folder));
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
     if (mayClose()) return;
@@ -112,6 +112,12 @@ function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: (
   });
   keepPageLoaded(window, PAGE_URL, log);
   return window;
+}
+
+/** Limits a window's size to the screen. A Wayland compositor would let a larger window overflow. */
+export function fitToScreen({ width, height }: Record<'width' | 'height', number>): Record<'width' | 'height', number> {
+  const screen = getWorkArea();
+  return { width: Math.min(width, screen.width), height: Math.min(height, screen.height) };
 }
 
 /** Creates a window for one of the app's pages. The window stays hidden until the page is ready, and zooms the page to fit. */

@@ -14,7 +14,7 @@ import { createSystemDriver } from '../print/printing';
 import { SystemSpooler } from '../print/systemSpooler';
 import { lockProfile } from '../profile';
 import { setupSession } from '../protocol';
-import { createAppWindow } from '../window';
+import { createAppWindow, fitToScreen } from '../window';
 import { createAssistantRoutes } from './assistantRoutes';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
@@ -26,7 +26,7 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.
   app.on('window-all-closed', () => undefined);
-  const window = createAppWindow({ ...WINDOW_SIZE, title: 'Quorum Kiosk' });
+  const window = createAppWindow({ ...fitToScreen(WINDOW_SIZE), title: 'Quorum Kiosk' });
   window.setMenu(null);
   const printPage = new HiddenPage();
   const renderPdf = createPdfRenderer(printPage);
