@@ -9,6 +9,7 @@ import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../shared/constants';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
@@ -21,10 +22,19 @@ import { Keyring } from '../site/keyring';
 import { loadSite } from '../site/load';
 import { verifyCode } from '../site/ticketCode';
 import { readArchive, SnapshotFolder } from '../storage';
+import { LEDGER_FILE, readLedger } from '../storage/ledgerFile';
 import { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
-import { createSiteFromRelease, RELEASES, type RecordedResponses, unpackReleaseData, unpackReleaseProgram } from './testing/keptRelease';
+import {
+  BACKUP_CODE_FILE,
+  BACKUP_FILE,
+  createSiteFromRelease,
+  RELEASES,
+  type RecordedResponses,
+  unpackReleaseData,
+  unpackReleaseProgram,
+} from './testing/keptRelease';
 import { runOfficeDay } from './testing/officeDay';
 
 /** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
@@ -163,10 +173,13 @@ describe.each(RELEASES)('release %s', (version) => {
   it('printed tickets that are still valid', async () => {
     const { uid, said } = release;
     const pins = listPinnedEnrolments(unwrap(await loadSite(path.join(folder, 'site', 'site.json'))));
-    expect(verifyCode(said.code, new Keyring(uid, pins))).toMatchObject({
-      ok: true,
-      ticket: { event: 'match' },
-    });
+    for (const code of said.codes) expect(verifyCode(code, new Keyring(uid, pins))).toMatchObject({ ok: true, ticket: { event: 'match' } });
+  });
+
+  it('has a ledger whose offline work can still be read', async () => {
+    const { records } = await readLedger(path.join(folder, 'k3', LEDGER_FILE));
+    const work = records.map((record) => (record.t === 'command' ? record.command.op : record.t));
+    expect(work).toEqual(expect.arrayContaining(['sale', 'shift', 'print', 'confirm', 'admit', 'ended']));
   });
 });
 
@@ -183,7 +196,12 @@ describe('the last release', () => {
     expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recordedResponses.refunds);
     const movements = [{ reason: 'bank' }, { reason: 'change' }];
     expect(await site.ask(1, { op: 'shifts', shift: 1 })).toMatchObject({ shifts: [{ movements, hasAllMovements: true }] });
-    expect(await site.ask(2, { op: 'admit', code: recordedResponses.code, gate: 'match' })).toMatchObject({ ok: true });
+    for (const code of recordedResponses.codes) {
+      expect(await site.ask(2, { op: 'admit', code: code.slice(0, CODE_HEAD_LENGTH), gate: 'match' })).toMatchObject({ ok: true });
+      expect(await site.ask(2, { op: 'admit', code, gate: 'match' })).toMatchObject({ reason: 'already_used' });
+    }
+    const [backup, codeFile] = [path.join(site.siteFolder, BACKUP_FILE), path.join(site.siteFolder, BACKUP_CODE_FILE)];
+    expect(await site.runProgram('audit', [backup, '--site', site.siteFile, '--code-file', codeFile])).toMatchObject({ status: 0 });
     await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
     const reserveRequest: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
     await start(BUILD_FOLDER, [3]);

@@ -20,6 +20,9 @@ const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
 const PROGRAM = 'cli.js.br';
 const DATA_FILE_PATTERN = /^data-(.+)\.json\.br$/;
 const KIOSKS = [1, 2, 3];
+/** An encrypted backup and its code, in the site's folder. */
+export const BACKUP_FILE = 'kept.backup';
+export const BACKUP_CODE_FILE = 'kept.code';
 
 /** Versions of the releases, newest first. */
 export const RELEASES = readdirSync(RELEASES_FOLDER)
@@ -35,8 +38,8 @@ function dataFile(version: string): string {
 export interface RecordedResponses {
   readonly show: Pick<ShowResponse, 'state' | 'log'>;
   readonly refunds: RefundsResponse;
-  /** The code of a printed ticket that nobody has used. */
-  readonly code: string;
+  /** The codes of two printed tickets that nobody has used: one from before the last snapshot, and one from after it. */
+  readonly codes: readonly string[];
 }
 
 interface ReleaseData {

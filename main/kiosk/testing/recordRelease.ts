@@ -1,8 +1,9 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Site } from '../../../e2e/harness/site';
+import { findFreePorts } from '../../../scripts/ports.mjs';
 import { LOGGED_COMMANDS } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import type { OpenInvitation } from '../../../shared/commands/invite';
@@ -12,11 +13,12 @@ import { unwrap } from '../../cli/command';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import { commandsIn } from '../../log/values';
 import { joinSite } from '../../pairing/joiner';
+import { readKeys } from '../../site/keyFiles';
 import { readArchive } from '../../storage';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
 import { bundleCli } from './bundle';
 import { encodeTicket, readSaleSecret } from './codes';
-import { type RecordedResponses, saveRelease } from './keptRelease';
+import { BACKUP_CODE_FILE, BACKUP_FILE, type RecordedResponses, saveRelease } from './keptRelease';
 import { runOfficeDay } from './officeDay';
 import { schemaFieldPaths, valueFieldPaths } from './schemaFields';
 
@@ -56,6 +58,7 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
   await runOfficeDay(site, 1, 'first');
+  const oldCode = await sellAndPrint(site, 1, 'old');
   await site.askUntilOk(1, { op: 'update', action: { kind: 'finish' }, id: 'finish' });
   await enrolStranger(site);
   await runOfficeDay(site, 2, 'second');
@@ -73,23 +76,34 @@ async function runWorkload(site: Site, earlySnapshotBuild: string, releaseBuild:
   await runOfficeDay(site, 3, 'third');
   await sellFromReserves(site);
   await site.askUntilOk(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
-  const { sale, requestId, event, tickets } = await site.askUntilOk<BuyResponse>(1, {
-    op: 'buy',
-    items: [{ n: 1, event: 'match' }],
-    id: 'last',
-  });
-  const [number = 0] = tickets;
-  await site.askUntilOk(1, { op: 'print', sale, tickets: [{ event, number }], id: 'print' });
-  const code = await encodeTicket(site, { sale, event, number, secret: await readSaleSecret(site, 1, requestId) });
+  const code = await sellAndPrint(site, 1, 'last');
 
   const { state, log } = await site.waitForConvergence(MEMBERS);
   const refunds = await site.askUntilOk<RefundsResponse>(1, { op: 'refunds' });
+  await makeBackup(site);
   await site.killKiosks(MEMBERS, 'SIGTERM');
   await checkCommands(site.dataFolder(1));
-  return { show: { state, log }, refunds, code };
+  return { show: { state, log }, refunds, codes: [oldCode, code] };
 }
 
-/** Sells from two reserves. Kiosk 3 reports its sale. Another kiosk is lost, so its ledger is imported and its reserve written off. */
+/** Returns the code of a new ticket. */
+async function sellAndPrint(site: Site, kiosk: number, id: string): Promise<string> {
+  const { sale, event, tickets } = await site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 1, event: 'match' }], id });
+  const [number = 0] = tickets;
+  for (const op of ['print', 'confirm'] as const)
+    await site.askUntilOk(kiosk, { op, sale, tickets: [{ event, number }], id: `${op}-${id}` });
+  return encodeTicket(site, { sale, event, number, secret: await readSaleSecret(site, kiosk, id) }, kiosk);
+}
+
+async function makeBackup(site: Site): Promise<void> {
+  const [file, codeFile] = [path.join(site.siteFolder, BACKUP_FILE), path.join(site.siteFolder, BACKUP_CODE_FILE)];
+  await writeFile(codeFile, unwrap(readKeys(site.siteFolder, 1)).backupCode);
+  const options = ['--site', site.siteFile, '--data', site.dataFolder(1), '--code-file', codeFile];
+  const { status, stderr } = await site.runProgram('backup', ['1', file, ...options]);
+  if (status !== 0) throw new Error(stderr);
+}
+
+/** Sells from two reserves. Kiosk 3 also opens a shift, prints and admits, and reports all that. Another kiosk is lost, so its ledger is imported and its reserve written off. */
 async function sellFromReserves(site: Site): Promise<void> {
   const event = 'match';
   const keep = (n: number) => site.askUntilOk(1, { op: 'event', action: { kind: 'change', event, keep: n }, id: `keep-${n}` });
@@ -102,11 +116,18 @@ async function sellFromReserves(site: Site): Promise<void> {
   await site.waitForConvergence([...MEMBERS, LOST_KIOSK]);
   const reserve = (await listReserves()).find(({ kiosk }) => kiosk === LOST_KIOSK)!.id;
 
+  const guestCode = await sellAndPrint(site, 3, 'guest');
+  await site.askUntilOk(3, { op: 'shift', action: { kind: 'close', counted: 0 }, id: 'close-before-outage' });
+
   // Two of four kiosks are no majority.
   await site.killKiosks([1, 2]);
-  const [, lostSale] = await Promise.all(
+  const [ownSale, lostSale] = await Promise.all(
     sellers.map((kiosk) => site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 2, event }], id: `offline-${kiosk}` })),
   );
+  await site.askUntilOk(3, { op: 'shift', action: { kind: 'open', float: 5_000 }, id: 'open-offline' });
+  const printed = { sale: ownSale!.sale, tickets: ownSale!.tickets.map((number) => ({ event, number })) };
+  for (const op of ['print', 'confirm'] as const) await site.askUntilOk(3, { op, ...printed, id: `${op}-offline` });
+  await site.askUntilOk(3, { op: 'admit', action: 'in', code: guestCode, gate: event, id: 'admit-offline' });
   await site.kill(LOST_KIOSK);
   await site.startAll([1, 2]);
   await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: LOST_KIOSK, id: 'remove-lost' });
@@ -127,7 +148,9 @@ async function waitUntil(what: string, condition: () => Promise<boolean>): Promi
 async function enrolStranger(site: Site): Promise<void> {
   const { host, port } = (await site.readSite()).kiosks[0]!;
   const { code } = (await site.askUntilOk(1, { op: 'invite' })) as unknown as OpenInvitation;
-  const { kiosk } = unwrap(await joinSite({ code, address: `${host}:${port}`, name: null, expectedSite: null }));
+  const { kiosk } = unwrap(
+    await joinSite({ code, address: `${host}:${port}`, name: null, expectedSite: null, ports: await findFreePorts(1) }),
+  );
   await site.askUntilOk(1, { op: 'stolen', kiosks: [kiosk], id: `stolen-${kiosk}` });
 }
 
