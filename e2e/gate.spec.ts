@@ -64,7 +64,7 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   // The page's clock moves only with the keys, as those of a slow scanner, so that a slow machine can't make the second reading late.
   await page.evaluate(() => {
     let now = performance.now();
-    window.addEventListener('keydown', () => (now += 25), true);
+    window.addEventListener('keydown', () => (now += 100), true);
     performance.now = () => now;
   });
   await scanBarcode(page, noon[0]);

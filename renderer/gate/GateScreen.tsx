@@ -35,8 +35,8 @@ const HISTORY_LENGTH = 12;
 const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
 /** A scanner may read a code twice. If it begins the same code within this time after a check-in or check-out, that is not sent again. */
 const REPEAT_WINDOW_MS = 3_000;
-/** Each repeat extends the window, but only this far beyond the check-in or check-out, so that a ticket can't be handed back. */
-const REPEATS_MAX_MS = 10_000;
+/** Each repeat extends the window. Their number is limited, so that a ticket can't be handed back again and again. */
+const REPEATS_MAX = 3;
 
 interface Scan {
   readonly key: number;
@@ -49,13 +49,13 @@ interface Scan {
   readonly isRepeat?: true;
 }
 
-/** The last scan, if it checked a guest in or out. Times are those of `performance.now()`. */
+/** The last scan, if it checked a guest in or out. */
 interface Passage {
   readonly code: string | undefined;
   readonly action: string;
-  readonly at: number;
-  /** When the scanner last typed this code. */
+  /** When the scanner last typed this code, by `performance.now()`. */
   readAt: number;
+  repeatCount: number;
 }
 
 /** Keeps the list of recent scans while the clerk is on another screen, or the kiosk is locked. */
@@ -125,7 +125,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
     if (key === sequence.shown && response.ok && response.op === 'admit')
-      lastPassage.current = { code: ticket.code, action: response.action, at: performance.now(), readAt: performance.now() };
+      lastPassage.current = { code: ticket.code, action: response.action, readAt: performance.now(), repeatCount: 0 };
     const tone = getVerdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
     setScans((old) =>
@@ -137,12 +137,14 @@ export function GateScreen({ view }: { view: KioskView }) {
     // The first reading may have been the whole code, and the second only its head.
     const isSameCode = code !== undefined && last?.code?.slice(0, CODE_HEAD_LENGTH) === code.slice(0, CODE_HEAD_LENGTH);
     const startedAt = isReading ? readingStartedAt.current : performance.now();
-    return isSameCode && last?.action === mode && startedAt < Math.min(last.readAt + REPEAT_WINDOW_MS, last.at + REPEATS_MAX_MS);
+    return isSameCode && last?.action === mode && startedAt - last.readAt < REPEAT_WINDOW_MS && last.repeatCount < REPEATS_MAX;
   };
   /** Shows the last result again. It plays no sound, which could be taken for a second guest's. */
   const showRepeat = () => {
     const sequence = scanSequence.current;
-    lastPassage.current!.readAt = performance.now();
+    const last = lastPassage.current!;
+    last.readAt = performance.now();
+    last.repeatCount += 1;
     resetInput(null);
     sequence.started += 1;
     const key = sequence.started;
