@@ -15,8 +15,9 @@ const RESULT_PREFIX = /^\[[WLTDN]\]\s*/;
 const EMPTY_SPONSOR_SUFFIX = / - Presented by:?$/i;
 const POSTPONED_WORDS = /postponed|ppd|verschoben/;
 const CANCELLED_WORDS = `(?:cancell?ed|abgesagt|${POSTPONED_WORDS.source})`;
-/** The word, and perhaps a full stop and a reason in brackets, as in "Ppd. (rain)". */
-const CANCELLED_REMARK = `[[(*]*${CANCELLED_WORDS}\\b\\.?(?: \\([^()]{1,40}\\))?`;
+/** What may follow the word: a full stop, and a reason in brackets, as in "Ppd. (rain)". */
+const REMARK_SUFFIX = /\.?(?: \([^()]{1,40}\))?/.source;
+const CANCELLED_REMARK = `[[(*]*${CANCELLED_WORDS}\\b${REMARK_SUFFIX}`;
 const CANCELLED_IN_NAME = new RegExp(`^${CANCELLED_REMARK}[\\])*:\\s–-]*|[\\s,–-]+${CANCELLED_REMARK}[\\])*]*$`, 'i');
 /** Matches a word such as "Cancelled" that stands alone on a line, or ends a line after a comma. "Cancelled if it rains" does not match. */
 const CANCELLED_IN_DESCRIPTION = new RegExp(`(?:^|,) *${CANCELLED_WORDS} *$`, 'im');
@@ -280,14 +281,21 @@ function readSummary(event: ICAL.Component): string {
   return readText(event, 'summary').replace(RESULT_PREFIX, '').replace(EMPTY_SPONSOR_SUFFIX, '');
 }
 
+/** Returns what may be a remark in an event's name, without its suffix, or an empty text. */
+function findRemark(summary: string): string {
+  return CANCELLED_IN_NAME.exec(summary)?.[0].replace(new RegExp(`(${CANCELLED_WORDS})${REMARK_SUFFIX}`, 'i'), '$1') ?? '';
+}
+
 /**
  * Removes a remark such as "CANCELLED" from an event's name. The word counts as a remark only if punctuation or capitals set it apart, or
  * if the rest of the name has the form "A vs B". A title such as "Cancelled Culture" is left unchanged.
  */
 function removeCancelledRemark(summary: string): string {
-  const remark = CANCELLED_IN_NAME.exec(summary)?.[0] ?? '';
+  const remark = findRemark(summary);
   const name = summary.replace(CANCELLED_IN_NAME, '');
-  const isSetApart = /[^\p{L}\s]/u.test(remark) || (remark === remark.toUpperCase() && name !== name.toUpperCase());
+  // An abbreviation is in capitals anyway, and may be a team's name.
+  const standsOut = remark === remark.toUpperCase() && name !== name.toUpperCase() && remark.trim() !== 'PPD';
+  const isSetApart = /[^\p{L}\s]/u.test(remark) || standsOut;
   return isSetApart || /^$|\s(vs?\.?|gegen)\s/i.test(name) ? name : summary;
 }
 
@@ -298,11 +306,11 @@ function removeCancelledRemark(summary: string): string {
 function readCancellation(event: ICAL.Component, description: string): Pick<CalendarEntry, 'cancelled' | 'postponed'> {
   const summary = readSummary(event);
   const remark =
-    (removeCancelledRemark(summary) === summary ? null : CANCELLED_IN_NAME.exec(summary)) ??
-    CANCELLED_IN_DESCRIPTION.exec(description) ??
-    /^(cancell?ed|postponed)$/i.exec(readText(event, 'status'));
-  if (remark === null) return {};
-  return POSTPONED_WORDS.test(remark[0].toLowerCase()) ? { postponed: true } : { cancelled: true };
+    (removeCancelledRemark(summary) === summary ? undefined : findRemark(summary)) ??
+    CANCELLED_IN_DESCRIPTION.exec(description)?.[0] ??
+    /^(cancell?ed|postponed)$/i.exec(readText(event, 'status'))?.[0];
+  if (remark === undefined) return {};
+  return POSTPONED_WORDS.test(remark.toLowerCase()) ? { postponed: true } : { cancelled: true };
 }
 
 function readName(event: ICAL.Component): string {
