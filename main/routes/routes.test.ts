@@ -57,7 +57,7 @@ function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
       },
       outbox: {
         view: (isVisible: (...action: string[]) => boolean) => ({
-          actions: ['ann void', 'bob buy', 'bob void', 'bob clerk']
+          actions: ['ann void', 'bob buy', 'bob void', 'bob shift']
             .filter((name) => isVisible(...name.split(' ')))
             .map((name) => ({ name })),
         }),
@@ -206,11 +206,11 @@ it('the view has incidents only for managers', async () => {
     );
 });
 
-it('clerks see their own actions, sellers also those that move money, and managers all', async () => {
+it('clerks see their own actions, sellers also those that concern a customer, and managers all', async () => {
   const listing = (...names: string[]) => ({ value: { actions: names.map((name) => ({ name })) } });
   expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy', 'bob void'));
   expect(await routerFor(signedIn('admit'))('actions', undefined)).toMatchObject(listing('ann void'));
-  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy', 'bob void', 'bob clerk'));
+  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject(listing('ann void', 'bob buy', 'bob void', 'bob shift'));
 });
 
 it('the next clerk takes over the cart, but not the last sale', async () => {

@@ -171,10 +171,9 @@ export function createRunningRoutes(deps: RouteDeps) {
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const currentClerkId = () => session.clerk!.id;
-  /** Clerks see their own actions, and managers see all. Sellers also see all that move money, because they take over the drawer. */
+  /** Clerks see their own actions, and managers see all. Sellers also see all that concern a customer, who may still be waiting. */
   const isActionVisible = (owner: string, op: string) =>
-    owner === currentClerkId() ||
-    hasAccess(session.view(), ['buy', 'void', 'payment', 'shift'].includes(op) ? ['sell', 'clerks'] : ['clerks']);
+    owner === currentClerkId() || hasAccess(session.view(), ['buy', 'void', 'payment'].includes(op) ? ['sell', 'clerks'] : ['clerks']);
   /**
    * A clerk without the `reports` permission counts the drawer blind: the expected cash is hidden until the count has been recorded in the
    * log.
