@@ -90,12 +90,13 @@ export class Page {
     await this.tap('.sell-button');
   }
 
-  /** Sells two tickets, and prints them with two more taps in the dialog. */
-  async sellAndPrint(pauseMs: number): Promise<void> {
+  /** Sells two tickets, and prints them from the dialog. After a PDF that takes another tap; after paper it closes by itself. */
+  async sellAndPrint(pauseMs: number, isOnPaper = false): Promise<void> {
     await this.sell(pauseMs);
     await sleep(pauseMs);
     await this.tap('dialog[open] .button-primary', 'Print');
     await sleep(pauseMs);
+    if (isOnPaper) return this.waitFor('body:not(:has(dialog[open]))');
     await this.waitFor(PRINTED_SELECTOR);
     await this.tap('dialog[open] button', 'Done');
   }

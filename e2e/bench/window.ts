@@ -121,9 +121,10 @@ export async function measureFirstByte(folder: string, { rounds }: Options): Pro
   const watcher = watch(ticketFolder, (_, file) => appearedAt.set(file, performance.timeOrigin + performance.now()));
   const measure = async (printer: string | null) => {
     await page.call('printChoice', { printer, paper: 'roll80' });
-    await page.sellAndPrint(BETWEEN_TAPS_MS);
-    // The last tap was on Done, and the one before it on Print.
-    const tappedAt = await page.evaluate(() => performance.timeOrigin + performance.getEntriesByName('tap').at(-2)!.startTime);
+    await page.sellAndPrint(BETWEEN_TAPS_MS, printer !== null);
+    // After a PDF, the last tap was on Done, and the one before it on Print.
+    const index = printer === null ? -2 : -1;
+    const tappedAt = await page.evaluate((at) => performance.timeOrigin + performance.getEntriesByName('tap').at(at)!.startTime, index);
     const { file } = (await page.call('printQueue')).jobs.at(-1)!;
     return (printer === null ? appearedAt.get(path.basename(file!))! : receiptPrinter.pieces.at(-2)!.startedAt!) - tappedAt;
   };
