@@ -7,7 +7,7 @@ import type { EventSpec } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { describeError } from '../../shared/i18n/messages';
 import { routeQuery, useCall } from '../api/queries';
-import { describeFormError, type FormError, toEventAction, toEventForm } from '../features/eventForm';
+import { describeFormError, endsSales, type FormError, toEventAction, toEventForm } from '../features/eventForm';
 import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/ManagerFields';
 import { SearchableSelect } from '../features/SearchableSelect';
 import { listTimeZones } from '../features/timeZones';
@@ -188,7 +188,13 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
             <Button onClick={() => updateEvent({ starts: today })}>{messages.sales.periods.today}</Button>
             <Button onClick={() => updateEvent({ starts: stepTime(today, 'day', 1) })}>{texts.tomorrow}</Button>
           </div>
-          <p className="hint">{texts.eventHint}</p>
+          {endsSales({ ...toEventForm(null, venueSettings), starts: event.starts }, null, timeZone, Date.now()) ? (
+            <p className="text-warn semibold" role="status">
+              {messages.events.timePassed}
+            </p>
+          ) : (
+            <p className="hint">{texts.eventHint}</p>
+          )}
         </Step>
       );
     case 'machine':

@@ -84,7 +84,7 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
     if (result.action === null) return onClose();
     if (!isWarned && endsSales(form, event, timeZone, getSiteTime())) {
       setWarned(true);
-      return setError(inputError(() => messages.events.timePassed));
+      return setError(inputError(() => `${messages.events.timePassed} ${messages.events.saveAgain}`));
     }
     // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
     if ('categories' in result.action && savedPrices !== basePrices) {

@@ -47,6 +47,7 @@ describe('the form of an event', () => {
     for (const old of [event, null]) {
       expect(check(old, { starts: '2026-11-28T07:00' }, '2026-11-28T13:00')).toBe(true);
       expect(check(old, { salesEnd: '2026-11-27T19:00' }, '2026-11-28T13:00')).toBe(true);
+      expect(check(old, { starts: '2026-13-45T07:00' }, '2026-11-28T13:00')).toBe(false);
       expect(check(old, { starts: '2026-11-28T12:00' }, '2026-11-28T13:00')).toBe(false);
     }
     const postponed = { ...event, postponed: true as const };

@@ -104,9 +104,9 @@ export function moveFormTimes(
   return { ends: ends?.slice(0, 16) ?? '', salesEnd: salesEnd?.slice(0, 16) ?? '' };
 }
 
-/** Reports whether a valid form would end the sales of a new event, or of one that is still to come, at once. `now` is in ms since 1970. */
+/** Reports whether a form would end the sales of a new event, or of one that is still to come, at once. `now` is in ms since 1970. */
 export function endsSales(form: EventForm, event: EventState | null, timeZone: string, now: number): boolean {
-  const toIso = (time: string) => (time === '' ? undefined : fromDateTimeInput(time, timeZone));
+  const toIso = (time: string) => (Number.isNaN(Date.parse(`${time}:00Z`)) || time === '' ? undefined : fromDateTimeInput(time, timeZone));
   const times = { starts: toIso(form.starts), ends: toIso(form.ends), salesEnd: toIso(form.salesEnd), allDay: form.allDay || undefined };
   const hasEnded = (candidate: EventTimes) => (getSalesEndTime(candidate) ?? Number.POSITIVE_INFINITY) <= now;
   if (event === null) return hasEnded(times);

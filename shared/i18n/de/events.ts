@@ -86,7 +86,8 @@ export const events: Catalogue['events'] = {
   categoryHint: 'Erwachsene, Kinder …',
   removeCategory: (n) => `Preis ${n} entfernen`,
   addCategory: 'Preis hinzufügen',
-  timePassed: 'Diese Zeit ist vorbei, es ließe sich nichts verkaufen. Datum und Uhrzeit prüfen, oder trotzdem noch einmal speichern.',
+  timePassed: 'Diese Zeit ist vorbei, es ließe sich nichts verkaufen. Bitte Datum und Uhrzeit prüfen.',
+  saveAgain: 'Wenn sie stimmen, noch einmal speichern.',
   inputErrors: {
     name: 'Bitte einen Namen eingeben.',
     time: 'Datum oder Uhrzeit ist ungültig.',

@@ -85,7 +85,8 @@ export const events = {
   categoryHint: 'Adult, Child …',
   removeCategory: (n: number) => `Remove price ${n}`,
   addCategory: 'Add a price',
-  timePassed: 'That time has passed, so nothing could be sold. Check the date and the time, or save again to keep them.',
+  timePassed: 'That time has passed, so nothing could be sold. Check the date and the time.',
+  saveAgain: 'To keep them, save again.',
   inputErrors: {
     name: 'Give the event a name.',
     time: 'This is not a valid date and time.',
