@@ -9,7 +9,10 @@ import { fileSchema as incidentsSchema } from '../status/incidents';
 import { fileSchema as fencesSchema } from '../storage/fenceFile';
 import { handOverSchema } from '../window/updates';
 
-/** The files that the kept release lacks, because only a window or a rare event writes them. `actions.json` has commands of the log. */
+/**
+ * The files that the kept release lacks, because only a window or a rare event writes them. `actions.json` needs no entry: it holds only
+ * commands, which the kept log covers.
+ */
 const SCHEMAS = {
   'backups.json': recordSchema,
   'choice.db': choiceSchema,
