@@ -7,7 +7,7 @@ const STEADY_SAMPLES = 8;
 const STEADY_FACTOR = 1.1;
 /** A response that is this many times faster than those shows that they were only a full queue. The earlier ones then count again. */
 const DRAINED_FACTOR = 1.25;
-/** A `baseMs` above this counts as the link's latency only while it is steady. Otherwise it is a queue on a congested link. */
+/** A `baseMs` above this counts as the link's latency only while its minimum is steady. Otherwise it is a queue on a congested link. */
 const PLAUSIBLE_LATENCY_MS: Millis = 1_500;
 /** Of the responses that arrive within this time, as after a lost packet, only the fastest counts. */
 const BURST_MS: Millis = 100;
@@ -76,7 +76,8 @@ export class RoundTrip {
       this.estimateBeforeGap = this.estimate;
     }
     this.respondedAt = now;
-    const ms = Math.max(0, now - startedAt - pausedMs);
+    // A pause that ended while the response was still on its way has not delayed it, so a pause explains nothing below the usual time.
+    const ms = Math.max(now - startedAt - pausedMs, Math.min(now - startedAt, this.steady?.ms ?? 0));
     this.updateBase(now, ms);
     this.overall = smooth(this.overall, ms);
     if (this.overall.ms > SLOW_LINK_MS) this.slowAt = now;
@@ -99,7 +100,9 @@ export class RoundTrip {
     if (isSteady) this.steady = { since: latest[0]!.at, ms: findFastestMs(latest) };
     else if (this.steady !== null && DRAINED_FACTOR * ms < this.steady.ms) this.steady = null;
     this.baseMs = findFastestMs(this.samples.filter(({ at }) => this.steady === null || at >= this.steady.since));
-    this.latencyMs = isSteady || this.baseMs <= PLAUSIBLE_LATENCY_MS ? this.baseMs : 0;
+    // Jitter and pauses delay some responses, but a queue that grows delays them all.
+    const keepsMinimum = this.steady !== null && findFastestMs(latest) < STEADY_FACTOR * this.steady.ms;
+    this.latencyMs = keepsMinimum || this.baseMs <= PLAUSIBLE_LATENCY_MS ? this.baseMs : 0;
   }
 }
 

@@ -30,6 +30,20 @@ describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
   });
 });
 
+it.each(SEEDS.slice(0, 3))('short pauses of every kiosk do not unseat the leader when a round trip takes 2 s, seed %i', (seed) => {
+  const site = new Site({ seed, initialMembers: 3, faults: { ...NO_FAULTS, delayMin: 1_000, delayMax: 1_005 } });
+  site.awaitLeader(25_000);
+  site.run(10_000);
+  const leader = site.awaitLeader();
+  const { ballot } = site.view(leader);
+  for (let step = 0; step < 30; step += 1) {
+    site.pause(1 + (step % 3), 300);
+    site.buy(leader);
+    site.run(700);
+  }
+  expect([site.leader(), site.view(leader).ballot]).toEqual([leader, ballot]);
+});
+
 describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
   it('do not count as slow: a leader that dies soon afterwards is replaced as fast as usual', () => {
     const site = openSite(seed);
