@@ -100,9 +100,9 @@ export class RoundTrip {
     if (isSteady) this.steady = { since: latest[0]!.at, ms: findFastestMs(latest) };
     else if (this.steady !== null && DRAINED_FACTOR * ms < this.steady.ms) this.steady = null;
     this.baseMs = findFastestMs(this.samples.filter(({ at }) => this.steady === null || at >= this.steady.since));
-    // Jitter and pauses delay some responses, but a queue that grows delays them all.
-    const keepsMinimum = this.steady !== null && findFastestMs(latest) < STEADY_FACTOR * this.steady.ms;
-    this.latencyMs = keepsMinimum || this.baseMs <= PLAUSIBLE_LATENCY_MS ? this.baseMs : 0;
+    // Jitter and pauses delay only some responses. A queue delays them all, and the link was faster before it formed.
+    const keepsMinimum = findFastestMs(latest) < STEADY_FACTOR * findFastestMs(this.samples);
+    this.latencyMs = isSteady || keepsMinimum || this.baseMs <= PLAUSIBLE_LATENCY_MS ? this.baseMs : 0;
   }
 }
 
