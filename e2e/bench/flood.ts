@@ -63,6 +63,7 @@ const FLOODS = {
     { name: 'idle connections', isFromMany: true },
     { name: '1 MB of noise', isFromMany: true },
     { name: 'handshakes with an 8192-bit key exchange', isFromMany: true },
+    { name: 'handshakes in records of one byte', isFromMany: true },
     { name: 'handshakes with 90 KB of costly certificates', isFromMany: true },
     { name: 'handshakes with 7 KB of costly certificates', isFromMany: true },
     { name: 'hellos of 1 MB with a stolen key', isFromMany: true },

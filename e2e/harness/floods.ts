@@ -118,10 +118,12 @@ export async function createTlsFloods(uid: string, barredKeys: LinkKeys) {
   };
   const keys = await forgeKeys(uid);
   const costlyHello = await captureClientHello('ffdhe8192');
+  const splitHello = splitIntoRecords(await captureClientHello('X25519'));
   return {
     link: {
       'handshakes with forged enrolments': shakeHands(keys),
       'handshakes with an 8192-bit key exchange': (socket) => socket.resume().write(costlyHello),
+      'handshakes in records of one byte': (socket) => socket.resume().write(splitHello),
       'handshakes with 7 KB of costly certificates': shakeHands(await forgeCostlyKeys(COSTLY_CERTIFICATES.few)),
       'handshakes with 90 KB of costly certificates': shakeHands(await forgeCostlyKeys(COSTLY_CERTIFICATES.many)),
     },
@@ -139,6 +141,11 @@ function captureClientHello(ecdhCurve: string): Promise<Buffer> {
     const socket = new Duplex({ read: () => undefined, write: (hello) => resolve(hello) });
     tls.connect({ socket, ecdhCurve, minVersion: 'TLSv1.3' });
   });
+}
+
+/** Returns a TLS record's content as one record for each byte. */
+function splitIntoRecords(record: Buffer): Buffer {
+  return Buffer.from([...record.subarray(5)].flatMap((byte) => [...record.subarray(0, 3), 0, 1, byte]));
 }
 
 /** Opens one connection of a flood from `localAddress`. It closes by itself only if the kiosk hangs up. */
