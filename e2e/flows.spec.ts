@@ -113,12 +113,14 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(dialog).toBeHidden();
       await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
       await expect(newcomers.enrol(invitation, 'Late')).rejects.toThrow('has no valid code');
-      const unattended = await invite(page, PIN);
-      await call(page, 'lock');
-      await enterPin(page, 'Maria', PIN);
-      await goToScreen(page, 'Kiosks');
-      await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
-      await expect(newcomers.enrol(unattended, 'Late')).rejects.toThrow('has no valid code');
+      const lockAndUnlock = () => call(page, 'lock').then(() => enterPin(page, 'Maria', PIN));
+      for (const leaveDialog of [lockAndUnlock, () => page.reload()]) {
+        const unattended = await invite(page, PIN);
+        await leaveDialog();
+        await goToScreen(page, 'Kiosks');
+        await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
+        await expect(newcomers.enrol(unattended, 'Late')).rejects.toThrow('has no valid code');
+      }
     });
 
     await test.step('the name and the time zone are corrected, and an event keeps its time of day', async () => {

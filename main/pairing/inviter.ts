@@ -65,9 +65,9 @@ export class Inviter {
     return fields;
   }
 
-  /** Cancels the invitation. An enrolment that has already begun is completed. */
-  cancel(): void {
-    this.invitation = null;
+  /** Cancels the invitation, unless `code` is given and is not its code. An enrolment that has already begun is completed. */
+  cancel(code?: string): void {
+    if (this.invitation !== null && (code === undefined || code === formatCode(this.invitation.code))) this.invitation = null;
   }
 
   /** Returns the state of the invitation. An expired one stays expired, even if the clock is set back afterwards. */

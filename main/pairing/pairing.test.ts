@@ -212,6 +212,13 @@ describe('a code', () => {
     expect(await join({ code })).toMatchObject({ ok: true });
   });
 
+  it('survives the cancellation of an earlier one', async () => {
+    const { join, inviter, enrol } = await openInvitation();
+    const [earlier, { code }] = [inviter.open([], enrol), inviter.open([], enrol)];
+    inviter.cancel(earlier.code);
+    expect(await join({ code })).toMatchObject({ ok: true });
+  });
+
   it('is needed for anything to be read or answered', async () => {
     const { join, inviter, sockets } = await openInvitation();
     inviter.cancel();

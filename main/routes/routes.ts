@@ -186,8 +186,13 @@ export function createRunningRoutes(deps: RouteDeps) {
     const { expected: _, ...rest } = response;
     return rest;
   };
-  const execute = async (request: Request, approval: Approval | null, onProgress?: ProgressListener) =>
-    hideExpectedCash(await service.handle(request, { kind: 'clerk', approval }, onProgress));
+  /** The last pairing code that the page was given. */
+  let pairingCode = '';
+  const execute = async (request: Request, approval: Approval | null, onProgress?: ProgressListener) => {
+    const response = await service.handle(request, { kind: 'clerk', approval }, onProgress);
+    if (response.ok && response.op === 'invite' && 'code' in response) pairingCode = response.code;
+    return hideExpectedCash(response);
+  };
   const listActions = () => {
     const view = outbox.view(isActionVisible);
     return {
@@ -324,8 +329,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
     /** Returns the state of the invitation that the `invite` command created. The page is not notified when it expires, and must poll. */
     invitation: route(['kiosks'], noArgument, () => service.inviter.view()),
-    /** Anyone may call this, because the dialog that shows the code also closes when the screen locks. */
-    cancelInvitation: route('anyone', noArgument, () => service.inviter.cancel()),
+    /** Cancels the invitation if the page has opened it. Anyone may call this, because the code must also end when the screen locks. */
+    cancelInvitation: route('anyone', noArgument, () => service.inviter.cancel(pairingCode)),
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),

@@ -100,12 +100,16 @@ function Kiosk({ view }: { view: KioskView }) {
   useTouchInput();
   useUpdate(view);
   useResumedChoice(view, 'screen', { value: screen, options: SCREENS, restore: setScreen });
+  const session = sessionKey(view);
+  // A pairing code is valid only while the screen shows it, so it ends with the clerk's session, and with a page that has crashed.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect has to run again whenever the session changes
+  useEffect(() => void call('cancelInvitation').catch(() => undefined), [session]);
   return (
     <div className="frame">
       {hasAccess(view.session, 'clerk') ? (
         !checkout.isLoading && (
           <SignedIn
-            key={sessionKey(view)}
+            key={session}
             view={view}
             requestedScreen={screen}
             activity={activity}
@@ -115,7 +119,7 @@ function Kiosk({ view }: { view: KioskView }) {
           />
         )
       ) : (
-        <SignedOut key={sessionKey(view)} view={view} />
+        <SignedOut key={session} view={view} />
       )}
       {setUpOpen && <SetUpDialog onClose={() => setSetUpOpen(false)} />}
     </div>
