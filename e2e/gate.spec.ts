@@ -81,6 +81,11 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   // The gate decides at the head of a printed code, so the rest does not matter.
   await scanWithGermanLayout(page, noon[1].slice(0, CODE_HEAD_LENGTH).padEnd(noon[1].length, '0'));
   await expect(verdict).toContainText(/Checked in.*No\. 2/);
+  // A ticket can't be handed back again and again, however fast.
+  for (const title of [...Array(3).fill('Just checked in here'), 'Already used']) {
+    await scanBarcode(page, noon[1]);
+    await expect(verdict).toContainText(title);
+  }
   await page.reload();
 
   await lockScreen(page, 'Maria');

@@ -18,7 +18,7 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
               <Icon className="icon-small" />
               <span className="truncate" role={notice.kind === 'problem' ? 'alert' : 'status'}>
                 {notice.title}
-                <span className={notice.id === 'offline' ? 'notice-more' : undefined}>
+                <span className={['offline', 'backup'].includes(notice.id) ? 'notice-more' : undefined}>
                   {formatNotice(notice).slice(notice.title.length)}
                 </span>{' '}
                 {notice.code !== undefined && <ErrorCode code={notice.code} />}

@@ -62,11 +62,12 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
   const texts = messages.shift.count;
   const differsText = mightBeOffline(view, shift.kiosk) ? messages.reserve.countUncertain(shift.kiosk) : texts.differs;
   const question = shift.expected === null ? texts.confirm : differsText;
-  if (isOffline(view) && Object.keys(counts).length === 0) return <OfflineDialog title={messages.shift.close} onClose={onClose} />;
+  const action = messages.shift[isTakeover ? 'takeOver' : 'close'];
+  if (isOffline(view) && Object.keys(counts).length === 0) return <OfflineDialog title={action} onClose={onClose} />;
   return (
     <Dialog
       className="count-dialog"
-      title={`${messages.shift[isTakeover ? 'takeOver' : 'close']}: ${messages.shift.owner(formatKiosk({ shift, view }), shift.shift)}`}
+      title={`${action}: ${messages.shift.owner(formatKiosk({ shift, view }), shift.shift)}`}
       onClose={onClose}
     >
       {alreadyClosed || isConfirming ? (

@@ -115,7 +115,7 @@ export const calendar: Catalogue['calendar'] = {
   allPlaces: 'Alle Orte',
   fileTitle: (name) => `Aus ${name} importieren`,
   selected: (n, total) => `${n} von ${total} gewählt`,
-  selectAll: (n) => `Alle ${n} wählen`,
+  selectAll: (n) => (n === 0 ? 'Alle wählen' : `Alle ${n} wählen`),
   selectNone: 'Keine wählen',
   games: 'Termine im Kalender',
   statuses: {

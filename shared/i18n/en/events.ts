@@ -113,7 +113,7 @@ export const calendar = {
   allPlaces: 'All places',
   fileTitle: (name: string) => `Import from ${name}`,
   selected: (n: number, total: number) => `${n} of ${total} selected`,
-  selectAll: (n: number) => `Select all ${n}`,
+  selectAll: (n: number) => (n === 0 ? 'Select all' : `Select all ${n}`),
   selectNone: 'Select none',
   games: 'Events in the calendar',
   statuses: {
