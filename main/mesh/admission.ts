@@ -1,12 +1,14 @@
 import type { KioskId } from '../../shared/ballot';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { LinkReason } from '../../shared/domain/incidents';
-import { epochSchema } from '../log/epochs';
 import { type Hello, helloSchema } from '../log/messages';
 import type { PeerKey } from './meteredTls';
 import type { LinkRefusal, MeshOptions } from './options';
+import { createQuickCheck } from './quickCheck';
 import { sanitizeTexts } from './refusals';
 import { UNTRUSTED_BYTES_MAX } from './settings';
+
+const isHello = createQuickCheck(helloSchema);
 
 type RefusalResult = { readonly ok: false } & LinkRefusal;
 
@@ -60,9 +62,8 @@ export function admit({ hello: self }: Pick<MeshOptions, 'hello'>, value: unknow
       'other-version',
       `kiosk ${kiosk} speaks protocol version ${protocol}, kiosk ${self.kiosk} version ${PROTOCOL_VERSION}: update the older one`,
     );
-  const parsed = hasBadItem(value) ? null : helloSchema.safeParse(value);
-  if (!parsed?.success) return refuse('bad-hello', `the greeting of kiosk ${kiosk} could not be read`);
-  const hello = sanitizeTexts(parsed.data);
+  if (!isHello(value)) return refuse('bad-hello', `the greeting of kiosk ${kiosk} could not be read`);
+  const hello = sanitizeTexts(helloSchema.parse(value));
   if (hello.kiosk !== kiosk) return refuse('bad-hello', `kiosk ${kiosk} claims to be kiosk ${hello.kiosk}, but its key says otherwise`);
   if (hello.kiosk === self.kiosk) return refuse('runs-twice', `kiosk ${self.kiosk} runs twice: end one of the two`);
   if (hello.uid !== self.uid || hello.site !== self.site) {
@@ -72,15 +73,6 @@ export function admit({ hello: self }: Pick<MeshOptions, 'hello'>, value: unknow
     );
   }
   return { ok: true, hello };
-}
-
-/** Stops at the first bad item in a hello's lists. The schema would describe thousands of them, and hold up the sales meanwhile. */
-function hasBadItem(hello: unknown): boolean {
-  const { remembers, recoveries } = helloSchema.shape;
-  return Object.entries({ epochs: epochSchema, remembers: remembers.element, recoveries: recoveries.element }).some(([name, schema]) => {
-    const list = (hello as Record<string, unknown> | null | undefined)?.[name];
-    return Array.isArray(list) && list.some((item) => !schema.safeParse(item).success);
-  });
 }
 
 /** Checks again a peer that was admitted earlier. Returns why it may not be linked now, or null if it may. */

@@ -6,7 +6,7 @@ import { type ConnectionFlood, connectFlood, createTlsFloods, forgeCostlyKeys, P
 import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import { Keyring } from '../site/keyring';
 import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
-import { Meter } from './meter';
+import { createWorkBudget, Meter } from './meter';
 import { PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS, UNTRUSTED_BYTES_MAX } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
@@ -96,6 +96,14 @@ it('a linked peer that may not read the log is throttled, and a member is not', 
     await one.waitForMessages(count);
   }
   expect(one.messages.slice(2)).toEqual([2, 2, 2].map(makeMessage));
+});
+
+it('a throttled peer has to pause long before its burst is used up', () => {
+  const meter = new Meter(createWorkBudget(), '10.0.0.1', 'unknown');
+  meter.onAuthenticated(() => true);
+  fixCosts(200);
+  meter.startThrottledWork()!();
+  expect(meter.pauseMs).toBeGreaterThan(0);
 });
 
 describe('a chain of certificates is not read', () => {

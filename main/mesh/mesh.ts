@@ -11,10 +11,13 @@ import { Listener } from './listener';
 import { createWorkBudget } from './meter';
 import type { PeerKey } from './meteredTls';
 import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
+import { createQuickCheck } from './quickCheck';
 import { RefusalLog, sanitizeForLog, sanitizeTexts } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS, VOUCHED_LINKS_MAX } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
+const isMessage = createQuickCheck(messageSchema);
+const isRefusalNotice = createQuickCheck(refusalNoticeSchema);
 
 interface Link {
   readonly socket: LinkSocket;
@@ -168,9 +171,7 @@ export class Mesh {
   }
 
   private onRefusedBy(kiosk: KioskId, value: unknown): void {
-    if (this.closed) return;
-    const notice = refusalNoticeSchema.safeParse(value);
-    if (notice.success) this.options.onRefusedBy(kiosk, sanitizeTexts(notice.data));
+    if (!this.closed && isRefusalNotice(value)) this.options.onRefusedBy(kiosk, sanitizeTexts(refusalNoticeSchema.parse(value)));
   }
 
   /** Closes all links without calling `onDisconnected`. The peers see closed sockets. */
@@ -233,8 +234,9 @@ export class Mesh {
     if (this.closed || link?.socket !== socket) return;
     const type = messageType(value);
     if (isKnownType(type) && !this.options.believes(kiosk, type)) return;
-    const parsed = messageSchema.safeParse(value);
-    if (parsed.success) {
+    // Only a peer that may read the log is worth the work of describing its mistakes.
+    const parsed = this.options.believes(kiosk, 'history-request') || isMessage(value) ? messageSchema.safeParse(value) : undefined;
+    if (parsed?.success) {
       const message = parsed.data;
       // The other messages carry the log, which must arrive unchanged.
       const isForDisplay = message.t === 'report' || message.t === 'addresses';
@@ -243,7 +245,7 @@ export class Mesh {
     }
     this.options.onIncident({ kind: 'refused-message', reason: 'unreadable', kiosk });
     if (isKnownType(type)) {
-      const [issue] = parsed.error.issues;
+      const issue = parsed?.error.issues[0];
       const detail = issue === undefined ? '' : `: ${sanitizeForLog(describeIssue(issue))}`;
       this.refusals.add(`ignored a malformed "${type}" message of kiosk ${kiosk}${detail}`, `malformed ${type} ${kiosk}`);
     } else {

@@ -61,7 +61,9 @@ export class Meter {
   get pauseMs(): number {
     const { total, pace } = this.budget;
     if (this.spent !== null) return (-1_000 * pace.balance(this.source, this.group)) / PACE_MS_PER_SECOND;
-    return this.isThrottled() ? (-1_000 * total.balance(THROTTLED, THROTTLED)) / UNAUTHENTICATED_MS_PER_SECOND : 0;
+    if (!this.isThrottled()) return 0;
+    const findDebt = (budget: Budget) => -1_000 * budget.balance(THROTTLED, THROTTLED);
+    return Math.max(findDebt(total) / UNAUTHENTICATED_MS_PER_SECOND, findDebt(pace) / PACE_MS_PER_SECOND);
   }
 
   /** Charges for the bytes that were read before the connection's first turn, which it may never get. */
@@ -98,7 +100,10 @@ export class Meter {
   startThrottledWork(): (() => void) | null {
     if (!this.isThrottled()) return null;
     const readMs = startStopwatch();
-    return () => this.budget.total.spend(readMs() / THROTTLED_SHARE_FACTOR, THROTTLED, THROTTLED);
+    return () => {
+      const share = readMs() / THROTTLED_SHARE_FACTOR;
+      for (const budget of [this.budget.total, this.budget.pace]) budget.spend(share, THROTTLED, THROTTLED);
+    };
   }
 
   private charge(ms: number): void {

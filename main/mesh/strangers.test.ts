@@ -8,9 +8,10 @@ import { io, type Socket } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
 import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import { PROTOCOL_VERSION } from '../../shared/constants';
-import type { Hello } from '../log/messages';
+import { type Hello, messageSchema } from '../log/messages';
 import { admit } from './admission';
 import { at, generateSiteKeys, listen, makeHello, makeMessage, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
+import { createQuickCheck } from './quickCheck';
 import { RefusalLog } from './refusals';
 import {
   HELLO_EVENT,
@@ -190,6 +191,32 @@ describe('rogue peers', () => {
     expect(countRefusals('ignored a malformed "accepted" message of kiosk 1: ballot')).toBe(1);
     expect(countRefusals('without a type')).toBe(1);
     expect(two.refusals).toHaveLength(5);
+  });
+
+  it('the mistakes in a message of a peer that may not read the log are not described', async () => {
+    const two = await network.startMesh(2, keys[1], { believes: (_kiosk, type) => type !== 'history-request' });
+    const rogue = rogueClient(two, keys[0], makeHello(1));
+    await two.waitForLinks('+1');
+    rogue.emit(MESSAGE_EVENT, { t: 'accepted' });
+    rogue.emit(MESSAGE_EVENT, makeMessage(2));
+    await two.waitForMessages(1);
+    expect(two.refusals).toEqual(['ignored a malformed "accepted" message of kiosk 1']);
+  });
+
+  it.each([{}, -1])('a page is read only up to its first mistake, however deep: %j', (mistake) => {
+    const ballot = { round: 1, priority: 0, node: 1, incarnation: 'incarnation1' };
+    const buildPage = (missing: unknown) => {
+      const fields = { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+      const commands = [{ op: 'confirm', ...fields, sale: '2.1', tickets: [], receipt: true, missing }];
+      const entries = [{ slot: 1, ballot, value: { kind: 'batch', at: 0, commands } }];
+      return { t: 'log-page', commitIndex: 1, generation: 1, recovery: '', entries };
+    };
+    const isMessage = createQuickCheck(messageSchema);
+    const read = vi.fn();
+    expect(messageSchema.safeParse(buildPage([0])).error).toBeUndefined();
+    expect(isMessage(buildPage([0]))).toBe(true);
+    expect(isMessage(buildPage(Object.defineProperty([mistake, 0], 1, { get: read })))).toBe(false);
+    expect(read).not.toHaveBeenCalled();
   });
 
   it('a broken frame ends the link and nothing else', async () => {

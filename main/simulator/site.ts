@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { MembershipChangeSpec } from '../../shared/commands/change';
@@ -9,6 +8,7 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { type CommandBody, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
+import { createQuickCheck } from '../mesh/quickCheck';
 import { ALPHA, type Identity, type Peer } from '../paxos';
 import { member } from '../paxos/fixtures';
 import { fakeEnrolment } from '../tickets/fixtures';
@@ -41,7 +41,7 @@ const MAX_RECORDED_MESSAGES = 20_000;
 const ARCHIVE_PAGE_SLOTS = 50;
 /** One message in this many is validated against the wire schema. The others are only copied. */
 const SCHEMA_CHECK_INTERVAL = 16;
-const compiledMessageSchema = z.compile(messageSchema);
+const isMessage = createQuickCheck(messageSchema);
 
 export interface SiteOptions {
   readonly seed: number;
@@ -586,8 +586,9 @@ export class Site implements World {
     this.counter += 1;
     if (this.redeliveries !== null && this.redeliveries.length < MAX_RECORDED_MESSAGES)
       this.redeliveries.push(() => this.deliver(from, to, identity, json));
-    const parsed = this.counter % SCHEMA_CHECK_INTERVAL === 0 ? compiledMessageSchema.parse(json) : json;
-    const message = this.diverged === from || this.diverged === to ? withOtherHash(parsed) : parsed;
+    if (this.counter % SCHEMA_CHECK_INTERVAL === 0 && !isMessage(json))
+      throw new Error(`invalid message: ${messageSchema.safeParse(json).error}`);
+    const message = this.diverged === from || this.diverged === to ? withOtherHash(json) : json;
     if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
     if (message.t === 'archive-request') this.serveArchive(this.kiosk(to), from, message.fromSlot);
     else this.kiosk(to).input({ type: 'message', from: identity, message });
