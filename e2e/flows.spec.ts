@@ -113,6 +113,11 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(dialog).toBeHidden();
       await expect.poll(() => call(page, 'invitation')).toEqual({ state: 'none' });
       await expect(newcomers.enrol(invitation, 'Late')).rejects.toThrow('has no valid code');
+      // The dialog never shows a code that it would not cancel.
+      await invite(page, PIN);
+      await site.askUntilOk(1, { op: 'invite' });
+      await expect(page.getByTestId('invitation-code')).toBeHidden();
+      await page.keyboard.press('Escape');
       const lockAndUnlock = () => call(page, 'lock').then(() => enterPin(page, 'Maria', PIN));
       for (const leaveDialog of [lockAndUnlock, () => page.reload()]) {
         const unattended = await invite(page, PIN);

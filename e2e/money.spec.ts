@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
-import { executeOk } from './helpers/api';
-import { goToScreen, HUMAN_PACE, openKioskWithShift, press, resize, resultPanel, selectSale, typeAmount } from './helpers/clerk';
+import { call, executeOk } from './helpers/api';
+import { enterPin, goToScreen, HUMAN_PACE, openKioskWithShift, press, resize, resultPanel, selectSale, typeAmount } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 /** Tests prices and payments in a country without small coins, where cash amounts are rounded. */
@@ -84,6 +84,9 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   // Pressing Enter neither completes the sale nor closes the dialog.
   await page.keyboard.press('Enter');
   await expect(cardDialog).toBeVisible();
+  // The card may have been charged, so the question outlasts a locked screen.
+  await call(page, 'lock');
+  await enterPin(page, 'Maria', '4711');
   await cardDialog.getByRole('button', { name: 'Approved: sell' }).click();
   await expect(resultPanel(page)).toContainText('CHF\u00a05.00 in cash, CHF\u00a015.00 by card');
   await page.getByRole('button', { name: 'Later' }).click();

@@ -67,12 +67,17 @@ export class Inviter {
 
   /** Cancels the invitation, unless `code` is given and is not its code. An enrolment that has already begun is completed. */
   cancel(code?: string): void {
-    if (this.invitation !== null && (code === undefined || code === formatCode(this.invitation.code))) this.invitation = null;
+    if (this.find(code) !== null) this.invitation = null;
   }
 
-  /** Returns the state of the invitation. An expired one stays expired, even if the clock is set back afterwards. */
-  view(): InvitationView {
+  private find(code: string | undefined): Invitation | null {
     const { invitation } = this;
+    return invitation !== null && (code === undefined || code === formatCode(invitation.code)) ? invitation : null;
+  }
+
+  /** Returns the state of the invitation, or of the one with `code`. An expired one stays expired, even if the clock is set back. */
+  view(code?: string): InvitationView {
+    const invitation = this.find(code);
     if (invitation === null) return { state: 'none' };
     const { view, deadline, isEnrolling } = invitation;
     if (view.state === 'open' && !isEnrolling && (performance.now() >= deadline || Date.now() >= view.expiresAt))

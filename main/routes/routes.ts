@@ -159,7 +159,7 @@ export function createStartupRoutes(
     ),
     saveCheckout: route(['sell'], checkoutStateSchema, (checkout) => {
       savedCheckout = { checkout, clerk: session.clerk!.id };
-      service.updater.hasCart = checkout.cart.length > 0 || checkout.pending !== null;
+      service.updater.hasCart = checkout.cart.length > 0 || checkout.cardOrder !== null || checkout.pending !== null;
     }),
   } satisfies RouteTable;
 }
@@ -189,8 +189,13 @@ export function createRunningRoutes(deps: RouteDeps) {
   /** The last pairing code that the page was given. */
   let pairingCode = '';
   const execute = async (request: Request, approval: Approval | null, onProgress?: ProgressListener) => {
+    const clerk = session.clerk?.id;
     const response = await service.handle(request, { kind: 'clerk', approval }, onProgress);
-    if (response.ok && response.op === 'invite' && 'code' in response) pairingCode = response.code;
+    if (response.ok && response.op === 'invite' && 'code' in response) {
+      pairingCode = response.code;
+      // The session has ended meanwhile, so the page's cancellation has come too early.
+      if (session.clerk?.id !== clerk) service.inviter.cancel(pairingCode);
+    }
     return hideExpectedCash(response);
   };
   const listActions = () => {
@@ -327,8 +332,8 @@ export function createRunningRoutes(deps: RouteDeps) {
       ({ marks }) => kiosk.markIncidentsSeen(marks, currentClerkId()),
     ),
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
-    /** Returns the state of the invitation that the `invite` command created. The page is not notified when it expires, and must poll. */
-    invitation: route(['kiosks'], noArgument, () => service.inviter.view()),
+    /** Returns the state of the invitation that the page has opened. The page is not notified when it expires, and must poll. */
+    invitation: route(['kiosks'], noArgument, () => service.inviter.view(pairingCode)),
     /** Cancels the invitation if the page has opened it. Anyone may call this, because the code must also end when the screen locks. */
     cancelInvitation: route('anyone', noArgument, () => service.inviter.cancel(pairingCode)),
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */

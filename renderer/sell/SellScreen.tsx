@@ -1,4 +1,5 @@
 import { type CSSProperties, useMemo, useRef, useState } from 'react';
+import type { OrderDraft } from '../../shared/api/checkout';
 import { findSchoolPrefix } from '../../shared/calendar/games';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
@@ -21,8 +22,8 @@ import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel, type ResultPanelProps } from './ResultPanel';
 import { findCartWarning, findDisabledReason } from './sellCheck';
-import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
-import type { OrderEditor } from './useOrder';
+import { cashPart, EXACT_CASH, toPayment, toTender } from './tender';
+import { getSavedCheckout, type OrderEditor, saveCheckout } from './useOrder';
 import { canBeginSale } from './useSale';
 
 /** The most prices that the screen keeps room for. Further ones are reached by scrolling. */
@@ -30,14 +31,6 @@ const PRICES_IN_SIGHT = 8;
 
 interface SellScreenProps extends Pick<ResultPanelProps, 'view' | 'sale' | 'printing' | 'queuedCount' | 'onPrint'> {
   readonly order: OrderEditor;
-}
-
-interface OrderDraft {
-  readonly cart: Cart;
-  readonly tender: Tender;
-  readonly hold: string | undefined;
-  /** Who gets the complimentary tickets. */
-  readonly guest?: string | undefined;
 }
 
 /** The Sell screen. A sale is confirmed only after it is recorded in the log or, while offline, in the kiosk's own ledger. */
@@ -53,7 +46,11 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   /** The id of the sale shown in the refund dialog, or null. The dialog opens when an undo requires a reason or a manager's approval. */
   const [refundSaleId, setRefundSaleId] = useState<string | null>(null);
   const saleToRefund = useSaleView(refundSaleId);
-  const [cardOrder, setCardOrder] = useState<OrderDraft | null>(null);
+  const [cardOrder, showCardOrder] = useState(() => getSavedCheckout().cardOrder);
+  const setCardOrder = (draft: OrderDraft | null) => {
+    saveCheckout({ cardOrder: draft });
+    showCardOrder(draft);
+  };
   const [openingShift, setOpeningShift] = useState(false);
   const [compOrder, setCompOrder] = useState<OrderDraft | null>(null);
   const isComp = (line: Cart[number]) =>
@@ -66,7 +63,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   };
   const sellNow = ({ cart: lines, tender, hold: holdId, guest }: OrderDraft) => {
     const expectedTotal = totalPrice(lines);
-    setCardOrder(null);
+    if (cardOrder !== null) setCardOrder(null);
     sale.begin({
       items: [...lines],
       payment: toPayment(tender, expectedTotal),
@@ -209,7 +206,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
           amount={totalPrice(cardOrder.cart) - cashPart(cardOrder.tender, totalPrice(cardOrder.cart))}
           currency={currency}
           warning={
-            disabledReason !== null && cardOrder.cart === cart
+            disabledReason !== null && JSON.stringify(cardOrder.cart) === JSON.stringify(cart)
               ? messages.sell.disabled[disabledReason]
               : findCartWarning(view, cardOrder.cart, events)
           }
