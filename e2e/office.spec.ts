@@ -140,12 +140,12 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
     .split('\r\n')
     .map((line) => line.split(','));
   expect(table[0]!.join()).toBe(
-    '\uFEFFfrom,to,table,id,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,event date,admitted,no-shows,event name,approved by',
+    '\uFEFFfrom,to,table,event,event date,price name,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,sold in all,admitted,no-shows,approved by,id',
   );
   const figures = ['1', '2', '0', '24.00', '24.00', '0.00', '0.00', '12.00'];
-  expect(table.find(([, , by]) => by === 'total')!.slice(5, 13)).toEqual(figures);
+  expect(table.find(([, , by]) => by === 'total')!.slice(7, 15)).toEqual(figures);
   for (const by of ['event', 'price', 'hour', 'kiosk', 'clerk', 'day']) {
-    const rows = table.filter(([, , kind]) => kind === by).map((row) => row.slice(5, 13).map(Number));
+    const rows = table.filter(([, , kind]) => kind === by).map((row) => row.slice(7, 15).map(Number));
     const totals = rows.reduce((sums, row) => sums.map((sum, at) => sum + row[at]!), [0, 0, 0, 0, 0, 0, 0, 0]);
     expect(totals, by).toEqual(figures.map(Number));
   }

@@ -121,7 +121,7 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   );
   const listExported = (table: string, ...columns: string[]) =>
     csv.filter((row) => row.table === table).map((row) => ['id', 'event date', ...columns].map((column) => row[column]).join());
-  expect(listExported('attendance', 'tickets', 'admitted', 'no-shows')).toEqual(attendance);
+  expect(listExported('attendance', 'sold in all', 'admitted', 'no-shows')).toEqual(attendance);
 
   const toDate = (at: number) => toDateInput(at, TIME_ZONE);
   const earlierAttendance = games.flatMap(({ id }) => {
@@ -164,6 +164,7 @@ async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
       miscount: closed && closed.difference - lateCash,
     }).toEqual({ tickets, free, cash, card, float: drawer.float, inDrawer: drawer.cash, miscount: drawer.miscount });
     const row = csv.find(({ shift }) => Number(shift) === drawer.number)!;
+    if (!closed?.reportedSince) expect(Number(row['tickets sold']) - Number(row['tickets refunded'])).toBe(tickets);
     const add = (...columns: string[]) => sum(columns, (column) => toCents(row[column]));
     expect([
       add('cash sales', 'rounding', 'cash reported since') - add('cash refunded'),
@@ -178,7 +179,7 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   const [tickets, , revenue, cash, card] = tally(listLines(evening));
   const rows = parseCsv(await reports.exportCsv({ what: 'sales', query: {} }, 'en'));
   const addUp = (sales: typeof rows) => ['net revenue', 'cash', 'card'].map((column) => sum(sales, (row) => toCents(row[column])));
-  expect([sum(rows, (row) => (row.status === 'sold' ? Number(row.tickets) : 0)), ...addUp(rows)]).toEqual([tickets, revenue, cash, card]);
+  expect([sum(rows, (row) => Number(row.tickets)), ...addUp(rows)]).toEqual([tickets, revenue, cash, card]);
   for (const row of (await reports.report({})).events)
     expect(addUp(parseCsv(await reports.exportCsv({ what: 'sales', query: { event: row.event } }, 'en')))).toEqual(toNet(row).slice(2));
   const verifier = new HistoryVerifier();

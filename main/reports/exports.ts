@@ -3,7 +3,7 @@ import type { ExportQuery, ReportedEvent, ReportQuery, SalesFigures, SalesReport
 import type { SaleView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { findReplacements } from '../../shared/domain/sales';
-import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
+import { SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../../shared/domain/shifts';
 import type { VenueSettings } from '../../shared/domain/site';
 import { allocatePayment } from '../../shared/domain/takings';
 import type { Catalogue } from '../../shared/i18n/catalogue';
@@ -12,20 +12,41 @@ import { type CsvCell, CsvTable } from './csv';
 
 type CsvTexts = Catalogue['csv'];
 
-const COLUMNS: Readonly<Record<ExportQuery['what'], readonly (keyof CsvTexts['columns'])[]>> = {
+type Column = keyof CsvTexts['columns'];
+/** A row's cells. The other columns stay empty. */
+type Row = { readonly [Name in Column]?: CsvCell | undefined };
+
+const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
   sales: [
-    ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
-    ...(['price', 'revenue', 'refundedAmount', 'cash', 'card', 'guest'] as const),
-    ...(['requestId', 'undoneAt', 'undoneBy', 'approvedBy', 'reason', 'replaced', 'manual'] as const),
+    ...([
+      'sale',
+      'time',
+      'kiosk',
+      'clerk',
+      'shift',
+      'status',
+      'payment',
+      'eventName',
+      'eventDate',
+      'category',
+      'price',
+      'numbers',
+    ] as const),
+    ...(['tickets', 'revenue', 'cash', 'card', 'refundedTickets', 'refundedAmount', 'guest'] as const),
+    ...(['refundedAt', 'refundedBy', 'approvedBy', 'reason', 'firstPayment', 'editedBy', 'editApprovedBy'] as const),
+    ...(['replaced', 'manual', 'event', 'requestId'] as const),
   ],
   report: [
-    ...(['from', 'to', 'by', 'of', 'name', 'sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
+    ...(['from', 'to', 'by', 'eventName', 'eventDate', 'category', 'name'] as const),
+    ...(['sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
     ...(['refundedAmount', 'refundedTickets', 'grossAmount', 'grossTickets'] as const),
-    ...(['eventDate', 'admitted', 'noShows', 'eventName', 'approvedBy'] as const),
+    ...(['soldInAll', 'admitted', 'noShows', 'approvedBy', 'of'] as const),
   ],
   shifts: [
-    ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
+    ...(['shift', 'z', 'kiosk', 'opened', 'openedBy', 'closed', 'closedBy', 'clerks'] as const),
+    ...(['grossTickets', 'refundedTickets', 'freeTickets', 'float', 'cashSales', 'cardSales'] as const),
     ...(['cashRefunded', 'cardRefunded', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
+    ...(['firstFloat', 'floatCorrectedBy', 'editedSales', 'editedCash'] as const),
     ...(['cashCancelled', 'cardCancelled', 'cashReported', 'cardReported'] as const),
   ],
   'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'approvedBy'],
@@ -59,28 +80,42 @@ export async function buildExport(
   const header = COLUMNS[query.what].map((column) => texts.columns[column]);
   const table = new CsvTable(header, { ...venueSettings, decimalComma: texts.decimalComma });
   const context: RowContext = { ...venueSettings, texts, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
+  const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
   switch (query.what) {
     case 'sales':
       for (let before: number | null | undefined; before !== null; ) {
         const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
-        table.add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, context)));
+        add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, context)));
         before = page.next;
         // Let other work run between pages.
         await setImmediate();
       }
       return table;
     case 'report':
-      return table.add(toReportRows(await source.report(query.query), query.query, context));
-    case 'shifts':
-      return table.add(source.shifts(null, SHIFTS_MAX).map((shift) => toShiftRow(shift, context)));
-    case 'pay-ins-and-outs':
-      for (const shift of source.shifts(null, SHIFTS_MAX)) table.add(toMovementRows(await source.shiftReport(shift), context));
+      return add(toReportRows(await source.report(query.query), query.query, context));
+    default: {
+      const toRows = query.what === 'shifts' ? toShiftRows : toMovementRows;
+      for (const shift of source.shifts(null, SHIFTS_MAX)) add(toRows(await source.shiftReport(shift), context));
       return table;
+    }
   }
 }
 
+/** Returns the date of an event's start, unless it has none or is postponed. */
+function toEventDate(
+  { starts, postponed }: Pick<ReportedEvent, 'postponed'> & { readonly starts?: string | null | undefined },
+  timeZone: string,
+) {
+  return starts == null || postponed ? undefined : { date: toDateInput(Date.parse(starts), timeZone) };
+}
+
+function listNames(clerks: readonly (string | null)[], { nameOf }: RowContext): string {
+  return [...new Set(clerks)].map(nameOf).filter(Boolean).join(', ');
+}
+
 /** Returns a sale's rows, or those for `onlyEvent`. Each item gets one row for its unrefunded tickets, and one for each refund. */
-function toSaleRows(sale: SaleView, onlyEvent: string | undefined, { texts, currency, nameOf }: RowContext): CsvCell[][] {
+function toSaleRows(sale: SaleView, onlyEvent: string | undefined, context: RowContext): Row[] {
+  const { texts, currency, timeZone, nameOf } = context;
   const groups = sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
     const refundedGroups = sale.reversals.flatMap((reversal) =>
@@ -92,33 +127,48 @@ function toSaleRows(sale: SaleView, onlyEvent: string | undefined, { texts, curr
   });
   const lines = groups.map(({ item, tickets, reversal }) => ({ cents: reversal === null ? item.price * tickets.length : 0 }));
   const takings = allocatePayment(sale.payment, lines, currency);
-  const rows = groups.map(({ item, tickets, reversal }, index): CsvCell[] => [
-    { id: formatId(sale.sale) },
-    { at: sale.at },
-    sale.kiosk,
-    nameOf(sale.clerk),
-    sale.shift ?? '',
-    texts.statuses[reversal === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
-    texts.payments[sale.payment.kind],
-    { id: item.event },
-    item.eventName,
-    item.categoryName,
-    tickets.length,
-    { id: formatTicketRanges(tickets) },
-    { cents: item.price },
-    lines[index]!,
-    { cents: reversal === null ? 0 : item.price * tickets.length },
-    { cents: takings[index]!.cash },
-    { cents: takings[index]!.card },
-    sale.comp?.guest ?? sale.heldFor ?? '',
-    { id: sale.requestId },
-    reversal === null ? '' : { at: reversal.at },
-    nameOf(reversal?.clerk),
-    nameOf((reversal ?? sale.comp)?.approver),
-    reversal?.reason ?? '',
-    { id: formatTicketRanges(tickets.filter((number) => findReplacements(sale, { event: item.event, number }).length > 0)) },
-    { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
-  ]);
+  const { corrections = [] } = sale;
+  const rows = groups.map(({ item, tickets, reversal }, index): Row => {
+    const refundedCount = reversal === null ? 0 : tickets.length;
+    return {
+      sale: { id: formatId(sale.sale) },
+      time: { at: sale.at },
+      kiosk: sale.kiosk,
+      clerk: nameOf(sale.clerk),
+      shift: sale.shift ?? '',
+      status: texts.statuses[reversal === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
+      payment: texts.payments[sale.payment.kind],
+      eventName: item.eventName,
+      eventDate: toEventDate(item, timeZone),
+      category: item.categoryName,
+      price: { cents: item.price },
+      numbers: { id: formatTicketRanges(tickets) },
+      tickets: tickets.length - refundedCount,
+      revenue: lines[index]!,
+      cash: { cents: takings[index]!.cash },
+      card: { cents: takings[index]!.card },
+      refundedTickets: refundedCount,
+      refundedAmount: { cents: item.price * refundedCount },
+      guest: sale.comp?.guest ?? sale.heldFor,
+      refundedAt: reversal === null ? '' : { at: reversal.at },
+      refundedBy: nameOf(reversal?.clerk),
+      approvedBy: nameOf((reversal ?? sale.comp)?.approver),
+      reason: reversal?.reason ?? '',
+      firstPayment: corrections[0] && texts.payments[corrections[0].from],
+      editedBy: listNames(
+        corrections.map(({ clerk }) => clerk),
+        context,
+      ),
+      editApprovedBy: listNames(
+        corrections.map(({ approver }) => approver),
+        context,
+      ),
+      replaced: { id: formatTicketRanges(tickets.filter((number) => findReplacements(sale, { event: item.event, number }).length > 0)) },
+      manual: { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
+      event: { id: item.event },
+      requestId: { id: sale.requestId },
+    };
+  });
   return rows.filter((_, index) => onlyEvent === undefined || groups[index]!.item.event === onlyEvent);
 }
 
@@ -128,16 +178,18 @@ export function listPeriodDates({ from, to }: ReportQuery, timeZone: string): re
 }
 
 /** Returns the tables of the Reports screen, in its order. Each row begins with the period and the name of its table. */
-function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts, nameOf }: RowContext): CsvCell[][] {
-  type Cells = Partial<Record<keyof CsvTexts['columns'], CsvCell>>;
+function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts, nameOf }: RowContext): Row[] {
   const [from, to] = listPeriodDates(query, timeZone);
-  const row = (table: keyof CsvTexts['groups'], of: CsvCell, name: string, cells: Cells) => {
-    const all: Cells = { from: { date: from }, to: { date: to }, by: texts.groups[table], of, name, ...cells };
-    return COLUMNS.report.map((column) => all[column] ?? '');
-  };
-  const dateOf = (at: number): Cells => ({ eventDate: { date: toDateInput(at, timeZone) } });
-  const startOf = ({ starts, postponed }: ReportedEvent) => (starts === undefined || postponed ? {} : dateOf(Date.parse(starts)));
-  const amounts = (figures: SalesFigures): Cells => ({
+  const row = (table: keyof CsvTexts['groups'], ...cells: Row[]): Row =>
+    Object.assign({ from: { date: from }, to: { date: to }, by: texts.groups[table] }, ...cells);
+  const identify = (event: ReportedEvent): Row => ({
+    of: { id: event.event },
+    eventName: event.name,
+    eventDate: toEventDate(event, timeZone),
+  });
+  const identifyById = (id: string | undefined) => report.events.filter(({ event }) => event === id).map(identify);
+  const toDate = (at: number) => ({ date: toDateInput(at, timeZone) });
+  const amounts = (figures: SalesFigures): Row => ({
     sales: figures.sales - figures.refundedSales,
     tickets: figures.tickets - figures.refundedTickets,
     freeTickets: figures.freeTickets,
@@ -151,80 +203,97 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
     grossTickets: figures.tickets,
   });
   return [
-    row('total', { id: query.event ?? '' }, report.events.find(({ event }) => event === query.event)?.name ?? '', amounts(report.totals)),
+    row('total', { of: { id: query.event ?? '' } }, ...identifyById(query.event), amounts(report.totals)),
     ...report.attendance.map((game) =>
-      row('attendance', { id: game.event }, game.name, {
-        ...startOf(game),
-        tickets: game.sold,
-        admitted: game.admitted,
-        noShows: game.noShows ?? '',
+      row('attendance', identify(game), { soldInAll: game.sold, admitted: game.admitted, noShows: game.noShows ?? '' }),
+    ),
+    ...report.earlierAttendance.map((game) =>
+      row('earlierAttendance', identify(game), { eventDate: toDate(game.day), admitted: game.admitted }),
+    ),
+    ...report.comps.map(({ sale, guest, tickets, event, eventName, categoryName, clerk, approver }) =>
+      row('comp', ...identifyById(event), {
+        of: { id: formatId(sale) },
+        eventName,
+        category: categoryName,
+        name: guest,
+        tickets,
+        approvedBy: nameOf(approver ?? clerk),
       }),
     ),
-    ...report.earlierAttendance.map(({ event, name, day, admitted }) =>
-      row('earlierAttendance', { id: event }, name, { ...dateOf(day), admitted }),
-    ),
-    ...report.comps.map(({ sale, guest, tickets, eventName, clerk, approver }) =>
-      row('comp', { id: formatId(sale) }, guest, { tickets, eventName, approvedBy: nameOf(approver ?? clerk) }),
-    ),
-    ...report.events.map((event) => row('event', { id: event.event }, event.name, { ...amounts(event), ...startOf(event) })),
+    ...report.events.map((event) => row('event', identify(event), amounts(event))),
     ...report.events.flatMap((event) =>
       event.categories.map((category) =>
-        row('eventCategory', { id: `${event.event}/${category.category}` }, category.name, {
-          ...amounts(category),
-          ...startOf(event),
-          eventName: event.name,
-        }),
+        row(
+          'eventCategory',
+          identify(event),
+          { of: { id: `${event.event}/${category.category}` }, category: category.name },
+          amounts(category),
+        ),
       ),
     ),
-    ...report.categories.map((category) => row('category', '', category.name, amounts(category))),
-    ...report.clerks.map((clerk) => row('clerk', { id: clerk.clerk }, clerk.name, amounts(clerk))),
-    ...report.kiosks.map((kiosk) => row('kiosk', kiosk.kiosk, kiosk.name, amounts(kiosk))),
-    ...report.days.map((day) => row('day', { at: day.from }, '', amounts(day))),
-    ...report.hours.map((hour) => row('hour', { at: hour.from }, '', amounts(hour))),
+    ...report.categories.map((category) => row('category', { category: category.name }, amounts(category))),
+    ...report.clerks.map((clerk) => row('clerk', { of: { id: clerk.clerk }, name: clerk.name }, amounts(clerk))),
+    ...report.kiosks.map((kiosk) => row('kiosk', { of: kiosk.kiosk, name: kiosk.name }, amounts(kiosk))),
+    ...report.days.map((day) => row('day', { name: toDate(day.from) }, amounts(day))),
+    ...report.hours.map((hour) => row('hour', { name: { at: hour.from } }, amounts(hour))),
   ];
 }
 
-function toShiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, closed }: ShiftView, { nameOf }: RowContext): CsvCell[] {
-  return [
-    shift,
-    closed?.z ?? '',
-    kiosk,
-    nameOf(clerk),
-    { at: openedAt },
-    closed === null ? '' : { at: closed.at },
-    { cents: float },
-    { cents: totals.sold.cash.cents },
-    { cents: totals.sold.card.cents },
-    totals.sold.free.tickets,
-    { cents: totals.back.cash.cents },
-    { cents: totals.back.card.cents },
-    { cents: totals.rounding },
-    { cents: totals.cashIn },
-    { cents: totals.cashOut },
-    { cents: expected },
-    closed === null ? '' : { cents: closed.counted },
-    closed === null ? '' : { cents: closed.difference },
-    closed === null ? '' : { cents: closed.cancelledSince?.cash.cents ?? 0 },
-    closed === null ? '' : { cents: closed.cancelledSince?.card.cents ?? 0 },
-    closed === null ? '' : { cents: closed.reportedSince?.cash.cents ?? 0 },
-    closed === null ? '' : { cents: closed.reportedSince?.card.cents ?? 0 },
-  ];
+function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, context: RowContext): Row[] {
+  const countTickets = (sums: TotalsByPaymentKind) => SHIFT_PAYMENT_KINDS.reduce((count, kind) => count + sums[kind].tickets, 0);
+  const floats = corrections.filter((correction) => correction.sale === null);
+  const edits = corrections.filter((correction) => correction.sale !== null);
+  const row: Row = {
+    shift: shift.shift,
+    kiosk: shift.kiosk,
+    opened: { at: shift.openedAt },
+    openedBy: context.nameOf(shift.clerk),
+    clerks: listNames(shift.clerks, context),
+    grossTickets: countTickets(totals.sold),
+    refundedTickets: countTickets(totals.back),
+    freeTickets: totals.sold.free.tickets,
+    float: { cents: shift.float },
+    cashSales: { cents: totals.sold.cash.cents },
+    cardSales: { cents: totals.sold.card.cents },
+    cashRefunded: { cents: totals.back.cash.cents },
+    cardRefunded: { cents: totals.back.card.cents },
+    rounding: { cents: totals.rounding },
+    cashIn: { cents: totals.cashIn },
+    cashOut: { cents: totals.cashOut },
+    expected: { cents: shift.expected },
+    firstFloat: floats[0] && { cents: floats[0].from },
+    floatCorrectedBy: listNames(
+      floats.map(({ clerk }) => clerk),
+      context,
+    ),
+    editedSales: { id: [...new Set(edits.map(({ sale }) => formatId(sale)))].join(', ') },
+    editedCash: { cents: edits.reduce((sum, { cents }) => sum + cents, 0) },
+  };
+  const closing: Row | null = closed && {
+    z: closed.z,
+    closed: { at: closed.at },
+    closedBy: context.nameOf(closed.clerk),
+    counted: { cents: closed.counted },
+    difference: { cents: closed.difference },
+    cashCancelled: { cents: closed.cancelledSince?.cash.cents ?? 0 },
+    cardCancelled: { cents: closed.cancelledSince?.card.cents ?? 0 },
+    cashReported: { cents: closed.reportedSince?.cash.cents ?? 0 },
+    cardReported: { cents: closed.reportedSince?.card.cents ?? 0 },
+  };
+  return [{ ...row, ...closing }];
 }
 
 /**
  * Returns a row for each pay-in (positive) and pay-out (negative). If this kiosk's history lacks some of them, a final row shows their net
  * amount.
  */
-function toMovementRows(
-  { shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport,
-  { texts, nameOf }: RowContext,
-): CsvCell[][] {
-  const start = [shift, closed?.z ?? '', kiosk];
+function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, { texts, nameOf }: RowContext): Row[] {
+  const start = { shift, z: closed?.z, kiosk };
   let balance = totals.cashIn - totals.cashOut;
-  const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): CsvCell[] => {
+  const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): Row => {
     const signedCents = kind === 'in' ? cents : -cents;
     balance -= signedCents;
-    return [...start, { at }, { cents: signedCents }, reason, nameOf(clerk), nameOf(approver)];
+    return { ...start, time: { at }, amount: { cents: signedCents }, reason, clerk: nameOf(clerk), approvedBy: nameOf(approver) };
   });
-  return hasAllMovements ? rows : [...rows, [...start, '', { cents: balance }, texts.notListed, '', '']];
+  return hasAllMovements ? rows : [...rows, { ...start, amount: { cents: balance }, reason: texts.notListed }];
 }

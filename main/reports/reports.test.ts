@@ -411,11 +411,17 @@ describe('reports', () => {
     applyOne(tickets, { op: 'cancel', at: 7_000, target: 'r3' });
     const reports = createReports(tickets);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text.split('\r\n')[1]).toBe(
-      '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
+      '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00',
     );
     expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n')[1]).toBe(
-      `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,0.00,24.00,0.00,0.00,,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,`,
+      `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,Event match,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,,,,,match,r4`,
     );
+  });
+
+  it('say who edited a payment', async () => {
+    const tickets = applySales([{ payment: 'card' }]);
+    applyOne(tickets, { op: 'payment', sale: '2.1', payment: { kind: 'cash' }, clerk: 'bob', approver: 'eve' });
+    expect((await createReports(tickets).exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/,sold,cash,.*,card,bob,eve,/);
   });
 
   it('contain all sales that match the search, however many pages these are', async () => {
@@ -439,43 +445,45 @@ describe('reports', () => {
     const tickets = applySales([sale, { ...sale, end: 'void' }]);
     const reports = createReports(tickets);
     const sales = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
-    expect(sales).toMatchObject({ name: 'ucsb-sales.csv', rows: 4 });
+    expect(sales).toMatchObject({ name: 'ucsb-sales-until-1970-01-01.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
     expect(lines[1]).toBe(
-      '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,0.00,24.00,0.00,0.00,,r3,1970-01-01 01:00:00,max,,,,',
+      '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,Event gala,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,1970-01-01 01:00:00,max,,,,,,,,gala,r3',
     );
-    expect(lines[4]).toBe('\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,match,Event match,Child,1,\t1,5.00,5.00,0.00,0.00,5.00,,r2,,,,,,');
+    expect(lines[4]).toBe(
+      '\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,Event match,,Child,5.00,\t1,1,5.00,0.00,5.00,0,0.00,,,,,,,,,,,match,r2',
+    );
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     expect(report.text.split('\r\n').slice(1)).toEqual([
-      ',,total,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',
-      ',,attendance,match,Event match,,1,,,,,,,,,,,0,,,',
-      ',,attendance,gala,Event gala,,2,,,,,,,,,,,0,,,',
-      ',,event,match,Event match,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,',
-      ',,event,gala,Event gala,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,',
-      ',,event and price,match/child,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,Event match,',
-      ',,event and price,gala/adult,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,Event gala,',
-      ',,price,,Child,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,',
-      ',,price,,Adult,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,',
-      ',,clerk,ann,ann,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,',
-      ',,clerk,max,max,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
-      ',,kiosk,1,Gate 1,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,',
-      ',,kiosk,9,Gate 9,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
-      ',,day,1970-01-01 00:00:00,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',
-      ',,hour,1970-01-01 00:00:00,,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,',
-      ',,hour,1970-01-01 01:00:00,,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
+      ',,total,,,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',
+      ',,attendance,Event match,,,,,,,,,,,,,,,1,0,,,match',
+      ',,attendance,Event gala,,,,,,,,,,,,,,,2,0,,,gala',
+      ',,event,Event match,,,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,match',
+      ',,event,Event gala,,,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,gala',
+      ',,event and price,Event match,,Child,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,match/child',
+      ',,event and price,Event gala,,Adult,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,gala/adult',
+      ',,price,,,Child,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,',
+      ',,price,,,Adult,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,',
+      ',,clerk,,,,ann,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,ann',
+      ',,clerk,,,,max,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,max',
+      ',,kiosk,,,,Gate 1,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,1',
+      ',,kiosk,,,,Gate 9,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,9',
+      ',,day,,,,1970-01-01,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,',
+      ',,hour,,,,1970-01-01 00:00:00,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,',
+      ',,hour,,,,1970-01-01 01:00:00,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,',
       '',
     ]);
     expect(await reports.exportCsv({ what: 'report', query: { event: 'gala' } }, 'en')).toMatchObject({
-      name: 'ucsb-report-gala.csv',
-      text: expect.stringContaining(',,total,gala,Event gala,1,2,0,24.00,'),
+      name: 'ucsb-report-gala-until-1970-01-01.csv',
+      text: expect.stringContaining(',,total,Event gala,,,,1,2,0,24.00,'),
     });
     expect(await reports.exportCsv({ what: 'shifts' }, 'en')).toMatchObject({ rows: 0 });
     const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text.split('\r\n');
-    expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;Ersetzte Nummern;manuell eingelassen$/);
-    expect(germanLines[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;0,00;24,00;0,00;0,00;;r3;');
+    expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;.*;manuell eingelassen;.*;Anfragekennung$/);
+    expect(germanLines[1]).toContain(';erstattet;Karte;Event gala;;Adult;12,00;\t3-4;0;0,00;0,00;0,00;2;24,00;;');
     const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
     expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
-    expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;\r\n');
+    expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;\r\n');
     expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });

@@ -2,6 +2,7 @@ import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
+import { toDateInput } from '../../shared/domain/day';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
@@ -42,8 +43,11 @@ export class Reports {
 
   /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
   async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
-    const table = await buildExport(query, CATALOGUES[language].csv, this.deps.venueSettings(), this);
-    const scope = 'query' in query ? [query.query.event, ...listPeriodDates(query.query, this.deps.venueSettings().timeZone)] : [];
+    const venueSettings = this.deps.venueSettings();
+    const table = await buildExport(query, CATALOGUES[language].csv, venueSettings, this);
+    const filter: ReportQuery = 'query' in query ? query.query : {};
+    const [from, to] = listPeriodDates(filter, venueSettings.timeZone);
+    const scope = [filter.event, from, to || `until-${toDateInput(this.deps.now(), venueSettings.timeZone)}`];
     const name = [this.deps.site, query.what, ...new Set(scope.filter(Boolean))].join('-');
     return { name: `${name}.csv`, text: table.toText(), rows: table.rowCount };
   }

@@ -281,7 +281,7 @@ function listComps(tickets: Tickets, row: number, onlyEvent: string | undefined)
     const { pool, categoryIndex } = record.items[index]!;
     const count = states.filter((state) => state !== 'void').length;
     const isListed = count > 0 && event === (onlyEvent ?? event) && (price === 0 || pool.spec.categories[categoryIndex]!.comp);
-    return isListed ? [{ ...record.comp!, sale, at, clerk, eventName, categoryName, tickets: count }] : [];
+    return isListed ? [{ ...record.comp!, sale, at, clerk, event, eventName, categoryName, tickets: count }] : [];
   });
 }
 

@@ -46,7 +46,13 @@ async function createKiosk(drives: readonly Drive[] = []) {
     entries.filter(({ slot }) => slot >= Math.max(from, state.firstSlot) && slot <= to),
   );
   const venueSettings = () => ({ currency: 'USD', timeZone: 'UTC' });
-  const reports = new Reports({ tickets: () => state.tickets, history: { range }, site: 'ucsb', venueSettings } as unknown as ReportsDeps);
+  const reports = new Reports({
+    tickets: () => state.tickets,
+    history: { range },
+    site: 'ucsb',
+    venueSettings,
+    now: () => 0,
+  } as unknown as ReportsDeps);
   const handle = async (request: Request, { approval }: { approval: Approval | null }) => {
     const permit = await session.authorize(request, approval);
     if ('ok' in permit) return permit;
@@ -100,7 +106,7 @@ it('a locked kiosk exports only to a stick that is plugged in', async () => {
   await expect(save(tempPath('stick'))).rejects.toThrow("the USB stick OFFICE can't be written to");
   await mkdir(tempPath('stick'));
   await save(tempPath('stick'));
-  expect([await readdir(tempPath('stick')), await readdir(tempPath('exports'))]).toEqual([['ucsb-shifts.csv'], []]);
+  expect([await readdir(tempPath('stick')), await readdir(tempPath('exports'))]).toEqual([['ucsb-shifts-until-1970-01-01.csv'], []]);
 });
 
 describe('a shift’s report', () => {
@@ -129,7 +135,7 @@ describe('a shift’s report', () => {
   });
 
   it('lists the corrections of the float and of payments, and knows the last count, also after a snapshot', async () => {
-    const { state, apply, report } = await createKiosk();
+    const { state, apply, report, reports } = await createKiosk();
     apply({ op: 'shift', action: { kind: 'float', shift: 1, float: 15_000 } });
     for (const _ of [1, 2]) apply({ op: 'payment', sale: '6.1', payment: { kind: 'card' }, clerk: 'bob', approver: 'mia' });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 14_900 } });
@@ -141,6 +147,7 @@ describe('a shift’s report', () => {
       '  1970-01-01T00:00:08Z corrected sale 6.1 from cash to card by bob, approved by mia',
     ]);
     expect(state.tickets.sale('6.1')?.corrections).toMatchObject([{ from: 'cash', to: 'card', cents: -3_600 }]);
+    expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text).toContain(',150.00,149.00,-1.00,100.00,ann,\t6-1,-36.00,');
     for (const kiosk of [1, 2]) apply({ op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
     expect(state.tickets.shifts.list(null, 9).map(({ lastCount }) => lastCount)).toEqual([null, 14_900, null]);
   });

@@ -96,6 +96,7 @@ export interface CompRow extends Comp {
   readonly sale: string;
   readonly at: number;
   readonly clerk: string;
+  readonly event: string;
   readonly eventName: string;
   readonly categoryName: string;
   readonly tickets: number;
