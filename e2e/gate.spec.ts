@@ -46,6 +46,13 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   const noon = await sellGame(page, 'women', WOMEN, { starts: inHours(0) });
   const evening = await sellGame(page, 'men', MEN, { starts: inHours(7) });
   const verdict = page.getByTestId('verdict');
+  // The next customer gets the game that the clerk has chosen, not the first of the day.
+  const eveningTile = page.locator('.event', { hasText: /Men's/ });
+  await eveningTile.click();
+  await page.keyboard.press('1');
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('cart')).toBeHidden();
+  await expect(eveningTile).toHaveAttribute('aria-pressed', 'true');
   await scanBarcode(page, noon[0]);
   await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
 
@@ -147,6 +154,8 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await expect(dialog.getByLabel('Starts')).toBeFocused();
   const time = (await dialog.getByLabel('Starts').inputValue()).slice(10);
   const salesEndTime = (await dialog.getByLabel('Sales end').inputValue()).slice(10);
+  await press(page, 'Save');
+  await expect(dialog.getByRole('alert')).toContainText('This is still the old date');
   await dialog.getByLabel('Starts').fill(`2020-01-09${time}`);
   await press(page, 'Save');
   await expect(dialog.getByRole('alert')).toContainText('That time has passed');
@@ -154,6 +163,9 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await dialog.getByLabel('Starts').fill(`2090-01-09${time}`);
   await expect(dialog.getByLabel('Sales end')).toHaveValue(`2090-01-09${salesEndTime}`);
   await press(page, 'Save');
+  await expect(dialog.getByRole('alert')).toContainText(/Monday, January 9, 2090.* is a year or more away/);
+  await press(page, 'Save');
+  await expect(page.getByTestId('toast')).toContainText('It starts on Monday, January 9, 2090');
   await expect(dialog).toContainText('1 guest is checked in');
   await auditScreen(page, 'valid-again');
   await press(page, 'Make them valid');

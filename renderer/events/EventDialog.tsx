@@ -1,6 +1,8 @@
 import { CalendarClock, CalendarX, Play, TicketCheck } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import { DAY_MS } from '../../shared/constants';
+import { fromDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { getSiteTime } from '../api/clock';
 import {
@@ -20,11 +22,13 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
 import { Checkbox, NameField } from '../ui/fields';
-import { formatTimeZone } from '../ui/format';
+import { formatFullDate, formatTimeZone } from '../ui/format';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** The default start time when "Start time to be announced" is turned off. */
 const DEFAULT_START_TIME = '19:00';
+/** A later start probably has a mistyped year. */
+const FAR_AWAY_MS = 365 * DAY_MS;
 
 /** The actions that a manager has to confirm. */
 export type ConfirmedAction = 'close' | 'postpone' | 'open' | 'revalidate' | 'cancel';
@@ -50,7 +54,7 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
   const savedPrices = JSON.stringify(savedForm.categories);
   /** The saved prices at the moment the manager began editing them. They are used to detect a concurrent change by another manager. */
   const [basePrices, setBasePrices] = useState(savedPrices);
-  /** Whether the manager has been told that the times in the form have passed. */
+  /** Whether the manager has been told that the times in the form have passed, or are far away. */
   const [isWarned, setWarned] = useState(false);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const update = (patch: Partial<EventForm>) => {
@@ -81,10 +85,15 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
     const takenIds = view.events.map(({ id }) => id);
     const result = toEventAction(form, event, takenIds, view.site);
     if (!result.ok) return setError(inputError(() => describeFormError(result.error, currency)));
+    if (isNewDate && form.starts === savedForm.starts) return setError(inputError(() => messages.events.sameDate));
     if (result.action === null) return onClose();
-    if (!isWarned && endsSales(form, event, timeZone, getSiteTime())) {
+    const newStart = form.starts === savedForm.starts || form.starts === '' ? null : fromDateTimeInput(form.starts, timeZone);
+    const formatStart = (start: string) => formatFullDate(start, timeZone, form.allDay || undefined);
+    const isFarAway = newStart !== null && Date.parse(newStart) > getSiteTime() + FAR_AWAY_MS;
+    if (!isWarned && (isFarAway || endsSales(form, event, timeZone, getSiteTime()))) {
       setWarned(true);
-      return setError(inputError(() => `${messages.events.timePassed} ${messages.events.saveAgain}`));
+      const describe = () => (isFarAway ? messages.events.farAway(formatStart(newStart)) : messages.events.timePassed);
+      return setError(inputError(() => `${describe()} ${messages.events.saveAgain}`));
     }
     // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
     if ('categories' in result.action && savedPrices !== basePrices) {
@@ -95,7 +104,8 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
     const isMoved = form.starts !== savedForm.starts && (event?.postponed || day !== savedForm.starts.slice(0, 10));
     if (isMoved && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
     else onClose();
-    toast(messages.common.saved(form.name.trim()));
+    const saved = messages.common.saved(form.name.trim());
+    toast(newStart === null ? saved : `${saved} ${texts.startsAt(formatStart(newStart))}`);
   };
 
   const title = event === null ? texts.create : (isNewDate ? texts.newDateLabel : messages.common.editLabel)(event.name);

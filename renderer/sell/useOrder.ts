@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { CartLine, CheckoutState } from '../../shared/api/checkout';
 import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
-import { MINUTE_MS } from '../../shared/constants';
+import { DAY_MS, MINUTE_MS } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
@@ -14,7 +14,9 @@ import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
 
 /** After a sale, the selection returns to the default event if that event starts within this period. */
-const PRESELECT_WINDOW_MS = 24 * 60 * MINUTE_MS;
+const PRESELECT_WINDOW_MS = DAY_MS;
+/** The selection stays on an event that starts this soon after the default event, as at a doubleheader. */
+const SAME_DAY_MS = DAY_MS / 2;
 
 export type OrderEditor = ReturnType<typeof useOrder>;
 
@@ -116,8 +118,9 @@ export function useOrder(allEvents: readonly EventState[]) {
       if (next.length > 0) return;
       // Reset the payment, the category and the event, so that they do not carry over to the next customer.
       setTender(EXACT_CASH);
-      const nextEvent =
-        defaultEvent?.starts !== undefined && Date.parse(defaultEvent.starts) <= now + PRESELECT_WINDOW_MS ? defaultEvent : event;
+      const [defaultStart, start] = [Date.parse(defaultEvent?.starts ?? ''), Date.parse(event?.starts ?? '')];
+      const isSameDay = event !== null && canBeSold(event) && Math.abs(start - defaultStart) < SAME_DAY_MS;
+      const nextEvent = defaultStart <= now + PRESELECT_WINDOW_MS && !isSameDay ? defaultEvent! : event;
       if (nextEvent !== null) select(nextEvent.id);
     },
   };

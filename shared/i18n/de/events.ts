@@ -87,6 +87,9 @@ export const events: Catalogue['events'] = {
   removeCategory: (n) => `Preis ${n} entfernen`,
   addCategory: 'Preis hinzufügen',
   timePassed: 'Diese Zeit ist vorbei, es ließe sich nichts verkaufen. Bitte Datum und Uhrzeit prüfen.',
+  farAway: (start) => `Bis ${start} ist es noch ein Jahr oder länger. Bitte Datum und Uhrzeit prüfen.`,
+  sameDate: 'Das ist noch der alte Termin. Bitte den neuen eingeben, oder den alten beibehalten.',
+  startsAt: (start) => `Beginn: ${start}.`,
   saveAgain: 'Wenn sie stimmen, noch einmal speichern.',
   inputErrors: {
     name: 'Bitte einen Namen eingeben.',

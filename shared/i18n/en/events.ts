@@ -86,6 +86,9 @@ export const events = {
   removeCategory: (n: number) => `Remove price ${n}`,
   addCategory: 'Add a price',
   timePassed: 'That time has passed, so nothing could be sold. Check the date and the time.',
+  farAway: (start: string) => `${start} is a year or more away. Check the date and the time.`,
+  sameDate: 'This is still the old date. Enter the new one, or tap Keep the old date.',
+  startsAt: (start: string) => `It starts on ${start}.`,
   saveAgain: 'To keep them, save again.',
   inputErrors: {
     name: 'Give the event a name.',
