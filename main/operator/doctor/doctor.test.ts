@@ -232,7 +232,7 @@ describe('the doctor', () => {
       { state: 'good' },
     ]);
     expect(await checkWith(printer('box', 'unreachable'))).toMatchObject([check('bad', '', 'on and connected')]);
-    expect(await checkWith()).toMatchObject([{ state: 'warning', what: expect.stringContaining('no printer is set up') }]);
+    expect(await checkWith()).toMatchObject([{ state: 'warning', what: expect.stringContaining('no system printer is set up') }]);
     expect(await checkPrinters({ printers: async () => null })).toMatchObject([
       check('warning', 'no printing system', 'systemctl start cups'),
     ]);

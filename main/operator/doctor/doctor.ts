@@ -17,7 +17,7 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   if (!site.ok) return [...checks, badCheck('site file', site.message)];
   const self = findKiosk(site.value, siteFile, kiosk);
   if (!self.ok) return [...checks, badCheck('site file', self.message, 'name one of these')];
-  checks.push(goodCheck('site file', `site ${site.value.site}, ${site.value.kiosks.length} kiosks`));
+  checks.push(goodCheck('site file', `site ${site.value.site}`));
   const folder = path.dirname(siteFile);
   const keys = loadKeys(folder, site.value, kiosk);
   checks.push(keys.ok ? await checkKeys(folder, kiosk, keys.value.keyring) : badCheck('keys', keys.message));

@@ -190,20 +190,18 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
 /** Returns one check per system printer. If there are no printers or they can't be listed, it returns a single check that says so. */
 export async function checkPrinters(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
   if (process.platform === 'win32') return [goodCheck('printer', "on Windows, printers are shown only in the kiosk's window")];
-  const pdfAdvice = 'or go on with the PDF folder';
+  const pdfAdvice = 'a receipt printer and the PDF folder work without it';
   const printers = await spooler.printers();
   if (printers === null)
     return [
       warningCheck(
         'printer',
-        'no printing system answers here: tickets go to the PDF folder',
+        'no printing system answers here',
         `on Debian: apt install cups; if it is installed, systemctl start cups; ${pdfAdvice}`,
       ),
     ];
   if (printers.length === 0)
-    return [
-      warningCheck('printer', 'no printer is set up: tickets go to the PDF folder', `set it up at http://localhost:631, ${pdfAdvice}`),
-    ];
+    return [warningCheck('printer', 'no system printer is set up', `set one up at http://localhost:631; ${pdfAdvice}`)];
   const checks = printers.map(({ label, name, state, detail }): Check => {
     const { what, remedy, ...finding } = checkPrinter({ label, state }, texts);
     const command = state === 'stopped' ? ` To resume it: cupsenable ${name ?? label}` : '';
