@@ -46,15 +46,17 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   const noon = await sellGame(page, 'women', WOMEN, { starts: inHours(0) });
   const evening = await sellGame(page, 'men', MEN, { starts: inHours(7) });
   const verdict = page.getByTestId('verdict');
+  await scanBarcode(page, noon[0]);
+  await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
+
   // The next customer gets the game that the clerk has chosen, not the first of the day.
+  await goToScreen(page, 'Sell');
   const eveningTile = page.locator('.event', { hasText: /Men's/ });
   await eveningTile.click();
   await page.keyboard.press('1');
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('cart')).toBeHidden();
   await expect(eveningTile).toHaveAttribute('aria-pressed', 'true');
-  await scanBarcode(page, noon[0]);
-  await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
 
   await goToScreen(page, 'Gate');
   await expect(page.getByTestId('gate-events')).toContainText(WOMEN);
