@@ -2,7 +2,7 @@ import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress } from './addresses';
-import { admit, checkKey, findHelloBytesMax } from './admission';
+import { admit, checkKey, findHelloBytesMax, isThrottled } from './admission';
 import type { HostResolver } from './hostResolver';
 import { type AddressGroup, Meter, type WorkBudget } from './meter';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
@@ -83,7 +83,7 @@ export class Dialer {
   /** Stops dialling once there is a link. If the link uses this dialer's socket, the socket stays open and the mesh takes it over. */
   onLinked(socket: LinkSocket): void {
     if (this.activeSocket === socket) {
-      this.meter?.onAuthenticated(() => !this.options.believes(this.peer.kiosk, 'history-request'));
+      this.meter?.onAuthenticated(() => isThrottled(this.options, this.peer.kiosk));
       this.activeSocket = null;
       this.attempt = null;
     }
@@ -238,7 +238,7 @@ export class Dialer {
       return;
     }
     limitBytes(Number.POSITIVE_INFINITY);
-    guardConnection(socket, socket.io.engine, tlsSocket);
+    guardConnection(socket, socket.io.engine, tlsSocket, () => isThrottled(options, this.peer.kiosk));
     if (options.hello.kiosk < this.peer.kiosk) socket.emit(SELECT_LINK_EVENT);
     callbacks.onLink(socket, admission.hello, address, key);
   }

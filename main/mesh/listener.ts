@@ -5,7 +5,7 @@ import tls, { type TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../log/messages';
-import { admit, checkKey, findHelloBytesMax, findRefusal } from './admission';
+import { admit, checkKey, findHelloBytesMax, findRefusal, isThrottled } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
 import type { AddressGroup, Meter } from './meter';
 import { encodeChainRecord, isFirstByteOfKiosk, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
@@ -235,8 +235,9 @@ export class Listener {
     socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
       limitBytes(Number.POSITIVE_INFINITY);
-      guardConnection(socket, socket.conn, tlsSocket);
-      this.limiter.markAuthenticated(tcpSocket, () => !this.options.believes(hello.kiosk, 'history-request'));
+      const isPeerThrottled = () => isThrottled(this.options, hello.kiosk);
+      guardConnection(socket, socket.conn, tlsSocket, isPeerThrottled);
+      this.limiter.markAuthenticated(tcpSocket, isPeerThrottled);
       this.limiter.setGroup(peerAddress(tlsSocket), `kiosk ${hello.kiosk}`);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };

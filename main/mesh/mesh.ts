@@ -4,7 +4,7 @@ import { describeIssue } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { type Hello, type Message, messageSchema } from '../log/messages';
-import { findRefusal } from './admission';
+import { findRefusal, isThrottled } from './admission';
 import { Dialer } from './dialer';
 import { HostResolver } from './hostResolver';
 import { Listener } from './listener';
@@ -234,8 +234,8 @@ export class Mesh {
     if (this.closed || link?.socket !== socket) return;
     const type = messageType(value);
     if (isKnownType(type) && !this.options.believes(kiosk, type)) return;
-    // Only a peer that may read the log is worth the work of describing its mistakes.
-    const parsed = this.options.believes(kiosk, 'history-request') || isMessage(value) ? messageSchema.safeParse(value) : undefined;
+    // A throttled peer is not worth the work of describing its mistakes.
+    const parsed = !isThrottled(this.options, kiosk) || isMessage(value) ? tryParseMessage(value) : undefined;
     if (parsed?.success) {
       const message = parsed.data;
       // The other messages carry the log, which must arrive unchanged.
@@ -254,6 +254,15 @@ export class Mesh {
         `ignored a message "${type}" of kiosk ${kiosk}, which this version does not know; kiosk ${kiosk} has version ${link.hello.version}, this one ${this.options.hello.version}`,
       );
     }
+  }
+}
+
+/** Returns undefined if the schema throws, as it does for bytes in place of a read-only list, or for very many mistakes. */
+function tryParseMessage(value: unknown) {
+  try {
+    return messageSchema.safeParse(value);
+  } catch {
+    return undefined;
   }
 }
 

@@ -44,6 +44,8 @@ export const CLOSE_GRACE_MS = 500;
 export const MESSAGE_BYTES_MAX = 1_000_000;
 /** A link is closed if this much waits to be sent. */
 export const QUEUED_BYTES_MAX = 16 * MESSAGE_BYTES_MAX;
+/** The link of a throttled peer is closed if this many packets wait. Each of them takes time to drop when the link ends. */
+export const THROTTLED_QUEUED_PACKETS_MAX = 1_000;
 /** Whoever has one vouched key can make any number, so the oldest such link gives way beyond this many. It is a whole site. */
 export const VOUCHED_LINKS_MAX = 9;
 /** Within this interval, each distinct refusal is logged only once, and at most `LOGGED_REFUSALS_MAX` refusals are logged in total. */

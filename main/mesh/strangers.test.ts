@@ -11,6 +11,7 @@ import { PROTOCOL_VERSION } from '../../shared/constants';
 import { type Hello, messageSchema } from '../log/messages';
 import { admit } from './admission';
 import { at, generateSiteKeys, listen, makeHello, makeMessage, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
+import type { MeshOptions } from './options';
 import { createQuickCheck } from './quickCheck';
 import { RefusalLog } from './refusals';
 import {
@@ -21,6 +22,7 @@ import {
   QUEUED_BYTES_MAX,
   REFUSAL_LOG_INTERVAL_MS,
   SELECT_LINK_EVENT,
+  THROTTLED_QUEUED_PACKETS_MAX,
 } from './settings';
 import { tlsOptions } from './tls';
 
@@ -39,12 +41,12 @@ function rogueClient(node: TestMesh, files: TestKeys, hello: object): Socket {
 }
 
 /** Starts a raw socket.io server with the keys of kiosk 2, lets `setUp` give it its behaviour, and returns a kiosk 1 that dials it. */
-async function dialRogueServer(setUp: (server: Server) => void): Promise<TestMesh> {
+async function dialRogueServer(setUp: (server: Server) => void, options = {}): Promise<TestMesh> {
   const httpsServer = poseAsKiosk(https.createServer(tlsOptions(keys[1])), keys[1]);
   const server = new Server(httpsServer, { transports: ['websocket'], serveClient: false });
   setUp(server);
   network.onCleanup(() => server.close());
-  return network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(httpsServer) }] });
+  return network.startMesh(1, keys[0], { ...options, peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(httpsServer) }] });
 }
 
 function waitForRefusal(socket: Socket): Promise<string> {
@@ -178,6 +180,8 @@ describe('rogue peers', () => {
       rogue.emit(MESSAGE_EVENT, value);
     }
     for (const t of ['from-the-future', 'from-the-future', '__proto__', 'constructor']) rogue.emit(MESSAGE_EVENT, { t });
+    rogue.emit(MESSAGE_EVENT, { t: 'epochs', applied: 0, wantsResponse: false, epochs: Buffer.alloc(3) });
+    rogue.emit(MESSAGE_EVENT, { t: 'accepted', slots: Array(300_000).fill(-1) });
     rogue.emit(MESSAGE_EVENT);
     rogue.emit('error', 'x');
     rogue.emit(HELLO_EVENT, makeHello(3));
@@ -190,7 +194,7 @@ describe('rogue peers', () => {
     expect(countRefusals('"from-the-future" of kiosk 1, which this version does not know; kiosk 1 has version 1.2.3')).toBe(1);
     expect(countRefusals('ignored a malformed "accepted" message of kiosk 1: ballot')).toBe(1);
     expect(countRefusals('without a type')).toBe(1);
-    expect(two.refusals).toHaveLength(5);
+    expect(two.refusals).toHaveLength(6);
   });
 
   it('the mistakes in a message of a peer that may not read the log are not described', async () => {
@@ -260,20 +264,22 @@ describe('rogue peers', () => {
 
   describe.each(['dials', 'is dialled'])('a peer that %s', (role) => {
     /** Returns a kiosk that is linked with a rogue peer, that peer's id, and its WebSocket. */
-    async function linkRogue() {
+    async function linkRogue(options: Partial<Pick<MeshOptions, 'believes'>> = {}) {
       type Transport = Record<'ws' | 'socket', { pause(): void; ping(): void; pong(): void }>;
       if (role === 'dials') {
-        const node = await network.startMesh(2, keys[1]);
+        const node = await network.startMesh(2, keys[1], options);
         const { engine } = rogueClient(node, keys[0], makeHello(1)).io;
         await node.waitForLinks('+1');
         return { node, peer: 1, webSocket: (engine.transport as unknown as Transport).ws };
       }
       let transport!: Transport;
-      const node = await dialRogueServer((server) =>
-        server.on('connection', (socket) => {
-          transport = socket.conn.transport as unknown as Transport;
-          socket.emit(HELLO_EVENT, makeHello(2));
-        }),
+      const node = await dialRogueServer(
+        (server) =>
+          server.on('connection', (socket) => {
+            transport = socket.conn.transport as unknown as Transport;
+            socket.emit(HELLO_EVENT, makeHello(2));
+          }),
+        options,
       );
       await node.waitForLinks('+2');
       return { node, peer: 2, webSocket: transport.socket };
@@ -287,6 +293,12 @@ describe('rogue peers', () => {
       for (; sentBytes < 4 * QUEUED_BYTES_MAX && node.mesh.send(peer, message); await setImmediate()) sentBytes += message.padding.length;
       expect(sentBytes).toBeGreaterThan(QUEUED_BYTES_MAX);
       expect(sentBytes).toBeLessThan(4 * QUEUED_BYTES_MAX);
+    });
+
+    it('and is throttled loses its link if too many packets wait', async () => {
+      const { node, peer } = await linkRogue({ believes: (_kiosk, type) => type !== 'history-request' });
+      for (let count = 0; count < 2 * THROTTLED_QUEUED_PACKETS_MAX; count += 1) node.mesh.send(peer, makeMessage(1));
+      await node.until(() => node.links.includes(`-${peer}`));
     });
 
     it.each(['ping', 'pong'] as const)('and sends a %s of the WebSocket loses its link', async (frame) => {

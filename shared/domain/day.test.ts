@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import { findNextTimeOfDay, fromDateTimeInput, getDayRange, parseDayRange, toDateInput, toDateTimeInput } from './day';
+import { describe, expect, it, vi } from 'vitest';
+import { findNextTimeOfDay, fromDateTimeInput, getDayRange, isTimeZone, parseDayRange, toDateInput, toDateTimeInput } from './day';
 
 const ZONE = 'America/Los_Angeles';
 const epochMs = (iso: string) => Date.parse(iso);
@@ -71,4 +71,11 @@ describe('a time of day', () => {
   ])('after %s is the next one, %s', (now, next) => {
     expect(findNextTimeOfDay('18:30', epochMs(now), ZONE)).toBe(next);
   });
+});
+
+it('checks each time zone only once, however its name is spelled', () => {
+  expect(['Asia/Tokyo', 'CET', 'Asia/Nowhere'].map(isTimeZone)).toEqual([true, true, false]);
+  const create = vi.spyOn(Intl, 'DateTimeFormat');
+  expect(['ASIA/tokyo', 'cet', 'Asia/Tokyo'].map(isTimeZone)).toEqual([true, true, true]);
+  expect(create).not.toHaveBeenCalled();
 });

@@ -11,15 +11,16 @@ const WALL_CLOCK_FORMAT = {
   second: 'numeric',
 } as const;
 
-/** Caches the last name that `isTimeZone` accepted, because the check is slow. One entry suffices, as a site has one time zone. */
-let lastValidTimeZone = 'UTC';
+/** The names that `isTimeZone` has accepted, because the check is slow. They are in lower case, so that their number is bounded. */
+const validTimeZones = new Set(['utc']);
 
 /** Reports whether this machine knows a time zone, such as `Europe/Berlin`. */
 export function isTimeZone(name: string): boolean {
-  if (name === lastValidTimeZone) return true;
+  const key = name.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+  if (validTimeZones.has(key)) return true;
   try {
     new Intl.DateTimeFormat('en', { timeZone: name });
-    lastValidTimeZone = name;
+    validTimeZones.add(key);
     return true;
   } catch {
     return false;
