@@ -1,9 +1,13 @@
+import type { Attendance } from '../../shared/api/reports';
 import type { Tickets } from '../tickets';
 
 /** A ticket's index in its sale is below this number. */
 const TICKET_INDEX_LIMIT = 256;
 
-/** Counts the valid tickets of each event that were used. An event is counted again only after something has happened to it. */
+/** How many of an event's used tickets are still valid, and how many were refunded afterwards. */
+type UsedCounts = Pick<Attendance, 'admitted' | 'admittedThenRefunded'>;
+
+/** Counts the tickets of each event that were used. An event is counted again only after something has happened to it. */
 export class AdmittedTickets {
   /** The row of the admissions that `readNext` reads. */
   nextRow = 0;
@@ -11,7 +15,7 @@ export class AdmittedTickets {
   private readonly candidates = new Map<number, Set<number>>();
   private readonly refunded = new Set<number>();
   /** An admission can be undone without a new row, so a count is valid only for the `state` of the event that it was made in. */
-  private readonly counts = new Map<number, { readonly state: string; readonly count: number }>();
+  private readonly counts = new Map<number, { readonly state: string; readonly count: UsedCounts }>();
 
   constructor(private readonly tickets: Tickets) {}
 
@@ -37,14 +41,15 @@ export class AdmittedTickets {
     for (const event of events) this.counts.delete(event);
   }
 
-  count(event: number): number {
+  count(event: number): UsedCounts {
     const { spec, insideCount, revalidation } = this.tickets.inventory.pools[event]!;
     const state = `${insideCount} ${spec.starts} ${revalidation?.slot}`;
     if (this.counts.get(event)?.state !== state) {
       const isUsed = (key: number) =>
         this.tickets.admissions.find({ sale: Math.floor(key / TICKET_INDEX_LIMIT), ticketIndex: key % TICKET_INDEX_LIMIT }) !== null;
-      const count = [...(this.candidates.get(event) ?? [])].filter((key) => !this.refunded.has(key) && isUsed(key)).length;
-      this.counts.set(event, { state, count });
+      const used = [...(this.candidates.get(event) ?? [])].filter(isUsed);
+      const admitted = used.filter((key) => !this.refunded.has(key)).length;
+      this.counts.set(event, { state, count: { admitted, admittedThenRefunded: used.length - admitted } });
     }
     return this.counts.get(event)!.count;
   }

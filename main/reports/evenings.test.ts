@@ -119,6 +119,9 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   expect(report.attendance.map((row) => [row.event, row.starts!.slice(0, 10), row.sold, row.admitted, row.noShows].join())).toEqual(
     attendance,
   );
+  const usedRefunds = evening.sales.flatMap(({ tickets }) => tickets).filter((ticket) => !isValid(ticket) && ticket.presence !== 'absent');
+  for (const row of csv.filter(({ table }) => table === 'attendance'))
+    expect(Number(row['admitted and then refunded'])).toBe(usedRefunds.filter((ticket) => ticket.event === row.id).length);
   const listExported = (table: string, ...columns: string[]) =>
     csv.filter((row) => row.table === table).map((row) => ['id', 'event date', ...columns].map((column) => row[column]).join());
   expect(listExported('attendance', 'sold in all', 'admitted', 'no-shows')).toEqual(attendance);
@@ -180,6 +183,12 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   const rows = parseCsv(await reports.exportCsv({ what: 'sales', query: {} }, 'en'));
   const addUp = (sales: typeof rows) => ['net revenue', 'cash', 'card'].map((column) => sum(sales, (row) => toCents(row[column])));
   expect([sum(rows, (row) => Number(row.tickets)), ...addUp(rows)]).toEqual([tickets, revenue, cash, card]);
+  for (const drawer of evening.drawers) {
+    const addUpIn = (shift: string, column: string) =>
+      sum(rows, (row) => (Number(row[shift]) === drawer.number ? toCents(row[column]) : 0));
+    const net = ['cash', 'card'].map((kind) => addUpIn('shift', `${kind} taken`) - addUpIn('refund shift', `${kind} refunded`));
+    expect(net, `export of shift ${drawer.number}`).toEqual(tally(listLines(evening).filter((line) => line.drawer === drawer)).slice(3));
+  }
   for (const row of (await reports.report({})).events)
     expect(addUp(parseCsv(await reports.exportCsv({ what: 'sales', query: { event: row.event } }, 'en')))).toEqual(toNet(row).slice(2));
   const verifier = new HistoryVerifier();

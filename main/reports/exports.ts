@@ -5,7 +5,7 @@ import { toDateInput } from '../../shared/domain/day';
 import { findReplacements } from '../../shared/domain/sales';
 import { SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../../shared/domain/shifts';
 import type { VenueSettings } from '../../shared/domain/site';
-import { allocatePayment } from '../../shared/domain/takings';
+import { allocatePayment, computeRefund, type Takings } from '../../shared/domain/takings';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
@@ -33,6 +33,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
       'numbers',
     ] as const),
     ...(['tickets', 'revenue', 'cash', 'card', 'refundedTickets', 'refundedAmount', 'guest'] as const),
+    ...(['cashTaken', 'cardTaken', 'cashRefunded', 'cardRefunded', 'refundShift'] as const),
     ...(['refundedAt', 'refundedBy', 'approvedBy', 'reason', 'firstPayment', 'editedBy', 'editApprovedBy'] as const),
     ...(['replaced', 'manual', 'event', 'requestId'] as const),
   ],
@@ -40,7 +41,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ...(['from', 'to', 'by', 'eventName', 'eventDate', 'category', 'name'] as const),
     ...(['sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
     ...(['refundedAmount', 'refundedTickets', 'grossAmount', 'grossTickets'] as const),
-    ...(['soldInAll', 'admitted', 'noShows', 'approvedBy', 'of'] as const),
+    ...(['soldInAll', 'admitted', 'admittedThenRefunded', 'noShows', 'approvedBy', 'of'] as const),
   ],
   shifts: [
     ...(['shift', 'z', 'kiosk', 'opened', 'openedBy', 'closed', 'closedBy', 'clerks'] as const),
@@ -82,15 +83,17 @@ export async function buildExport(
   const context: RowContext = { ...venueSettings, texts, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
   const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
   switch (query.what) {
-    case 'sales':
+    case 'sales': {
+      const shifts = source.shifts(null, SHIFTS_MAX);
       for (let before: number | null | undefined; before !== null; ) {
         const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
-        add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, context)));
+        add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, shifts, context)));
         before = page.next;
         // Let other work run between pages.
         await setImmediate();
       }
       return table;
+    }
     case 'report':
       return add(toReportRows(await source.report(query.query), query.query, context));
     default: {
@@ -114,7 +117,7 @@ function listNames(clerks: readonly (string | null)[], { nameOf }: RowContext): 
 }
 
 /** Returns a sale's rows, or those for `onlyEvent`. Each item gets one row for its unrefunded tickets, and one for each refund. */
-function toSaleRows(sale: SaleView, onlyEvent: string | undefined, context: RowContext): Row[] {
+function toSaleRows(sale: SaleView, onlyEvent: string | undefined, shifts: readonly ShiftView[], context: RowContext): Row[] {
   const { texts, currency, timeZone, nameOf } = context;
   const groups = sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
@@ -127,9 +130,23 @@ function toSaleRows(sale: SaleView, onlyEvent: string | undefined, context: RowC
   });
   const lines = groups.map(({ item, tickets, reversal }) => ({ cents: reversal === null ? item.price * tickets.length : 0 }));
   const takings = allocatePayment(sale.payment, lines, currency);
+  // A split payment is refunded to the card first, so the refunds are worked out in the order in which they were made.
+  const refunds = new Map<(typeof groups)[number], Takings>();
+  let validCents = sale.items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
+  for (const group of sale.reversals.flatMap((reversal) => groups.filter((other) => other.reversal === reversal))) {
+    const cents = group.item.price * group.tickets.length;
+    refunds.set(group, computeRefund(sale.payment, validCents, validCents - cents, currency));
+    validCents -= cents;
+  }
+  /** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. */
+  const findRefundShift = ({ kiosk, slot }: SaleView['reversals'][number]) =>
+    sale.status === 'cancelled'
+      ? sale.shift
+      : shifts.find((shift) => shift.kiosk === kiosk && shift.openedSlot <= slot && slot <= (shift.closed?.slot ?? slot))?.shift;
   const { corrections = [] } = sale;
   const rows = groups.map(({ item, tickets, reversal }, index): Row => {
     const refundedCount = reversal === null ? 0 : tickets.length;
+    const [kept, refund] = [takings[index]!, refunds.get(groups[index]!) ?? { cash: 0, card: 0 }];
     return {
       sale: { id: formatId(sale.sale) },
       time: { at: sale.at },
@@ -145,11 +162,16 @@ function toSaleRows(sale: SaleView, onlyEvent: string | undefined, context: RowC
       numbers: { id: formatTicketRanges(tickets) },
       tickets: tickets.length - refundedCount,
       revenue: lines[index]!,
-      cash: { cents: takings[index]!.cash },
-      card: { cents: takings[index]!.card },
+      cash: { cents: kept.cash },
+      card: { cents: kept.card },
       refundedTickets: refundedCount,
       refundedAmount: { cents: item.price * refundedCount },
       guest: sale.comp?.guest ?? sale.heldFor,
+      cashTaken: { cents: kept.cash + refund.cash },
+      cardTaken: { cents: kept.card + refund.card },
+      cashRefunded: { cents: refund.cash },
+      cardRefunded: { cents: refund.card },
+      refundShift: (reversal && findRefundShift(reversal)) ?? '',
       refundedAt: reversal === null ? '' : { at: reversal.at },
       refundedBy: nameOf(reversal?.clerk),
       approvedBy: nameOf((reversal ?? sale.comp)?.approver),
@@ -205,7 +227,12 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
   return [
     row('total', { of: { id: query.event ?? '' } }, ...identifyById(query.event), amounts(report.totals)),
     ...report.attendance.map((game) =>
-      row('attendance', identify(game), { soldInAll: game.sold, admitted: game.admitted, noShows: game.noShows ?? '' }),
+      row('attendance', identify(game), {
+        soldInAll: game.sold,
+        admitted: game.admitted,
+        admittedThenRefunded: game.admittedThenRefunded,
+        noShows: game.noShows ?? '',
+      }),
     ),
     ...report.earlierAttendance.map((game) =>
       row('earlierAttendance', identify(game), { eventDate: toDate(game.day), admitted: game.admitted }),

@@ -253,9 +253,9 @@ export class SalesTotals {
       const sold = this.validTickets.get(index) ?? 0;
       const startsInPeriod = starts !== undefined && Date.parse(starts) >= from && Date.parse(starts) < to;
       if (sold === 0 || (categoryRows.length === 0 && !startsInPeriod)) continue;
-      const admitted = this.admitted!.count(index);
+      const { admitted, admittedThenRefunded } = this.admitted!.count(index);
       const wasPlayed = admitted > 0 && !isPostponed && !isCancelled && isOver(spec, this.deps.now());
-      attendance.push({ ...reported, sold, admitted, noShows: wasPlayed ? sold - admitted : null });
+      attendance.push({ ...reported, sold, admitted, admittedThenRefunded, noShows: wasPlayed ? sold - admitted : null });
     }
     return {
       applied,

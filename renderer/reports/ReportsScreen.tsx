@@ -259,6 +259,7 @@ function AttendanceTable({ report, view, now }: { report: SalesReport; view: Kio
             notes={[
               describeEventDate(row, timeZone),
               row.admitted > 0 && isAwaited(row.event) && texts.notInYet(formatNumber(row.sold - row.admitted)),
+              row.admittedThenRefunded > 0 && texts.admittedThenRefunded(formatNumber(row.admittedThenRefunded)),
             ]}
           >
             {row.name}

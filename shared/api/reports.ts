@@ -78,6 +78,8 @@ export interface ReportedEvent extends Pick<EventTimes, 'starts' | 'allDay' | 'p
 export interface Attendance extends ReportedEvent {
   readonly sold: number;
   readonly admitted: number;
+  /** The tickets that were refunded after they had been used. They count neither as sold nor as admitted, and are not sold again. */
+  readonly admittedThenRefunded: number;
   /** The tickets that were not used. It is null until the event is over, and if it was called off or no ticket was scanned. */
   readonly noShows: number | null;
 }
