@@ -115,7 +115,7 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
     await executeOk(page, { op: 'event', action: { kind: 'change', event: 'women', starts: inHours(7 * 24) } });
     await expect(selected).toContainText(MEN);
     await press(page, '1', /Women's/, '2');
-    await expect(page.locator('.cart-event')).toHaveText([MEN, /^Women's.*Fullerton [A-Z][a-z]{2} \d+$/]);
+    await expect(page.locator('.cart-event')).toHaveText([MEN, /^Women's.*Fullerton Not today: [A-Z][a-z]{2} \d+$/]);
   });
 });
 

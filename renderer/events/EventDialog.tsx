@@ -108,6 +108,21 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
     toast(newStart === null ? saved : `${saved} ${texts.startsAt(formatStart(newStart))}`);
   };
 
+  const eventButtons = event !== null && event.cancelled !== true && (
+    <div className="cluster event-buttons">
+      <Button icon={event.postponed ? Play : CalendarClock} onClick={() => onAsk(event.postponed ? 'open' : 'postpone', event)}>
+        {event.postponed ? texts.resume : texts.postpone}
+      </Button>
+      <Button icon={CalendarX} className="event-cancel" onClick={() => onAsk('cancel', event)}>
+        {texts.cancelEvent}
+      </Button>
+      {event.inside !== undefined && !isNewDate && (
+        <Button icon={TicketCheck} onClick={() => onAsk('revalidate', event)}>
+          {texts.revalidate}
+        </Button>
+      )}
+    </div>
+  );
   const title = event === null ? texts.create : (isNewDate ? texts.newDateLabel : messages.common.editLabel)(event.name);
   return (
     <Dialog className={`event-dialog ${isNewDate ? '' : 'event-dialog-full'}`} title={title} onClose={onClose}>
@@ -141,21 +156,7 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
             />
             <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
           </div>
-          {event !== null && event.cancelled !== true && (
-            <div className="cluster">
-              <Button icon={event.postponed ? Play : CalendarClock} onClick={() => onAsk(event.postponed ? 'open' : 'postpone', event)}>
-                {event.postponed ? texts.resume : texts.postpone}
-              </Button>
-              <Button icon={CalendarX} className="event-cancel" onClick={() => onAsk('cancel', event)}>
-                {texts.cancelEvent}
-              </Button>
-              {event.inside !== undefined && (
-                <Button icon={TicketCheck} onClick={() => onAsk('revalidate', event)}>
-                  {texts.revalidate}
-                </Button>
-              )}
-            </div>
-          )}
+          {!isNewDate && eventButtons}
         </div>
         {!isNewDate && (
           <div className="stack-wide event-tickets">
@@ -165,7 +166,11 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={busy}>
-        <p className="hint event-prices">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</p>
+        {isNewDate ? (
+          eventButtons
+        ) : (
+          <p className="hint event-prices">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</p>
+        )}
       </DialogActions>
       {dialog}
     </Dialog>

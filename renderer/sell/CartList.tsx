@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { Fragment, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { getSiteTime } from '../api/clock';
-import { findLineNames, findName, formatOrderLine, spansSeveralEvents } from '../features/orderText';
+import { findLineNames, findName, formatOrderLine } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -24,16 +24,16 @@ interface CartListProps {
   readonly onClear: () => void;
 }
 
-/** Lists the cart's lines under the name of their event, or each with its own if there are several. */
+/** Lists the cart's lines under the names of their events. */
 export function CartList({ order, events, school, site: { currency, timeZone }, onRemove, onClear }: CartListProps) {
   const { cart, hold } = order;
   const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
   const heldCount = countTickets(cart.filter(({ event }) => event === heldEvent?.id));
   const panel = useRef<HTMLElement>(null);
-  const lines = useRef<HTMLUListElement>(null);
+  const lines = useRef<HTMLDivElement>(null);
   const [isTooLong, setTooLong] = useState(false);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => setTooLong(lines.current!.offsetHeight > panel.current!.clientHeight));
+    const observer = new ResizeObserver(() => setTooLong(panel.current!.scrollHeight > panel.current!.clientHeight));
     for (const element of [panel.current!, lines.current!]) observer.observe(element);
     return () => observer.disconnect();
   }, []);
@@ -41,15 +41,14 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
   useEffect(() => {
     panel.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [cart, order.event?.id, order.category?.id, isTooLong]);
-  const hasSeveralEvents = spansSeveralEvents(cart);
   const today = getDayRange(getSiteTime(), timeZone, 0);
-  const renderEventName = ({ event }: Cart[number]) => {
+  const renderEventName = (event: string) => {
     const starts = events.find(({ id }) => id === event)?.starts;
     const day = starts !== undefined && Date.parse(starts) >= today.to ? formatDayAndMonth(starts, timeZone) : null;
     return (
       <>
         <EventName name={findName(events, event)} school={school} />{' '}
-        {day !== null && <strong className="cart-day text-warn">{hasSeveralEvents ? day : messages.cart.notToday(day)}</strong>}
+        {day !== null && <strong className="cart-day text-warn">{messages.cart.notToday(day)}</strong>}
       </>
     );
   };
@@ -62,7 +61,6 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
       <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
         <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
           <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
-          {hasSeveralEvents && <span className="cart-event note">{renderEventName(line)}</span>}
           <span className="cart-price bold numeric">
             {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
             {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
@@ -79,16 +77,20 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
   };
   return (
     <section className="cart stack scroll" aria-label={messages.cart.title} data-testid="cart" ref={panel}>
-      {isTooLong && <p className="cart-more text-warn semibold">{messages.cart.more(cart.length)}</p>}
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
       {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
-      {cart[0] !== undefined && !hasSeveralEvents && <p className="cart-event semibold">{renderEventName(cart[0])}</p>}
-      <ul className="cart-lines stack" ref={lines}>
-        {cart.map(renderLine)}
-      </ul>
-      <Button className="cart-clear" onClick={ignoreDoubleTap(onClear)}>
-        {messages.cart.clear}
-      </Button>
+      <div className="cart-lines stack" ref={lines}>
+        {[...new Set(cart.map(({ event }) => event))].map((id) => (
+          <Fragment key={id}>
+            <p className="cart-event semibold">{renderEventName(id)}</p>
+            <ul className="stack">{cart.filter(({ event }) => event === id).map(renderLine)}</ul>
+          </Fragment>
+        ))}
+      </div>
+      <div className="cart-footer flex-row">
+        <p className="fill text-warn semibold">{isTooLong && messages.cart.more(cart.length)}</p>
+        <Button onClick={ignoreDoubleTap(onClear)}>{messages.cart.clear}</Button>
+      </div>
     </section>
   );
 }
