@@ -80,6 +80,12 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
   return (
     <section className="card shift-list stack-wide" aria-label={messages.shift.shifts}>
       <h3>{messages.shift.shifts}</h3>
+      {hasAccess(view.session, ['reports']) && (
+        <div className="shift-exports">
+          <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
+          <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
+        </div>
+      )}
       {shifts?.length === 0 && <p className="empty">{messages.shift.listEmpty}</p>}
       <ul className="stack scroll">
         {shifts?.map((shift) => (
@@ -109,12 +115,6 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
           </li>
         ))}
       </ul>
-      {hasAccess(view.session, ['reports']) && (
-        <div className="shift-exports">
-          <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
-          <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
-        </div>
-      )}
     </section>
   );
 }

@@ -148,7 +148,7 @@ export const exports: Catalogue['exports'] = {
   stick: (name) => `USB-Stick ${name}`,
   here: 'Dieser Computer',
   saved: (file) => `Gespeichert als ${file}`,
-  savedRows: (file, rows) => `${rows} Zeilen gespeichert als ${file}`,
+  savedRows: (file, rows) => `${rows} ${rows === 1 ? 'Zeile' : 'Zeilen'} gespeichert als ${file}`,
 };
 
 export const settings: Catalogue['settings'] = {

@@ -142,7 +142,7 @@ export const exports = {
   stick: (name: string) => `USB stick ${name}`,
   here: 'This computer',
   saved: (file: string) => `Saved as ${file}`,
-  savedRows: (file: string, rows: number) => `${rows} rows saved as ${file}`,
+  savedRows: (file: string, rows: number) => `${rows} ${rows === 1 ? 'row' : 'rows'} saved as ${file}`,
 };
 
 export const settings = {
