@@ -120,7 +120,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await goToScreen(page, 'Sales');
   await saveExportsHere(page);
   await press(page, 'Export list');
-  await expect(page.getByTestId('toast')).toContainText('rows saved as');
+  await expect(page.getByTestId('toast')).toContainText(/rows? saved as/);
   await checkLayout('exported');
   await app.evaluate(({ shell }) => {
     shell.openPath = async (file) => {

@@ -151,7 +151,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.tabTo('Today');
   await keys.press('ArrowRight', 'ArrowLeft');
   await keys.activate('CSV');
-  await expect(page.getByTestId('toast')).toContainText('rows saved as');
+  await expect(page.getByTestId('toast')).toContainText(/rows? saved as/);
   await keys.goToScreen('Log');
   await keys.fill('Go to slot', '1');
   await keys.press('Enter');
