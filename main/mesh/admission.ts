@@ -75,9 +75,9 @@ export function admit({ hello: self }: Pick<MeshOptions, 'hello'>, value: unknow
   return { ok: true, hello };
 }
 
-/** Reports whether a linked peer gets only a small share of this kiosk's time. That is every peer that may not read the log. */
+/** Reports whether a linked peer gets only a small share of this kiosk's time. That is every peer that may not propose commands. */
 export function isThrottled({ believes }: Pick<MeshOptions, 'believes'>, kiosk: KioskId): boolean {
-  return !believes(kiosk, 'history-request');
+  return !believes(kiosk, 'forward');
 }
 
 /** Checks again a peer that was admitted earlier. Returns why it may not be linked now, or null if it may. */

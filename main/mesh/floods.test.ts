@@ -78,8 +78,8 @@ it.each(['stolen', 'retired'])('a huge hello with a %s key is not read', async (
   expect(Math.max(...parse.mock.calls.map(([text]) => text.length))).toBeLessThan(UNTRUSTED_BYTES_MAX);
 });
 
-it('a linked peer that may not read the log is throttled, and a member is not', async () => {
-  const one = await network.startMesh(1, keys[0], { believes: (kiosk, type) => kiosk === 2 || type !== 'history-request' });
+it('a linked peer that may not propose commands is throttled, and a member is not', async () => {
+  const one = await network.startMesh(1, keys[0], { believes: (kiosk, type) => kiosk === 2 || type !== 'forward' });
   const [two, three] = await Promise.all([2, 3].map((kiosk) => network.startMesh(kiosk, keys[kiosk - 1]!)));
   one.mesh.setPeers([at(2, two!), at(3, three!)]);
   await Promise.all([two!.waitForLinks('+1'), three!.waitForLinks('+1')]);

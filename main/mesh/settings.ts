@@ -94,7 +94,7 @@ export const HANDSHAKE_CLEAR_BYTES_MAX = 4_096;
 export const HANDSHAKE_ENCRYPTED_BYTES_MAX = 768;
 /** How much a vouched, retired or stolen kiosk may send until it is linked. It is enough for a hello with 1,500 epochs. */
 export const UNTRUSTED_BYTES_MAX = 100_000;
-/** Linked peers that may not even read the log together get this many times the processor time of an unauthenticated address. */
+/** Linked peers that may not propose commands together get this many times the processor time of an unauthenticated address. */
 export const THROTTLED_SHARE_FACTOR = 10;
 /** How many of a host name's IP addresses are used. */
 export const RESOLVED_ADDRESSES_MAX = 8;

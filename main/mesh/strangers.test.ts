@@ -197,8 +197,8 @@ describe('rogue peers', () => {
     expect(two.refusals).toHaveLength(6);
   });
 
-  it('the mistakes in a message of a peer that may not read the log are not described', async () => {
-    const two = await network.startMesh(2, keys[1], { believes: (_kiosk, type) => type !== 'history-request' });
+  it('the mistakes in a message of a peer that may not propose commands are not described', async () => {
+    const two = await network.startMesh(2, keys[1], { believes: (_kiosk, type) => type !== 'forward' });
     const rogue = rogueClient(two, keys[0], makeHello(1));
     await two.waitForLinks('+1');
     rogue.emit(MESSAGE_EVENT, { t: 'accepted' });
@@ -296,7 +296,7 @@ describe('rogue peers', () => {
     });
 
     it('and is throttled loses its link if too many packets wait', async () => {
-      const { node, peer } = await linkRogue({ believes: (_kiosk, type) => type !== 'history-request' });
+      const { node, peer } = await linkRogue({ believes: (_kiosk, type) => type !== 'forward' });
       for (let count = 0; count < 2 * THROTTLED_QUEUED_PACKETS_MAX; count += 1) node.mesh.send(peer, makeMessage(1));
       await node.until(() => node.links.includes(`-${peer}`));
     });

@@ -15,6 +15,9 @@ import { type Cart, countTickets, findCategory } from './cart';
 import { EventName } from './EventName';
 import type { OrderEditor } from './useOrder';
 
+/** A cart that overflows by no more than its padding hides nothing. */
+const PADDING_PX = 8;
+
 interface CartListProps {
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
@@ -33,7 +36,7 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
   const lines = useRef<HTMLDivElement>(null);
   const [isTooLong, setTooLong] = useState(false);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => setTooLong(panel.current!.scrollHeight > panel.current!.clientHeight));
+    const observer = new ResizeObserver(() => setTooLong(panel.current!.scrollHeight > panel.current!.clientHeight + PADDING_PX));
     for (const element of [panel.current!, lines.current!]) observer.observe(element);
     return () => observer.disconnect();
   }, []);

@@ -77,5 +77,6 @@ it('checks each time zone only once, however its name is spelled', () => {
   expect(['Asia/Tokyo', 'CET', 'Asia/Nowhere'].map(isTimeZone)).toEqual([true, true, false]);
   const create = vi.spyOn(Intl, 'DateTimeFormat');
   expect(['ASIA/tokyo', 'cet', 'Asia/Tokyo'].map(isTimeZone)).toEqual([true, true, true]);
+  expect(['+01:00', '-0100', ''].map(isTimeZone)).toEqual([false, false, false]);
   expect(create).not.toHaveBeenCalled();
 });

@@ -18,6 +18,8 @@ const validTimeZones = new Set(['utc']);
 export function isTimeZone(name: string): boolean {
   const key = name.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
   if (validTimeZones.has(key)) return true;
+  // Only newer runtimes accept an offset such as +01:00, and there are thousands of them.
+  if (!/^[a-z]/.test(key)) return false;
   try {
     new Intl.DateTimeFormat('en', { timeZone: name });
     validTimeZones.add(key);
