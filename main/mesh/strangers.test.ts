@@ -265,7 +265,7 @@ describe('rogue peers', () => {
   describe.each(['dials', 'is dialled'])('a peer that %s', (role) => {
     /** Returns a kiosk that is linked with a rogue peer, that peer's id, and its WebSocket. */
     async function linkRogue(options: Partial<Pick<MeshOptions, 'believes'>> = {}) {
-      type Transport = Record<'ws' | 'socket', { pause(): void; ping(): void; pong(): void }>;
+      type Transport = Record<'ws' | 'socket', { pause(): void; terminate(): void; ping(): void; pong(): void }>;
       if (role === 'dials') {
         const node = await network.startMesh(2, keys[1], options);
         const { engine } = rogueClient(node, keys[0], makeHello(1)).io;
@@ -291,6 +291,8 @@ describe('rogue peers', () => {
       const message = { ...makeMessage(1), padding: 'x'.repeat(MESSAGE_BYTES_MAX / 2) };
       let sentBytes = 0;
       for (; sentBytes < 4 * QUEUED_BYTES_MAX && node.mesh.send(peer, message); await setImmediate()) sentBytes += message.padding.length;
+      // A paused WebSocket would wait 30 s for its closing handshake.
+      webSocket.terminate();
       expect(sentBytes).toBeGreaterThan(QUEUED_BYTES_MAX);
       expect(sentBytes).toBeLessThan(4 * QUEUED_BYTES_MAX);
     });
