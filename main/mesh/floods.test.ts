@@ -98,11 +98,14 @@ it('a linked peer that may not propose commands is throttled, and a member is no
   expect(one.messages.slice(2)).toEqual([2, 2, 2].map(makeMessage));
 });
 
-it('a throttled peer has to pause long before its burst is used up', () => {
+it.each([
+  [1, 200],
+  [2_000, 0],
+])('a throttled peer has to pause after %i records that take %i ms each', (count, ms) => {
   const meter = new Meter(createWorkBudget(), '10.0.0.1', 'unknown');
   meter.onAuthenticated(() => true);
-  fixCosts(200);
-  meter.startThrottledWork()!();
+  fixCosts(ms);
+  for (let index = 0; index < count; index += 1) meter.startThrottledWork()!();
   expect(meter.pauseMs).toBeGreaterThan(0);
 });
 

@@ -5,6 +5,7 @@ import {
   PACE_BURST_MS,
   PACE_MS_PER_SECOND,
   PACE_STEP_MAX_MS,
+  RECORD_COST_MS,
   THROTTLED_SHARE_FACTOR,
   UNAUTHENTICATED_BURST_MS,
   UNAUTHENTICATED_MS_PER_SECOND,
@@ -101,7 +102,7 @@ export class Meter {
     if (!this.isThrottled()) return null;
     const readMs = startStopwatch();
     return () => {
-      const share = readMs() / THROTTLED_SHARE_FACTOR;
+      const share = (readMs() + RECORD_COST_MS) / THROTTLED_SHARE_FACTOR;
       for (const budget of [this.budget.total, this.budget.pace]) budget.spend(share, THROTTLED, THROTTLED);
     };
   }

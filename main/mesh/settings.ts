@@ -96,6 +96,8 @@ export const HANDSHAKE_ENCRYPTED_BYTES_MAX = 768;
 export const UNTRUSTED_BYTES_MAX = 100_000;
 /** Linked peers that may not propose commands together get this many times the processor time of an unauthenticated address. */
 export const THROTTLED_SHARE_FACTOR = 10;
+/** What such a peer is charged for each TLS record, on top of the work that can be measured. */
+export const RECORD_COST_MS = 0.1;
 /** How many of a host name's IP addresses are used. */
 export const RESOLVED_ADDRESSES_MAX = 8;
 /** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */
