@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { getSiteTime } from '../api/clock';
-import { findLineNames, findName, formatOrderLine } from '../features/orderText';
+import { findLineNames, findName, formatOrderLine, spansSeveralEvents } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -27,7 +27,7 @@ interface CartListProps {
   readonly onClear: () => void;
 }
 
-/** Lists the cart's lines under the names of their events. */
+/** Lists the cart's lines under the names of their events. If a small window has several events, each line names its own instead. */
 export function CartList({ order, events, school, site: { currency, timeZone }, onRemove, onClear }: CartListProps) {
   const { cart, hold } = order;
   const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
@@ -45,13 +45,13 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
     panel.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [cart, order.event?.id, order.category?.id, isTooLong]);
   const today = getDayRange(getSiteTime(), timeZone, 0);
-  const renderEventName = (event: string) => {
+  const renderEventName = (event: string, describeDay = messages.cart.notToday) => {
     const starts = events.find(({ id }) => id === event)?.starts;
     const day = starts !== undefined && Date.parse(starts) >= today.to ? formatDayAndMonth(starts, timeZone) : null;
     return (
       <>
         <EventName name={findName(events, event)} school={school} />{' '}
-        {day !== null && <strong className="cart-day text-warn">{messages.cart.notToday(day)}</strong>}
+        {day !== null && <strong className="cart-day text-warn">{describeDay(day)}</strong>}
       </>
     );
   };
@@ -64,6 +64,7 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
       <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
         <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
           <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
+          {spansSeveralEvents(cart) && <span className="cart-line-event note">{renderEventName(event, String)}</span>}
           <span className="cart-price bold numeric">
             {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
             {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
