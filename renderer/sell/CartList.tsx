@@ -17,6 +17,8 @@ import type { OrderEditor } from './useOrder';
 
 /** A cart that overflows by no more than its padding hides nothing. */
 const PADDING_PX = 8;
+/** A low window makes room for this many lines and their headings. */
+const LINES_IN_SIGHT = 4;
 
 interface CartListProps {
   readonly order: OrderEditor;
@@ -80,7 +82,13 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
     );
   };
   return (
-    <section className="cart stack scroll" aria-label={messages.cart.title} data-testid="cart" ref={panel}>
+    <section
+      className="cart stack scroll"
+      aria-label={messages.cart.title}
+      data-testid="cart"
+      data-short={cart.length <= LINES_IN_SIGHT}
+      ref={panel}
+    >
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
       {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
       <div className="cart-lines stack" ref={lines}>
