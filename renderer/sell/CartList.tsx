@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { getSiteTime } from '../api/clock';
-import { findLineNames, findName, formatOrderLine, spansSeveralEvents } from '../features/orderText';
+import { findLineNames, findName, formatOrderLine, groupByEvent, spansSeveralEvents } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -92,10 +92,10 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
       {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
       <div className="cart-lines stack" ref={lines}>
-        {[...new Set(cart.map(({ event }) => event))].map((id) => (
-          <Fragment key={id}>
-            <p className="cart-event semibold">{renderEventName(id)}</p>
-            <ul className="stack">{cart.filter(({ event }) => event === id).map(renderLine)}</ul>
+        {groupByEvent(cart).map((group) => (
+          <Fragment key={group[0]!.event}>
+            <p className="cart-event semibold">{renderEventName(group[0]!.event)}</p>
+            <ul className="stack">{group.map(renderLine)}</ul>
           </Fragment>
         ))}
       </div>
