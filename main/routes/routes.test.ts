@@ -5,6 +5,7 @@ import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { Inviter } from '../pairing/inviter';
 import type { Slip } from '../printing';
 import { makeReport } from '../printing/testing/job';
 import { readSlip } from '../printing/testing/slip';
@@ -39,7 +40,7 @@ const ROLES: Readonly<Record<string, Session>> = {
   signed_out: { state: 'signed_out', clerk: null },
 };
 
-function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
+function routesFor(session: Session, mode: WindowMode = 'plain', service: object = {}): RouteTable {
   const view = () => ({
     session: { ...session, shift: { shift: 4_242 } },
     events: [{ holds: [{ n: 4, for: 'Smith' }] }],
@@ -48,7 +49,7 @@ function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
   });
   const deps = {
     kiosk: {
-      service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }) },
+      service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }), ...service },
       session: {
         view: () => session,
         get clerk() {
@@ -221,6 +222,31 @@ it('the next clerk takes over the cart, but not the last sale', async () => {
   expect(await router('checkout', undefined)).toMatchObject({ value: checkout });
   session.clerk = { ...session.clerk!, id: 'bob' };
   expect(await router('checkout', undefined)).toMatchObject({ value: { ...checkout, lastSaleId: null } });
+});
+
+it.each<[string, Session, string]>([
+  ['its clerk is still there', signedIn('kiosks'), 'open'],
+  ['the screen has locked', ROLES.locked!, 'none'],
+  ['its clerk has signed out', ROLES.signed_out!, 'none'],
+  ['another clerk has signed in', { state: 'signed_in', clerk: { ...signedIn('kiosks').clerk!, id: 'bob' } }, 'none'],
+])('a pairing code that arrives after the page has cancelled it ends, unless its clerk is still there: %s', async (_, later, state) => {
+  const approval = { clerk: 'ann', pin: '4711' };
+  for (const [name, argument] of [
+    ['console', { line: 'invite', approval }],
+    ['approve', { request: { op: 'invite' }, approval }],
+  ] as const) {
+    const session = { ...signedIn('kiosks') };
+    const inviter = new Inviter({ site: 'site', commandsVersion: () => 1, log: vi.fn(), onWrongCode: vi.fn() });
+    const handle = async () => {
+      // This happens while the PIN is being checked.
+      Object.assign(session, later);
+      await router('cancelInvitation', undefined);
+      return { ok: true, op: 'invite', ...inviter.open([], vi.fn()) };
+    };
+    const router = routerFor(session, routesFor(session, 'plain', { inviter, handle }));
+    expect(await router(name, argument), name).toMatchObject({ ok: true });
+    expect(inviter.view().state, name).toBe(state);
+  }
 });
 
 it('opens only files that the kiosk has saved, and never at a locked counter', async () => {
