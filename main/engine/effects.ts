@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { ChangeCommand } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { TrustLevel } from '../../shared/domain/enrolment';
 import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
@@ -161,7 +162,7 @@ export interface EngineDeps {
   /** What the components may ask the `Forwarder`. */
   readonly forwarder: {
     isSending(id: RequestId): boolean;
-    listAdditions(kiosk: KioskId): readonly Command[];
+    listAdditions(kiosk: KioskId): readonly ChangeCommand[];
   };
   readonly progress: Readonly<Omit<ProgressMonitor, 'update'>>;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */

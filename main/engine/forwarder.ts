@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { ChangeCommand } from '../../shared/commands/change';
 import type { RequestId } from '../../shared/domain/ids';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
@@ -69,10 +70,12 @@ export class Forwarder {
     return null;
   }
 
-  /** Returns the uncommitted commands that would add or readmit a kiosk: this kiosk's own and, at the leader, everybody's. */
-  listAdditions(kiosk: KioskId): readonly Command[] {
-    return [...[...this.outgoing.values()].map(({ command }) => command), ...this.batcher.listChanges()].filter(
-      (command) => command.op === 'change' && command.change.kiosk === kiosk && ['add', 'readmit'].includes(command.change.kind),
+  /** Returns the commands in flight that would add or readmit a kiosk: this kiosk's own and, at the leader, everybody's. */
+  listAdditions(kiosk: KioskId): readonly ChangeCommand[] {
+    const own = [...this.outgoing.values()].flatMap(({ command, isInFlight }) => (isInFlight ? [command] : []));
+    return [...own, ...this.batcher.listChanges()].filter(
+      (command): command is ChangeCommand =>
+        command.op === 'change' && command.change.kiosk === kiosk && ['add', 'readmit'].includes(command.change.kind),
     );
   }
 
@@ -233,8 +236,8 @@ function resumesAfterRestart(command: Command): boolean {
 /**
  * Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. Otherwise the
  * kiosk could restart offline, and print or admit a ticket that the log has already printed, admitted or cancelled. An offline report needs
- * no record, because the ledger has it.
+ * no record, because the ledger has it. A request to add a member is journaled even at the leader, where it may wait outside the log.
  */
 function mustJournalBeforeSending(command: Command): boolean {
-  return ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command);
+  return (resumesAfterRestart(command) || command.op === 'print' || command.op === 'admit') && !('offline' in command);
 }

@@ -1,5 +1,6 @@
 import { compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { ChangeCommand } from '../../shared/commands/change';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { compareEpochs, countCommonEpochs, type EpochList, findCommonSlot, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
@@ -11,8 +12,8 @@ import { RIGHTS, type Standing, type Statement } from './rights';
 
 /** While a peer's epochs differ from this kiosk's, it is asked for them at this interval, because a message may have been lost. */
 const ASK_INTERVAL_MS: Millis = 500;
-/** How long `add_kiosk` at a kiosk that is cut off makes it listen to that peer. */
-const INVITATION_MS: Millis = 60_000;
+/** How long `add_kiosk` at a kiosk that is cut off vouches for a retired peer. */
+const VOUCH_MS: Millis = 60_000;
 /** How long an `invited` message counts. */
 const ANNOUNCEMENT_MS: Millis = 4 * ASK_INTERVAL_MS;
 /**
@@ -37,8 +38,8 @@ interface Link {
   epochs: EpochList;
   relation: Relation;
   hearing: Hearing;
-  /** Whether the replica has heard from the peer over this link. */
-  wasHeard: boolean;
+  /** Whether the peer has been allowed to read the log over this link. */
+  wasReader: boolean;
   /** The epochs of the peer's last refused snapshot. It is then asked for its archive, whose entries can be judged one by one. */
   refusedEpochs: Tickets['epochs'] | null;
   askedAt: Millis;
@@ -52,8 +53,8 @@ interface Link {
  */
 export class Peers {
   private readonly links = new Map<KioskId, Link>();
-  /** When each kiosk was last to be added at this one. The request itself fails at once if there is no majority. */
-  private readonly invitedAt = new Map<KioskId, Millis>();
+  /** When `add_kiosk` last named each kiosk while this one was cut off. The request itself is refused then. */
+  private readonly vouchedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
   /** Whether this kiosk is a member, or has caught up with a leader. Until then it is replaying history. */
@@ -71,7 +72,8 @@ export class Peers {
     const standing = this.findKeyStanding(kiosk);
     const link = epochs === undefined ? this.links.get(kiosk) : undefined;
     const relation = this.findRelation(kiosk, epochs);
-    if (standing === 'retired' && link?.wasHeard) return 'leaving';
+    if ((standing === 'retired' || standing === 'dropped') && relation === 'ahead' && this.isVouchedHere(kiosk)) return 'vouched';
+    if (standing === 'retired' && link?.wasReader) return 'leaving';
     if (relation === 'diverged' && RIGHTS.hello.from.includes(standing)) return 'diverged';
     if (standing === 'member' && link !== undefined && this.awaitsReadmission(link.peer))
       return this.mayHaveBeenReadmitted(link.peer) ? 'learner' : 'rejoining';
@@ -109,7 +111,7 @@ export class Peers {
     const { node: kiosk } = peer;
     const standing = this.standing(kiosk, epochs);
     // An incarnation that was replaced has the keys of a member, but must not come back with its old votes.
-    const removedFrom = this.isLogCurrent && !this.isInvited(kiosk) ? this.findRemovalSlot(peer) : null;
+    const removedFrom = this.isLogCurrent && standing !== 'vouched' && !this.isInvited(kiosk) ? this.findRemovalSlot(peer) : null;
     if (removedFrom === null && this.believes(kiosk, 'hello', epochs)) return null;
     if (!this.mayTell(kiosk, 'you-are-barred', epochs) || this.findRelation(kiosk, epochs) === 'diverged') return { standing, notice: {} };
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
@@ -137,7 +139,7 @@ export class Peers {
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
-    if (this.isInvitedHere(from) || this.isClearedBy(state.epochs, from)) return true;
+    if (this.isClearedBy(state.epochs, from)) return true;
     // The sender may be honest, and have been added again.
     const link = this.links.get(from);
     if (link !== undefined) link.refusedEpochs = state.epochs;
@@ -162,7 +164,7 @@ export class Peers {
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
   onRequest(command: Command): void {
     if (command.op === 'change' && command.change.kind === 'add' && this.deps.progress.isCutOff)
-      this.invitedAt.set(command.change.kiosk, this.deps.now());
+      this.vouchedAt.set(command.change.kiosk, this.deps.now());
   }
 
   onConnected(peer: Peer, epochs: EpochList): void {
@@ -173,15 +175,16 @@ export class Peers {
       epochs,
       relation,
       hearing: 'nothing',
-      wasHeard: false,
+      wasReader: false,
       refusedEpochs: null,
       askedAt: this.deps.now(),
     };
     this.onDisconnected(kiosk);
     this.links.set(kiosk, link);
     link.hearing = this.findHearing(kiosk);
-    link.wasHeard = link.hearing !== 'nothing';
-    if (link.wasHeard) this.deps.enqueueInput({ type: 'connected', peer: this.believes(kiosk, 'remembered-votes') ? peer : link.peer });
+    link.wasReader = this.believes(kiosk, 'log-request');
+    if (link.hearing !== 'nothing')
+      this.deps.enqueueInput({ type: 'connected', peer: this.believes(kiosk, 'remembered-votes') ? peer : link.peer });
     if (relation.kind === 'diverged') this.deps.emit({ type: 'refused-message', kiosk });
     // This kiosk may have applied an entry since it made its hello.
     if (this.epochCount > 0) this.ask(link);
@@ -289,7 +292,7 @@ export class Peers {
       if (hearsLess) enqueueInput({ type: 'disconnected', node: kiosk });
       if (hearing !== 'nothing' && (hearsLess || link.hearing === 'nothing')) enqueueInput({ type: 'connected', peer: link.peer });
       link.hearing = hearing;
-      link.wasHeard ||= hearing !== 'nothing';
+      link.wasReader ||= this.believes(kiosk, 'log-request');
     }
     if (now() - this.announcedAt >= ASK_INTERVAL_MS) this.announceInvited();
     return this.findDeception(hasNewEpoch);
@@ -416,11 +419,13 @@ export class Peers {
   }
 
   private isInvited(kiosk: KioskId): boolean {
-    return this.isInvitedHere(kiosk) || this.isToBeAdded(kiosk) || this.isAnnounced(kiosk);
+    return this.isToBeAdded(kiosk) || this.isAnnounced(kiosk);
   }
 
+  /** A request to readmit a kiosk that is no member will be refused, so it does not count. */
   private isToBeAdded(kiosk: KioskId): boolean {
-    return this.deps.forwarder.listAdditions(kiosk).some((command) => this.mayInvite(command.kiosk));
+    const counts = ({ kiosk: issuer, change }: ChangeCommand) => this.mayInvite(issuer) && (change.kind === 'add' || this.isMember(kiosk));
+    return this.deps.forwarder.listAdditions(kiosk).some(counts);
   }
 
   /** An announcement lets a kiosk only read. It does not count while this one is cut off, and would take that kiosk's log. */
@@ -439,8 +444,8 @@ export class Peers {
     return this.isMember(issuer) && !tickets().roster.isStolen(issuer) && config.keyring.trustLevel(issuer) === 'pinned';
   }
 
-  private isInvitedHere(kiosk: KioskId): boolean {
-    return this.deps.now() - (this.invitedAt.get(kiosk) ?? Number.NEGATIVE_INFINITY) < INVITATION_MS && this.deps.progress.isCutOff;
+  private isVouchedHere(kiosk: KioskId): boolean {
+    return this.deps.now() - (this.vouchedAt.get(kiosk) ?? Number.NEGATIVE_INFINITY) < VOUCH_MS && this.deps.progress.isCutOff;
   }
 
   private findRelation(kiosk: KioskId, epochs: EpochList | undefined): Relation['kind'] | undefined {

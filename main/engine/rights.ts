@@ -13,9 +13,9 @@ export const STANDINGS = [
   'learner',
   /** A member that has lost its data, and has not been readmitted. Whoever was there may have given it its log. */
   'rejoining',
-  /** It would be `retired` or `vouched`, but a member has asked to add it. */
+  /** It would be `retired` or `vouched`, but a member's request to add it is in flight. */
   'invited',
-  /** This kiosk does not know its key, but a kiosk in good standing has signed it. */
+  /** Its key is not pinned, but signed by a kiosk in good standing. Or it is retired, and `add_kiosk` has named it at this cut-off kiosk. */
   'vouched',
   /** It was retired while the link was open. The link closes a moment later. */
   'leaving',

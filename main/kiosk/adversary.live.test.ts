@@ -161,8 +161,8 @@ describe('an attacker', () => {
     const { applied, epochs } = claimToBeAhead(scout.hello!);
     await scout.leave();
 
-    const attack = async (victim: number, isCutOff: boolean) => {
-      for (const [name, key] of Object.entries(keys)) {
+    const attack = async (victim: number, isCutOff: boolean, named?: Record<string, TestKeys>) => {
+      for (const [name, key] of Object.entries(named ?? keys)) {
         const before = await site.status(victim);
         await (await Attacker.dial(site, key, victim, { applied, epochs }, FALSE_REFUSAL)).leave();
         const attacker = await Attacker.dial(site, key, victim, { applied, epochs });
@@ -174,7 +174,7 @@ describe('an attacker', () => {
           epochs: { applied, epochs },
         };
         // A kiosk that is cut off takes pages from a key that may have joined meanwhile.
-        const mayDeceive = isCutOff && (key === listed || key === vouched);
+        const mayDeceive = isCutOff && (key === listed || key === vouched || named !== undefined);
         const messages: readonly Message[] = Object.values(listAttacks(situation)).flat();
         await attacker.send(...messages.filter(({ t }) => t !== 'log-page' || !mayDeceive));
         if (key !== listed && !mayDeceive) expect(attacker.hello, name).toBeNull();
@@ -197,6 +197,9 @@ describe('an attacker', () => {
     await site.killKiosks([1, 2, 3]);
     await site.start(1);
     await attack(1, true);
+    // A request to add him lets him read nothing, if it is refused.
+    for (const kiosk of [RETIRED, 99]) expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ reason: 'no_majority' });
+    await attack(1, true, { retired, vouched });
     await site.startAll([2, 3]);
     await site.waitForConvergence([1, 2, 3]);
     expect([...new Set(await listForgeries(site))]).toEqual([`${FORGED}-${LISTED}`]);

@@ -50,6 +50,25 @@ describe('a kiosk that has left the site', () => {
   });
 });
 
+describe('a kiosk that was off while a retired one was added again', () => {
+  it('forms a majority with that one after add_kiosk, even if it is behind a snapshot', async () => {
+    const site = await LiveSite.create({ kiosks: 4, members: 4 });
+    await site.startSelling();
+    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
+    await site.expectStatus(2, { connected: [1, 4] });
+    await site.kill(2);
+    await site.sellUpTo(1, KEPT_SLOTS, 1);
+    await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
+    expect(await site.changeMembership(1, 'add', 3)).toMatchObject({ ok: true });
+    expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
+    await site.killKiosks([1, 3, 4]);
+    await site.startAll([2, 3]);
+    await expect.poll(() => site.stderr(2)).toContain('kiosk 3 was removed from the site');
+    await site.changeMembership(2, 'add', 3);
+    for (const kiosk of [2, 3]) await site.sellWithRetry(kiosk);
+  });
+});
+
 describe('kiosks that are missing from the site file', () => {
   it('link only once they are added, and form a majority with a kiosk that was off meanwhile, even after their signer is retired', async () => {
     const site = await LiveSite.create();

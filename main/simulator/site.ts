@@ -595,7 +595,7 @@ export class Site implements World {
   }
 
   /** Stands in for `HistoryExchange`. The archive of a kiosk that no thief has met is the checker's log. */
-  private serveArchive(kiosk: SimulatedKiosk, to: KioskId, fromSlot: number): void {
+  serveArchive(kiosk: SimulatedKiosk, to: KioskId, fromSlot: number): void {
     if (kiosk.isPaused || kiosk.isExposed || fromSlot < kiosk.disk.firstSlot || !kiosk.engine!.peers.believes(to, 'archive-request'))
       return;
     const entries = this.checker.listEntries(fromSlot, Math.min(kiosk.tickets.applied, fromSlot + ARCHIVE_PAGE_SLOTS));

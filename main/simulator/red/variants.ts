@@ -289,7 +289,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sends a print claim before it is journaled',
-    patches: [patch('main/engine/forwarder.ts', "['print', 'cancel', 'admit']", '[]')],
+    patches: [patch('main/engine/forwarder.ts', "command.op === 'print'", 'false')],
     scenario: (scenarios) => scenarios.printAroundPowerCut(),
     caughtBy: /two originals/,
   },
@@ -362,6 +362,12 @@ const RIGHTS_VARIANTS: readonly RedVariant[] = [
   believe(['ping', 'log-request', 'log-page'], 'vouched', 'a follower', /quorum:/),
   believe(['ping', 'accepted'], 'stolen', 'a follower', /amnesia:/),
   believe(['remembered-votes'], 'vouched', 'a kiosk without a leader', /amnesia:/),
+  {
+    name: 'lets a retired key read the log before the request to add it has left the kiosk',
+    patches: [patch('main/engine/forwarder.ts', 'isInFlight ? [command] : []', '[command]')],
+    scenario: ({ Attack, checkRule }) => checkRule(new Attack('retired', 'a kiosk that refuses to add him'), 1, ['archive-request']),
+    caughtBy: /'log-page'.* to deeply equal \[\]/,
+  },
   believe(['log-status'], 'retired', 'a kiosk without a leader', /has no answer/),
 ];
 

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
+import type { ChangeCommand } from '../../../shared/commands/change';
 import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
 import type { Message } from '../../log/messages';
@@ -8,7 +9,7 @@ import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
-import { addManager, claimToBeAhead, FORGED, listAttacks, toBatch } from '../attacks';
+import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import { ABSENT, Attack, checkRule, KEYS, type Key, TARGETS } from './adversary';
 import { addKiosks, execute, openSite, sell, waitUntil } from './harness';
 
@@ -209,7 +210,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       if (means === 'pages') attack.givePages(values.slice(kiosk.tickets.applied));
       else {
         if (means !== 'a snapshot') {
-          const request = asThief(attack, { op: 'change', change: { kind: 'add', kiosk: KEYS.vouched } });
+          const request = asThief(attack, { op: 'change', change: { kind: 'add', kiosk: KEYS.vouched } }) as ChangeCommand;
           vi.spyOn(Forwarder.prototype, 'listAdditions').mockReturnValue([request]);
           attack.key = 'vouched';
           claimEpochs();
@@ -342,6 +343,39 @@ it('a kiosk remembers a retirement over a power cut, even if that was the last t
   site.start(2);
   site.run(500);
   expect(site.kiosk(2).engine!.peers.standing(3)).toBe('retired');
+});
+
+describe('a retired key reads nothing', () => {
+  const askForLog = (attack: Attack) => {
+    const { self, kiosk } = attack;
+    const attacks = listAttacks({ self, members: [1], commitIndex: 2, round: 0, epochs: kiosk.engine!.peers.epochs });
+    for (const message of [...attacks['log-request'], ...attacks['archive-request']]) attack.send(message);
+    return attack.received.filter(showsData);
+  };
+
+  it.each<[string, (attack: Attack) => void]>([
+    ['the minute is over', ({ site }) => site.run(60_000)],
+    ['the kiosk has a leader again', (attack) => attack.reunite()],
+  ])('over the link that a refused add_kiosk has given it, once %s', (_, wait) => {
+    const attack = new Attack('retired', 'a kiosk that refuses to add him');
+    attack.link();
+    attack.site.run(2_000);
+    expect(attack.kiosk.engine!.peers.standing(KEYS.retired)).toBe('vouched');
+    wait(attack);
+    expect(askForLog(attack)).toEqual([]);
+  });
+
+  it('while a request to readmit it is in flight, unlike one to add it', () => {
+    const readsAfter = (kind: 'readmit' | 'add') => {
+      const attack = new Attack('retired', 'a follower');
+      attack.site.isolate(attack.victim, true);
+      attack.site.changeMembership(attack.victim, kind, KEYS.retired);
+      attack.site.run(50);
+      attack.link();
+      return askForLog(attack).length > 0;
+    };
+    expect([readsAfter('readmit'), readsAfter('add')]).toEqual([false, true]);
+  });
 });
 
 it.each<CommandBody>([

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { RIGHTS, type Statement } from '../../engine';
+import { NO_MAJORITY_MS } from '../../engine/pendingRequests';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { toSnapshotPage } from '../../paxos/snapshots';
@@ -12,7 +13,13 @@ import { awaitResult, execute, openSite, sell, waitUntil } from './harness';
 /** The kiosk whose key the attacker holds. All of these machines are off. */
 export const KEYS = { retired: 6, stolen: 7, listed: 8, joining: 9, vouched: 10, lost: 11, unknown: 12 } as const;
 export type Key = keyof typeof KEYS;
-export const TARGETS = ['the leader', 'a follower', 'a kiosk without a leader', 'a kiosk that has missed the news'] as const;
+export const TARGETS = [
+  'the leader',
+  'a follower',
+  'a kiosk without a leader',
+  'a kiosk that refuses to add him',
+  'a kiosk that has missed the news',
+] as const;
 export type Target = (typeof TARGETS)[number];
 export const MEMBERS = [1, 2, 3, 4, 5];
 /** This kiosk is off while one kiosk is retired and another is stolen. */
@@ -53,10 +60,12 @@ export class Attack {
     if (this.victim === ABSENT) site.start(ABSENT);
     site.run(2_000);
     this.received.length = 0;
+    // He attacks while the request waits for a majority, and after it has been refused.
+    if (target === 'a kiosk that refuses to add him') site.changeMembership(this.victim, 'add', KEYS[key]).retries = false;
   }
 
   get isCutOff(): boolean {
-    return this.target === 'a kiosk without a leader' || this.target === 'a kiosk that has missed the news';
+    return this.target !== 'the leader' && this.target !== 'a follower';
   }
 
   get self() {
@@ -76,7 +85,8 @@ export class Attack {
   }
 
   send(message: Message): void {
-    this.kiosk.input({ type: 'message', from: this.self, message });
+    if (message.t === 'archive-request') this.site.serveArchive(this.kiosk, this.self.node, message.fromSlot);
+    else this.kiosk.input({ type: 'message', from: this.self, message });
     this.site.run(10);
   }
 
@@ -162,11 +172,13 @@ export function checkRule(attack: Attack, seed: number, statements = Object.keys
   const isLearner = key === 'listed' || key === 'joining';
   const passesForMember = victim === ABSENT && (key === 'retired' || key === 'stolen');
   // A kiosk that is cut off must take pages from kiosks that may have joined meanwhile.
-  const mayDeceive = passesForMember || (attack.isCutOff && (isLearner || key === 'vouched'));
+  const mayHaveJoined = isLearner || key === 'vouched' || (key === 'retired' && target === 'a kiosk that refuses to add him');
+  const mayDeceive = passesForMember || (attack.isCutOff && mayHaveJoined);
   const { ballot, leader } = site.view(victim);
   if (!passesForMember) {
     attack.sayEverything(seed, mayDeceive ? statements.filter((statement) => statement !== 'log-page') : statements);
     expect(site.view(victim)).toMatchObject({ ballot, leader });
+    site.run(NO_MAJORITY_MS);
     const startedAt = site.now;
     sell(site, victim);
     expect(site.now - startedAt).toBeLessThan(200);

@@ -143,18 +143,27 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(site.leader()).toBe(leader);
   });
 
-  it('a kiosk that was off while a retired one was added again believes that one only after add_kiosk there', () => {
-    const site = openSite(seed, { initialMembers: 4 });
+  it.each([
+    ['knows of the retirement', true, 0],
+    ['knows of the retirement, and is behind a snapshot', true, 100],
+    ['has missed the retirement too', false, 0],
+    ['has missed the retirement too, and is behind a snapshot', false, 100],
+  ])('a kiosk that was off while a retired one was added again believes that one only after add_kiosk there: it %s', (_, knows, sales) => {
+    const site = openSite(seed, { initialMembers: 5, snapshotEvery: 20 });
     site.drawTimeout = () => 20_000;
+    awaitResult(site, site.changeMembership(1, 'remove', 5));
+    if (!knows) site.crash(3);
     awaitResult(site, site.changeMembership(1, 'remove', 2));
-    awaitConvergence(site);
-    site.crash(3);
+    site.run(5_000);
+    if (knows) site.crash(3);
+    for (let sale = 0; sale < sales; sale += 1) awaitResult(site, site.buy(1));
     addKiosks(site, 1, [2]);
     awaitResult(site, site.changeMembership(1, 'remove', 4));
-    for (const kiosk of [1, 4]) site.crash(kiosk);
+    site.run(5_000);
+    for (const kiosk of [1, 4, 5]) site.crash(kiosk);
     site.start(3);
     site.run(5_000);
-    expect(site.view(3).connectedPeers).toEqual([]);
+    expect(site.view(3).canPropose).toBe(false);
     site.changeMembership(3, 'add', 2);
     waitUntil(site, () => site.view(3).canPropose);
     expect(awaitResult(site, site.buy(3))).toMatchObject({ ok: true });
@@ -175,6 +184,20 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     addKiosks(site, 3, [2]);
     waitUntil(site, () => site.view(2).canPropose);
     expect(awaitResult(site, site.buy(2))).toMatchObject({ ok: true });
+  });
+
+  it.each([
+    ['the leader', 0],
+    ['a follower', 1],
+  ])('a request to add a kiosk that is off survives a restart of all members, if it was made at %s', (_, index) => {
+    const site = openSite(seed, { kiosks: 4 });
+    site.drawTimeout = () => 1_000;
+    site.crash(4);
+    site.changeMembership(leaderFirst(site)[index]!, 'add', 4);
+    site.run(2_000);
+    for (const kiosk of [1, 2, 3]) site.crash(kiosk);
+    for (const kiosk of [1, 2, 3, 4]) site.start(kiosk);
+    waitUntil(site, () => site.view(1).members.length === 4);
   });
 
   it('a repeated or impossible change is answered', () => {
