@@ -1,8 +1,9 @@
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { type ConfigurationEntry, commandsIn, MEMBERS_MAX, type Member, type Shop } from '../log/values';
 import { isSameIdentity, type Leadership, type Millis } from '../paxos';
-import { findCancelTarget } from '../tickets';
+import { findCancelTarget, findSignerStanding } from '../tickets';
 import type { EngineDeps } from './effects';
 import { RETRY_MS } from './retry';
 
@@ -42,6 +43,7 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
   if (tickets.findKnownResult(command) !== null) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ node: kiosk }) => kiosk === change.kiosk);
+  const removesKiosk = (other: Command) => other.op === 'change' && other.change.kind === 'remove' && other.change.kiosk === change.kiosk;
   switch (change.kind) {
     case 'add': {
       if (member !== undefined) {
@@ -50,6 +52,8 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
         const hasLostData = neighbour !== undefined && !isSameIdentity(neighbour.peer, member);
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
+      if (leadership.isAnyProposed((value) => commandsIn(value).some(removesKiosk))) return null;
+      if (tickets.roster.isWithdrawn(command)) return withOutcome('withdrawn');
       if (members.length >= MEMBERS_MAX || tickets.roster.isStolen(change.kiosk)) return withOutcome('not_allowed');
       const newcomer = findReadyKiosk(deps, change.kiosk);
       return isChangePending || newcomer === null ? null : toConfigurationEntry(command, [...members, newcomer]);
@@ -90,12 +94,21 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
   }
 }
 
-/** Plans the removal of a kiosk that is not a member. This withdraws all queued `add` commands for it, whoever submitted them. */
-function planWithdrawal({ now }: ChangeDeps, { queued, leadsSince }: LeaderState, command: ChangeCommand): Plan | null {
-  const additions = queued.filter(({ change }) => change.kind === 'add' && change.kiosk === command.change.kiosk);
-  if (additions.length === 0 && now() - leadsSince < ADDITIONS_GRACE_MS) return null;
-  const outcome = additions.length === 0 ? 'unknown_kiosk' : 'done';
-  return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' as const })), { ...command, outcome }];
+/**
+ * Plans the removal of a kiosk that is not a member, which withdraws all earlier requests to add it. For a retired kiosk that always
+ * succeeds, because a kiosk that is off may hold such a request.
+ */
+function planWithdrawal(
+  { now, tickets }: ChangeDeps,
+  { leadership, queued, leadsSince }: LeaderState,
+  command: ChangeCommand,
+): Plan | null {
+  // The kiosk may be about to become a member.
+  if (leadership.isAnyProposed(({ kind }) => kind === 'configuration')) return null;
+  const { kiosk } = command.change;
+  const isRetired = findSignerStanding(tickets(), kiosk) === 'retired' && !tickets().roster.isDropped(kiosk);
+  if (isRetired || queued.some(({ change }) => change.kind === 'add' && change.kiosk === kiosk)) return [{ ...command, outcome: 'done' }];
+  return now() - leadsSince < ADDITIONS_GRACE_MS ? null : [{ ...command, outcome: 'unknown_kiosk' }];
 }
 
 /**

@@ -70,13 +70,13 @@ export class Forwarder {
     return null;
   }
 
-  /** Returns the commands in flight that would add or readmit a kiosk: this kiosk's own and, at the leader, everybody's. */
+  /** Returns the commands in flight that may still add or readmit a kiosk: this kiosk's own and, at the leader, everybody's. */
   listAdditions(kiosk: KioskId): readonly ChangeCommand[] {
     const own = [...this.outgoing.values()].flatMap(({ command, isInFlight }) => (isInFlight ? [command] : []));
-    return [...own, ...this.batcher.listChanges()].filter(
-      (command): command is ChangeCommand =>
-        command.op === 'change' && command.change.kiosk === kiosk && ['add', 'readmit'].includes(command.change.kind),
-    );
+    return [...own, ...this.batcher.listChanges()]
+      .filter((command) => command.op === 'change')
+      .filter(({ change }) => change.kiosk === kiosk && ['add', 'readmit'].includes(change.kind))
+      .filter((command) => !this.deps.tickets().roster.isWithdrawn(command) && !this.requests.isBeingCancelled(command.requestId));
   }
 
   /** Starts sending a command. Proposing it twice is harmless. */

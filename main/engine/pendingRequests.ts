@@ -31,7 +31,7 @@ export interface PendingRequest {
   isInFlight: boolean;
   /** The command that went out and is not committed yet. */
   sent: Command | null;
-  /** The state of the journal record that keeps `sent` across a restart. A leader needs none, because its log has the command. */
+  /** The state of the journal record that keeps `sent` across a restart. A leader needs none once its log has the command. */
   journal: 'none' | 'writing' | 'saved';
   /** Whether it was pending at startup. It may have been answered before the restart, so it is never sold offline. */
   isRestored: boolean;

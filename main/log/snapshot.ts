@@ -123,6 +123,8 @@ const rosterSchema = z.strictObject({
   /** The kiosks that a recovery has named as retired, and that have not been added again. */
   retired: z.array(kioskIdSchema),
   stolen: z.array(kioskIdSchema),
+  /** For each kiosk, the last slot in which `change remove` withdrew the requests to add it. */
+  withdrawals: z.array(z.strictObject({ kiosk: kioskIdSchema, slot: z.int().min(1) })),
 });
 export type RosterState = z.infer<typeof rosterSchema>;
 

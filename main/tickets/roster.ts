@@ -1,10 +1,13 @@
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { ChangeCommand } from '../../shared/commands/change';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { EnrolledKiosk, RosterState } from '../log/snapshot';
 
 /** Tracks the kiosks that were enrolled through the log, and those that are joining, were left out by a recovery, or are stolen. */
 export class Roster {
-  constructor(private readonly current: RosterState = { enrolled: [], joining: [], dropped: [], retired: [], stolen: [] }) {}
+  constructor(
+    private readonly current: RosterState = { enrolled: [], joining: [], dropped: [], retired: [], stolen: [], withdrawals: [] },
+  ) {}
 
   /** The kiosks that were enrolled through the log, oldest first. This excludes kiosks whose keys were created with the site file. */
   get enrolledKiosks(): readonly EnrolledKiosk[] {
@@ -67,6 +70,16 @@ export class Roster {
     const wasJoining = this.isJoining(kiosk);
     this.current.joining = this.current.joining.filter((other) => other !== kiosk);
     return wasJoining;
+  }
+
+  /** Withdraws the requests to add a kiosk that were issued before `slot`. */
+  withdrawAdditions(kiosk: KioskId, slot: Slot): void {
+    this.current.withdrawals = [...this.current.withdrawals.filter((other) => other.kiosk !== kiosk), { kiosk, slot }];
+  }
+
+  /** Reports whether a request to add a kiosk is withdrawn. Its sender may have been off since it was issued, and still resend it. */
+  isWithdrawn({ change, issued }: ChangeCommand): boolean {
+    return change.kind === 'add' && this.current.withdrawals.some(({ kiosk, slot }) => kiosk === change.kiosk && issued < slot);
   }
 
   /** Applies a recovery. It also drops the kiosks that are joining, because the lost entries may have made them members. */

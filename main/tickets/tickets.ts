@@ -440,6 +440,8 @@ export class Tickets implements State {
         value.retired ?? [],
       );
     for (const { node: kiosk } of membership?.members ?? []) this.roster.welcome(kiosk);
+    if (value.kind === 'configuration' && membership !== null && value.command.change.kind === 'remove')
+      this.roster.withdrawAdditions(value.command.change.kiosk, slot);
     switch (value.kind) {
       case 'bootstrap':
         this.bootstrap(value);

@@ -10,6 +10,7 @@ import { ALPHA } from '../../paxos';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
+import type { Site } from '../site';
 import { ABSENT, Attack, checkRule, KEYS, type Key, TARGETS } from './adversary';
 import { addKiosks, execute, openSite, sell, waitUntil } from './harness';
 
@@ -378,6 +379,75 @@ describe('a retired key reads nothing', () => {
   });
 });
 
+describe.each([
+  ['the leader', 1],
+  ['a follower', 2],
+])('a request to add a retired kiosk that was made at %s', (_, asker) => {
+  const THIEF = 6;
+  const change = (site: Site, kiosk: number, kind: 'add' | 'remove' | 'leader', target = THIEF) =>
+    execute(site, kiosk, { op: 'change', change: { kind, kiosk: target } });
+  const open = () => {
+    const site = openSite(1, { initialMembers: 6, kiosks: 6, snapshotEvery: 20 });
+    change(site, 1, 'leader', 1);
+    change(site, 1, 'remove');
+    site.crash(THIEF);
+    site.run(500);
+    const request = site.changeMembership(asker, 'add', THIEF);
+    request.retries = false;
+    site.run(500);
+    expect(site.kiosk(asker).engine!.peers.standing(THIEF)).toBe('invited');
+    return { site, request };
+  };
+
+  it.each<[string, (site: Site) => unknown]>([
+    ['nothing else', () => undefined],
+    ['a second request', (site) => site.changeMembership(3, 'add', THIEF)],
+    [
+      'a second request that has succeeded',
+      (site) => {
+        site.start(THIEF);
+        change(site, 3, 'add');
+      },
+    ],
+  ])('ends with change remove, even if its kiosk is off then and the next leader has seen %s', (_, act) => {
+    const { site } = open();
+    site.crash(asker);
+    change(site, 3, 'leader', 3);
+    act(site);
+    site.run(500);
+    change(site, 4, 'remove');
+    for (let sale = 0; sale < 50; sale += 1) sell(site, 3);
+    for (const kiosk of [asker, THIEF]) site.start(kiosk);
+    site.run(10_000);
+    for (const kiosk of [1, 2, 3, 4, 5]) expect(site.kiosk(kiosk).engine!.peers.standing(THIEF)).toBe('retired');
+    expect(site.view(asker).pending).toEqual([]);
+    change(site, asker, 'add');
+  });
+
+  it('does not leave him a member after a change remove that has succeeded, whenever he comes', () => {
+    for (let delayMs = 0; delayMs < 400; delayMs += 25) {
+      const { site } = open();
+      site.start(THIEF);
+      site.run(delayMs);
+      const removal = site.changeMembership(1, 'remove', THIEF);
+      site.run(3_000);
+      expect(site.view(1).members.length, `${delayMs} ms`).toBe(removal.result!.ok ? 5 : 6);
+    }
+  });
+
+  it('opens nothing once it is cancelled, even if no leader can be told', () => {
+    const { site, request } = open();
+    site.isolate(asker, true);
+    site.run(2_000);
+    site.submit(asker, { op: 'cancel', target: request.command.requestId });
+    site.run(100);
+    expect(site.kiosk(asker).engine!.peers.standing(THIEF)).toBe('retired');
+    site.crash(asker);
+    site.start(asker);
+    expect(site.kiosk(asker).engine!.peers.standing(THIEF)).toBe('retired');
+  });
+});
+
 it.each<CommandBody>([
   { op: 'stolen', kiosks: [3] },
   { op: 'change', change: { kind: 'remove', kiosk: 3 } },
@@ -394,7 +464,7 @@ it.each<CommandBody>([
     requestId: FORGED,
     kiosk: 2,
     clerk: 'operator',
-    issued: 1,
+    issued: leader.tickets.applied,
     at: 0,
   };
   leader.input({ type: 'message', from: site.kiosk(3).identity, message: { t: 'forward', commands: [command], applied: 1, origin: 2 } });

@@ -10,8 +10,11 @@ export const change: CommandHandler<ChangeCommand> = {
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
   apply({ reserves, roster, now }, { change: { kind, kiosk }, outcome }, slot) {
-    // If the kiosk is enrolled but not yet a member, a removal only withdraws the kiosk's permission to join.
-    if (kind === 'remove' && roster.endJoining(kiosk)) return { ok: true, op: 'change', slot };
+    // If the kiosk is not a member, a removal only withdraws the requests to add it, and its permission to join.
+    if (kind === 'remove' && (roster.endJoining(kiosk) || outcome === 'done')) {
+      roster.withdrawAdditions(kiosk, slot);
+      return { ok: true, op: 'change', slot };
+    }
     switch (outcome) {
       case 'already':
       case 'done':
