@@ -149,7 +149,7 @@ describe('a kiosk that knows no clerks', () => {
     expect(fake.executed).toEqual([]);
     for (const op of ['status', 'show', 'stop', 'exit'] as const) await run({ op });
     await run({ op: 'cancel', target: 'x1' });
-    // The session lets a buy through, which is safe because it can't succeed without a majority.
+    // Its log has no clerks, so it may still sell.
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(fake.executed.map(({ request }) => request.op)).toEqual(['status', 'show', 'stop', 'exit', 'cancel', 'buy']);
     fake.offline = false;
@@ -159,7 +159,7 @@ describe('a kiosk that knows no clerks', () => {
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
   });
 
-  it('can do without a majority what is needed to get one back, but only if it has a log', async () => {
+  it('can sell without a majority, and do what is needed to get one back, but only if it has a log', async () => {
     const repairs: readonly Request[] = [
       { op: 'recover', site: 'test' },
       { op: 'change', change: 'address', kiosk: 2, host: '10.0.0.2', port: 7401 },
@@ -167,8 +167,8 @@ describe('a kiosk that knows no clerks', () => {
     for (const hasLog of [true, false]) {
       const { fake, run } = createKiosk({ hasLog });
       fake.offline = true;
-      for (const request of [...repairs, { op: 'stolen', kiosks: [2] } satisfies Request]) await run(request);
-      expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['recover', 'change'] : []);
+      for (const request of [buyRequest, ...repairs, { op: 'stolen', kiosks: [2] } satisfies Request]) await run(request);
+      expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['buy', 'recover', 'change'] : []);
     }
   });
 

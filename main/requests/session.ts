@@ -167,11 +167,13 @@ export class ClerkSession {
    */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
     if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || (await this.confirmNoClerks())) return true;
-    if (this.clerks.length > 0) return false;
-    // This can't bypass the PIN of a manager created in the setup assistant. That manager is in slot 1, so on such a site `hasLog` is
-    // always false here.
-    const hasLog = this.deps.engine.tickets.applied > 0;
-    return OPS_NEEDING_MAJORITY.has(request.op) || (hasLog && restoresMajority(request));
+    // This can't bypass the PIN of a manager created in the setup assistant, because that manager is in slot 1.
+    return this.hasLog && this.clerks.length === 0 && (SELLING_OPS.has(request.op) || restoresMajority(request));
+  }
+
+  /** False while this kiosk is new or rejoining. It then can't tell who is at its screen. */
+  get hasLog(): boolean {
+    return this.deps.engine.tickets.applied > 0;
   }
 
   /**
@@ -338,11 +340,8 @@ const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set([
   'stop',
   'exit',
 ]);
-/**
- * These operations are also allowed before this kiosk knows whether the site has clerks. That is safe, because they can't succeed without a
- * majority.
- */
-const OPS_NEEDING_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
+/** A kiosk whose log has no clerks keeps selling while it is offline, although the site may have got some meanwhile. */
+const SELLING_OPS: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
 /** Reports whether a request is meant to restore a majority. Such a request can't wait for a majority to confirm that there are no clerks. */
 function restoresMajority(request: Request): boolean {

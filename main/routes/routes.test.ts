@@ -26,7 +26,7 @@ const JOBS = [
   { ...JOB, id: 'other', clerk: 'bob', file: 'bob.pdf' },
 ];
 
-type Session = Pick<SessionView, 'state' | 'clerk'>;
+type Session = Pick<SessionView, 'state' | 'clerk'> & { readonly hasLog?: false };
 
 function signedIn(...permissions: readonly Permission[]): Session {
   return { state: 'signed_in', clerk: { id: 'ann', name: 'Ann', active: true, permissions } };
@@ -52,6 +52,7 @@ function routesFor(session: Session, mode: WindowMode = 'plain', service: object
       service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }), ...service },
       session: {
         view: () => session,
+        hasLog: session.hasLog ?? true,
         get clerk() {
           return activeClerk(session);
         },
@@ -174,6 +175,16 @@ it.each([
   ['approve', { request: { op: 'stop' }, approval: { clerk: 'mia', pin: '4711' } }, 'anyone'],
 ])('%s %j is for: %s', async (name, argument, roles) => {
   expect(await allowedRoles(name, argument)).toBe(roles);
+});
+
+it('a kiosk without a log, at which everybody has all permissions, refuses the routes that change the machine', async () => {
+  const session: Session = { ...signedIn(...PERMISSIONS), state: 'set_up', hasLog: false };
+  const refused: string[] = [];
+  for (const [name, { validArgument }] of Object.entries(KIOSK_CASES)) {
+    const reply = await routerFor(session, { [name]: { ...routesFor(session)[name]!, handle: () => null } })(name, validArgument);
+    if (!reply.ok && reply.error.code === 'no_pin_to_check') refused.push(name);
+  }
+  expect(refused.join(' ')).toBe('setSetting markIncidentsSeen printChoice usbPrinters saveReceiptPrinter removeReceiptPrinter openDrawer');
 });
 
 it('a setting cannot hide behind one that anyone may change', async () => {

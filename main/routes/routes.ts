@@ -131,6 +131,15 @@ const singleSettingSchema = settingsSchema
   Partial<Settings>
 >;
 
+/**
+ * Returns `access` for a route that changes this machine. A kiosk without a log treats everybody as a manager, so it refuses such a route.
+ * @throws AppError if the kiosk has no log
+ */
+function requireLog(session: RunningKiosk['session'], access: Access): Access {
+  if (!session.hasLog) throw appError('no_pin_to_check');
+  return access;
+}
+
 /** The routes that the page needs for its first render. They are served while the kiosk is still starting. */
 export function createStartupRoutes(
   { service, session }: Pick<RunningKiosk, 'service' | 'session'>,
@@ -143,7 +152,10 @@ export function createStartupRoutes(
     windowMode: route('anyone', noArgument, () => mode),
     settings: route('anyone', noArgument, () => settings.get()),
     setSetting: route(
-      (change) => SETTING_ACCESS[Object.keys(change)[0] as keyof Settings],
+      (change) => {
+        const access = SETTING_ACCESS[Object.keys(change)[0] as keyof Settings];
+        return 'lockMinutes' in change ? requireLog(session, access) : access;
+      },
       singleSettingSchema,
       (change) => settings.set({ ...settings.get(), ...change }),
     ),
@@ -327,7 +339,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       ballots: kiosk.links.trace.listKeptBallots(),
     })),
     markIncidentsSeen: route(
-      MANAGER_PERMISSIONS,
+      () => requireLog(session, MANAGER_PERMISSIONS),
       z.strictObject({ marks: seenMarksSchema.refine((marks) => marks.length > 0) }),
       ({ marks }) => kiosk.markIncidentsSeen(marks, currentClerkId()),
     ),
@@ -434,12 +446,16 @@ export function createRunningRoutes(deps: RouteDeps) {
         await (report === undefined ? queue.executeDecision(id, decision) : printShiftReport(report.shift));
       },
     ),
-    printChoice: route(PRINT_ACCESS, printChoiceSchema, (choice) => queue.setChoice(choice)),
+    printChoice: route(
+      () => requireLog(session, PRINT_ACCESS),
+      printChoiceSchema,
+      (choice) => queue.setChoice(choice),
+    ),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
-    ...createReceiptPrinterRoutes(drivers, ['kiosks'], ['sell', 'reprint', 'kiosks']),
+    ...createReceiptPrinterRoutes(drivers, () => requireLog(session, ['kiosks']), ['sell', 'reprint', 'kiosks']),
     /** Opens the cash drawer without a sale, for example to count the cash. The clerk needs an open shift or the `clerks` permission. */
     openDrawer: route(
-      () => (session.view().shift ? ['sell', 'clerks'] : ['clerks']),
+      () => requireLog(session, session.view().shift ? ['sell', 'clerks'] : ['clerks']),
       noArgument,
       () => {
         deps.log(`clerk ${session.clerk?.id} opened the cash drawer without a sale`);
@@ -502,7 +518,7 @@ export function createRunningRoutes(deps: RouteDeps) {
 }
 
 /** The routes for setting up receipt printers, both in a kiosk's window and in the setup assistant. */
-export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Access, testAccess: Access) {
+export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Access | (() => Access), testAccess: Access) {
   return {
     usbPrinters: route(changeAccess, noArgument, listUsbPrinters),
     /** Adds a receipt printer if `name` is null, and otherwise changes it. Returns its name. */

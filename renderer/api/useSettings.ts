@@ -2,7 +2,7 @@ import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { Settings } from '../../shared/api/settings';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { setLanguage } from '../messages';
-import { notify } from './call';
+import { call } from './call';
 import { getCached, queryClient, useRoute } from './queries';
 
 /** Returns the settings of this window, and a function that applies and saves a partial change to them. */
@@ -14,10 +14,15 @@ export function currentSettings(): Settings {
   return getCached('settings') ?? DEFAULT_SETTINGS;
 }
 
+/** Shows a change at once, and takes it back if it is refused. */
 function updateSettings(patch: Partial<Settings>): void {
-  queryClient.setQueryData(['settings'], { ...currentSettings(), ...patch });
-  applySettings();
-  notify('setSetting', patch);
+  const show = (settings: Settings) => {
+    queryClient.setQueryData(['settings'], settings);
+    applySettings();
+  };
+  const previous = currentSettings();
+  show({ ...previous, ...patch });
+  call('setSetting', patch).catch(() => show(previous));
 }
 
 /** Applies the language and theme settings to the page. Until the settings are loaded, the system's language and theme are used. */
