@@ -167,8 +167,9 @@ describe('a kiosk that knows no clerks', () => {
     for (const hasLog of [true, false]) {
       const { fake, run } = createKiosk({ hasLog });
       fake.offline = true;
-      for (const request of [buyRequest, ...repairs, { op: 'stolen', kiosks: [2] } satisfies Request]) await run(request);
-      expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['buy', 'recover', 'change'] : []);
+      for (const request of [buyRequest, { op: 'cancel', target: 'x1' }, ...repairs, { op: 'stolen', kiosks: [2] }] satisfies Request[])
+        await run(request);
+      expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['buy', 'cancel', 'recover', 'change'] : []);
     }
   });
 

@@ -166,7 +166,8 @@ export class ClerkSession {
    * clerks, because this kiosk's log may be behind.
    */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
-    if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || (await this.confirmNoClerks())) return true;
+    if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || (request.op === 'cancel' && this.hasLog)) return true;
+    if (await this.confirmNoClerks()) return true;
     // This can't bypass the PIN of a manager created in the setup assistant, because that manager is in slot 1.
     return this.hasLog && this.clerks.length === 0 && (SELLING_OPS.has(request.op) || restoresMajority(request));
   }
@@ -330,16 +331,7 @@ export class ClerkSession {
 }
 
 /** The operations that are allowed even before this kiosk knows whether the site has clerks. */
-const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set([
-  'show',
-  'status',
-  'trace',
-  'help',
-  'verify',
-  'cancel',
-  'stop',
-  'exit',
-]);
+const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set(['show', 'status', 'trace', 'help', 'verify', 'stop', 'exit']);
 /** A kiosk whose log has no clerks keeps selling while it is offline, although the site may have got some meanwhile. */
 const SELLING_OPS: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 

@@ -184,7 +184,9 @@ it('a kiosk without a log, at which everybody has all permissions, refuses the r
     const reply = await routerFor(session, { [name]: { ...routesFor(session)[name]!, handle: () => null } })(name, validArgument);
     if (!reply.ok && reply.error.code === 'no_pin_to_check') refused.push(name);
   }
-  expect(refused.join(' ')).toBe('setSetting markIncidentsSeen printChoice usbPrinters saveReceiptPrinter removeReceiptPrinter openDrawer');
+  expect(refused.join(' ')).toBe(
+    'setSetting markIncidentsSeen printChoice usbPrinters saveReceiptPrinter removeReceiptPrinter testReceiptPrinter judgeTestPage openDrawer',
+  );
 });
 
 it('a setting cannot hide behind one that anyone may change', async () => {

@@ -452,7 +452,11 @@ export function createRunningRoutes(deps: RouteDeps) {
       (choice) => queue.setChoice(choice),
     ),
     printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
-    ...createReceiptPrinterRoutes(drivers, () => requireLog(session, ['kiosks']), ['sell', 'reprint', 'kiosks']),
+    ...createReceiptPrinterRoutes(
+      drivers,
+      () => requireLog(session, ['kiosks']),
+      () => requireLog(session, ['sell', 'reprint', 'kiosks']),
+    ),
     /** Opens the cash drawer without a sale, for example to count the cash. The clerk needs an open shift or the `clerks` permission. */
     openDrawer: route(
       () => requireLog(session, session.view().shift ? ['sell', 'clerks'] : ['clerks']),
@@ -518,7 +522,7 @@ export function createRunningRoutes(deps: RouteDeps) {
 }
 
 /** The routes for setting up receipt printers, both in a kiosk's window and in the setup assistant. */
-export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Access | (() => Access), testAccess: Access) {
+export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Route<unknown>['access'], testAccess: Route<unknown>['access']) {
   return {
     usbPrinters: route(changeAccess, noArgument, listUsbPrinters),
     /** Adds a receipt printer if `name` is null, and otherwise changes it. Returns its name. */
