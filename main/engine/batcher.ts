@@ -6,7 +6,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import { isOverdue } from '../../shared/domain/updates';
 import { commandsIn, type Shop, type Value } from '../log/values';
 import { ALPHA, isSameIdentity, type Leadership, type Millis, type Proposal } from '../paxos';
-import { type ChangeDeps, planChange } from './changes';
+import { type ChangeDeps, type Plan, planChange } from './changes';
 
 const BATCH_COMMANDS_MAX = 256;
 /** The maximum size of one batch, estimated from the length of its commands as JSON. */
@@ -116,10 +116,13 @@ export class Batcher {
     const isProposing = (kind: Value['kind']) => leadership.isAnyProposed((value) => value.kind === kind);
     const version = this.findNewVersion(leadership);
     if (version !== null && !isProposing('version')) return { kind: 'version', version };
-    // Hold back membership changes while a version entry is in flight. A new member that does not support that version would halt at once.
-    const change = this.changes.size === 0 || isProposing('version') ? null : this.nextChange(leadership);
-    if (change !== null && 'kind' in change) return change;
-    const commands: Command[] = [...(change ?? [])];
+    const plan = this.planNextChange(leadership);
+    // A change is planned from the applied log, so it must follow that directly. In a later slot, it could survive this leader and take
+    // effect after a cancellation, a theft or a new version that it has not seen. Other commands wait too, or the pipeline might never drain.
+    if (plan !== null && leadership.isAnyProposed(() => true)) return null;
+    if (plan !== null) this.takeChange('kind' in plan ? plan.command : plan);
+    if (plan !== null && 'kind' in plan) return plan;
+    const commands: Command[] = plan === null ? [] : [plan];
     let bytes = 0;
     for (const [id, command] of this.commands) {
       bytes += JSON.stringify(command).length;
@@ -147,17 +150,18 @@ export class Batcher {
     return version > commandsVersion ? version : null;
   }
 
-  private nextChange(leadership: Leadership<Shop>): ReturnType<typeof planChange> {
+  /** Returns the plan for the first queued change that need not wait, or null. */
+  private planNextChange(leadership: Leadership<Shop>): Plan | null {
     const queued = [...this.changes.values()];
     for (const command of queued) {
       const plan = planChange(this.deps, { leadership, leadsSince: this.leadsSince!, queued }, command);
-      if (plan === null) continue;
-      for (const { requestId, change, outcome } of 'kind' in plan ? [plan.command] : plan) {
-        this.changes.delete(requestId);
-        if (change.kind === 'leader' && outcome === 'done') this.deps.enqueueInput({ type: 'hand-over', to: change.kiosk });
-      }
-      return plan;
+      if (plan !== null) return plan;
     }
     return null;
+  }
+
+  private takeChange({ requestId, change, outcome }: ChangeCommand): void {
+    this.changes.delete(requestId);
+    if (change.kind === 'leader' && outcome === 'done') this.deps.enqueueInput({ type: 'hand-over', to: change.kiosk });
   }
 }

@@ -1,9 +1,8 @@
 import type { KioskId } from '../../shared/ballot';
-import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
-import { type ConfigurationEntry, commandsIn, MEMBERS_MAX, type Member, type Shop } from '../log/values';
+import { type ConfigurationEntry, MEMBERS_MAX, type Member, type Shop } from '../log/values';
 import { isSameIdentity, type Leadership, type Millis } from '../paxos';
-import { findCancelTarget, findSignerStanding } from '../tickets';
+import { findSignerStanding } from '../tickets';
 import type { EngineDeps } from './effects';
 import { RETRY_MS } from './retry';
 
@@ -15,10 +14,10 @@ const JOIN_LAG_SLOTS_MAX = 64;
 export type ChangeDeps = Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'now' | 'enqueueInput'>;
 
 /**
- * What the leader proposes for a change command. If the membership changes, this is a new configuration. Otherwise it is a list of commands
- * with `outcome` filled in, which go into an ordinary batch.
+ * What the leader proposes for a change command. If the membership changes, this is a new configuration. Otherwise it is the command
+ * with `outcome` filled in, which goes into an ordinary batch.
  */
-type Plan = ConfigurationEntry | readonly ChangeCommand[];
+export type Plan = ConfigurationEntry | ChangeCommand;
 
 interface LeaderState {
   readonly leadership: Leadership<Shop>;
@@ -34,16 +33,13 @@ interface LeaderState {
 export function planChange(deps: ChangeDeps, leader: LeaderState, command: ChangeCommand): Plan | null {
   const { config, replica } = deps;
   const tickets = deps.tickets();
-  const { leadership } = leader;
-  if (leadership.isAnyProposed((value) => commandsIn(value).some((other) => findCancelTarget(other) === command.requestId))) return null;
   const { members } = replica.configurations.newest!;
-  const { isChangePending } = leadership;
-  const withOutcome = (outcome: ChangeCommand['outcome']): Plan => [{ ...command, outcome }];
+  const { isChangePending } = leader.leadership;
+  const withOutcome = (outcome: ChangeCommand['outcome']): Plan => ({ ...command, outcome });
   // This request has already been applied, and the state machine will respond with the stored result. Do not change the members again.
   if (tickets.findKnownResult(command) !== null) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ node: kiosk }) => kiosk === change.kiosk);
-  const removesKiosk = (other: Command) => other.op === 'change' && other.change.kind === 'remove' && other.change.kiosk === change.kiosk;
   switch (change.kind) {
     case 'add': {
       if (member !== undefined) {
@@ -52,7 +48,6 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
         const hasLostData = neighbour !== undefined && !isSameIdentity(neighbour.peer, member);
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
-      if (leadership.isAnyProposed((value) => commandsIn(value).some(removesKiosk))) return null;
       if (tickets.roster.isWithdrawn(command)) return withOutcome('withdrawn');
       if (members.length >= MEMBERS_MAX || tickets.roster.isStolen(change.kiosk)) return withOutcome('not_allowed');
       const newcomer = findReadyKiosk(deps, change.kiosk);
@@ -98,17 +93,11 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
  * Plans the removal of a kiosk that is not a member, which withdraws all earlier requests to add it. For a retired kiosk that always
  * succeeds, because a kiosk that is off may hold such a request.
  */
-function planWithdrawal(
-  { now, tickets }: ChangeDeps,
-  { leadership, queued, leadsSince }: LeaderState,
-  command: ChangeCommand,
-): Plan | null {
-  // The kiosk may be about to become a member.
-  if (leadership.isAnyProposed(({ kind }) => kind === 'configuration')) return null;
+function planWithdrawal({ now, tickets }: ChangeDeps, { queued, leadsSince }: LeaderState, command: ChangeCommand): Plan | null {
   const { kiosk } = command.change;
   const isRetired = findSignerStanding(tickets(), kiosk) === 'retired' && !tickets().roster.isDropped(kiosk);
-  if (isRetired || queued.some(({ change }) => change.kind === 'add' && change.kiosk === kiosk)) return [{ ...command, outcome: 'done' }];
-  return now() - leadsSince < ADDITIONS_GRACE_MS ? null : [{ ...command, outcome: 'unknown_kiosk' }];
+  if (isRetired || queued.some(({ change }) => change.kind === 'add' && change.kiosk === kiosk)) return { ...command, outcome: 'done' };
+  return now() - leadsSince < ADDITIONS_GRACE_MS ? null : { ...command, outcome: 'unknown_kiosk' };
 }
 
 /**

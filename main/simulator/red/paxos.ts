@@ -95,7 +95,11 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lets two changes of the members overlap',
-    patches: [patch(LEADER, 'get isChangePending(): boolean {', '$& return false;')],
+    // The engine's own rule, that a change follows the applied log directly, would hide the fault.
+    patches: [
+      patch(LEADER, 'get isChangePending(): boolean {', '$& return false;'),
+      patch('main/engine/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false'),
+    ],
     caughtBy: /one change at a time/,
   },
   {

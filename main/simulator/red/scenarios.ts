@@ -11,7 +11,7 @@ import { awaitResult, execute, openSite, restartOffline, SEEDS, sell } from '../
 import { reconnect, sellThree } from '../scenarios/offline';
 
 export { runRandomSimulation } from '../run';
-export { Attack, checkRule } from '../scenarios/adversary';
+export { Attack, checkRule, endAdditionWithoutLeader } from '../scenarios/adversary';
 export { sellDuringDispute } from '../scenarios/dispute';
 export { loseCounter } from '../scenarios/lostCounter';
 export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';

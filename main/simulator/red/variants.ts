@@ -368,6 +368,18 @@ const RIGHTS_VARIANTS: readonly RedVariant[] = [
     scenario: ({ Attack, checkRule }) => checkRule(new Attack('retired', 'a kiosk that refuses to add him'), 1, ['archive-request']),
     caughtBy: /'log-page'.* to deeply equal \[\]/,
   },
+  {
+    name: 'adds a kiosk on a request from before its removal',
+    patches: [patch('main/tickets/roster.ts', 'issued < slot', 'false')],
+    scenario: ({ endAdditionWithoutLeader }) => endAdditionWithoutLeader('change'),
+    caughtBy: /'invited' to be 'retired'/,
+  },
+  {
+    name: 'proposes a membership change behind uncommitted slots',
+    patches: [patch('main/engine/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false')],
+    scenario: ({ endAdditionWithoutLeader }) => endAdditionWithoutLeader('cancel'),
+    caughtBy: /'member' to be 'retired'/,
+  },
   believe(['log-status'], 'retired', 'a kiosk without a leader', /has no answer/),
 ];
 

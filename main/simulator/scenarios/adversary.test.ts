@@ -11,7 +11,7 @@ import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import type { Site } from '../site';
-import { ABSENT, Attack, checkRule, KEYS, type Key, TARGETS } from './adversary';
+import { ABSENT, Attack, checkRule, endAdditionWithoutLeader, KEYS, type Key, TARGETS } from './adversary';
 import { addKiosks, execute, openSite, sell, waitUntil } from './harness';
 
 describe.each(TARGETS)('at %s', (target) => {
@@ -447,6 +447,11 @@ describe.each([
     expect(site.kiosk(asker).engine!.peers.standing(THIEF)).toBe('retired');
   });
 });
+
+it.each(['change', 'cancel', 'stolen'] as const)(
+  'an addition that a cut-off leader holds behind its sales ends for good with %s',
+  endAdditionWithoutLeader,
+);
 
 it.each<CommandBody>([
   { op: 'stolen', kiosks: [3] },

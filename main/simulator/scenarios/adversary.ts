@@ -1,9 +1,10 @@
 import { expect } from 'vitest';
 import type { Command } from '../../../shared/commands';
-import { RIGHTS, type Statement } from '../../engine';
+import { type CommandBody, RIGHTS, type Statement } from '../../engine';
 import { NO_MAJORITY_MS } from '../../engine/pendingRequests';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
+import { ALPHA } from '../../paxos';
 import { toSnapshotPage } from '../../paxos/snapshots';
 import type { Tickets } from '../../tickets';
 import { claimToBeAhead, FORGED, listAttacks, showsData } from '../attacks';
@@ -200,4 +201,50 @@ export function checkRule(attack: Attack, seed: number, statements = Object.keys
   attack.received.length = 0;
   sell(site, victim);
   if (!isLearner) expect(attack.received.filter(showsData)).toEqual([]);
+}
+
+/** A leader is cut off while it could add a retired kiosk. The others end that request with `op`, and then the old leader returns. */
+export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): void {
+  const site = openSite(1, { initialMembers: 4, kiosks: 4, snapshotEvery: 1_000 });
+  execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 1 } });
+  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 4 } });
+  site.crash(4);
+  site.run(500);
+  const leader = site.kiosk(1);
+  const addition = site.changeMembership(1, 'add', 4);
+  addition.retries = false;
+  site.run(500);
+  site.isolate(1, true);
+  for (let sale = 0; sale < 8; sale += 1) {
+    site.buy(1).retries = false;
+    site.run(1);
+  }
+  // The thief claims to have caught up.
+  const { member, identity } = site.kiosk(4);
+  const { epochs } = leader.engine!.peers;
+  const situation = { self: identity, members: [1], commitIndex: epochs.applied, round: 0, epochs };
+  const { status } = listAttacks(situation).pong[0]!;
+  site.onSent = (from, to, message) => {
+    if (from === 1 && to === 4 && message.t === 'ping')
+      site.runLater(1, () => leader.input({ type: 'message', from: identity, message: { ...message, t: 'pong', status } }));
+  };
+  leader.input({ type: 'connected', peer: { ...member, supports: 1, observedVote: null }, epochs });
+  site.run(200);
+  site.onSent = () => undefined;
+  site.crash(1);
+  site.heal();
+  const endings: readonly CommandBody[] = [
+    { op: 'change', change: { kind: 'remove', kiosk: 4 } },
+    { op: 'cancel', target: addition.command.requestId },
+    { op: 'stolen', kiosks: [4] },
+  ];
+  execute(site, 2, endings.find((ending) => ending.op === op)!);
+  // The next election needs the old leader's promise.
+  site.crash(site.awaitLeader());
+  site.start(1);
+  for (let sale = 0; sale < ALPHA; sale += 1) site.buy(1);
+  site.run(3_000);
+  expect(leader.engine!.peers.standing(4)).toBe(op === 'stolen' ? 'stolen' : 'retired');
+  expect(leader.tickets.memberships.map(({ members }) => members.length)).toEqual([4, 3]);
+  sell(site, 1);
 }
