@@ -148,7 +148,7 @@ describe('a kiosk that knows no clerks', () => {
       expect(await run(request)).toMatchObject({ ok: false, reason: 'signed_out', message: expect.stringMatching(/does not know yet/) });
     expect(fake.executed).toEqual([]);
     for (const op of ['status', 'show', 'stop', 'exit'] as const) await run({ op });
-    await run({ op: 'cancel', target: 'x1' });
+    for (const target of ['own', 'completed']) await run({ op: 'cancel', target });
     // Its log has no clerks, so it may still sell.
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(fake.executed.map(({ request }) => request.op)).toEqual(['status', 'show', 'stop', 'exit', 'cancel', 'buy']);
@@ -167,9 +167,14 @@ describe('a kiosk that knows no clerks', () => {
     for (const hasLog of [true, false]) {
       const { fake, run } = createKiosk({ hasLog });
       fake.offline = true;
-      for (const request of [buyRequest, { op: 'cancel', target: 'x1' }, ...repairs, { op: 'stolen', kiosks: [2] }] satisfies Request[])
+      for (const request of [
+        buyRequest,
+        { op: 'cancel', target: 'completed' },
+        ...repairs,
+        { op: 'stolen', kiosks: [2] },
+      ] satisfies Request[])
         await run(request);
-      expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['buy', 'cancel', 'recover', 'change'] : []);
+      expect(fake.executed.map(({ request }) => request.op)).toEqual(hasLog ? ['buy', 'recover', 'change'] : []);
     }
   });
 

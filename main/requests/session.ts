@@ -166,8 +166,8 @@ export class ClerkSession {
    * clerks, because this kiosk's log may be behind.
    */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
-    if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || (request.op === 'cancel' && this.hasLog)) return true;
-    if (await this.confirmNoClerks()) return true;
+    const cancelsPending = request.op === 'cancel' && this.deps.requests.findPendingCommand(request.target) !== null;
+    if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || cancelsPending || (await this.confirmNoClerks())) return true;
     // This can't bypass the PIN of a manager created in the setup assistant, because that manager is in slot 1.
     return this.hasLog && this.clerks.length === 0 && (SELLING_OPS.has(request.op) || restoresMajority(request));
   }
