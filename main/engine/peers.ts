@@ -4,7 +4,7 @@ import type { ChangeCommand } from '../../shared/commands/change';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { compareEpochs, countCommonEpochs, type EpochList, findCommonSlot, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
-import type { Value } from '../log/values';
+import { findSubmitter, type Value } from '../log/values';
 import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../paxos';
 import { findSignerStanding, listRetiredKiosks, type Tickets } from '../tickets';
 import type { Effect, EngineDeps, StopReason } from './effects';
@@ -57,7 +57,7 @@ export class Peers {
   private readonly vouchedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
-  /** Whether this kiosk is a member, or has caught up with a leader. Until then it is replaying history. */
+  /** Whether this kiosk is a member, or has caught up with a leader and its own keyring. Until then it is replaying history. */
   private isLogCurrent = false;
 
   constructor(private readonly deps: EngineDeps) {}
@@ -278,7 +278,7 @@ export class Peers {
     const wasLogCurrent = this.isLogCurrent;
     this.epochCount = epochs.length;
     this.isLogCurrent ||=
-      (replica.canPropose && [...this.links.values()].every(({ relation }) => relation.kind !== 'ahead')) ||
+      (replica.canPropose && !this.goesByKeyring && [...this.links.values()].every(({ relation }) => relation.kind !== 'ahead')) ||
       memberships.some(({ members }) => members.some(({ incarnation }) => incarnation === config.self.incarnation));
     if (hasNewEpoch || this.isLogCurrent !== wasLogCurrent) emit({ type: 'standings' });
     for (const [kiosk, link] of this.links) {
@@ -514,10 +514,6 @@ export class Peers {
     const entries = message.entries.filter(({ slot }) => slot <= lastSlot);
     return entries.length === 0 ? null : { ...message, entries, commitIndex: Math.min(message.commitIndex, lastSlot) };
   }
-}
-
-function findSubmitter(command: Command): KioskId {
-  return ('offline' in command ? command.importedBy : undefined) ?? command.kiosk;
 }
 
 const NO_CLAIMS = {

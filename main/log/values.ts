@@ -1,6 +1,6 @@
 /** The values that the kiosks put into the replicated log. This folder adapts the generic formats of main/paxos to ticket sales. */
 import { z } from 'zod';
-import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
+import { incarnationSchema, type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { type ChangeCommand, change } from '../../shared/commands/change';
 import { heldBackRangesSchema } from '../../shared/commands/recover';
@@ -113,4 +113,9 @@ export const SHOP_SCHEMAS: paxos.AppSchemas<Shop> = {
 export function commandsIn(value: Value): readonly Command[] {
   if (value.kind === 'batch') return value.commands;
   return value.kind === 'configuration' ? [value.command] : [];
+}
+
+/** Returns the kiosk that has sent a command to the leader. That differs from the kiosk that it names only if it was imported from a ledger. */
+export function findSubmitter(command: Command): KioskId {
+  return ('offline' in command ? command.importedBy : undefined) ?? command.kiosk;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { member } from '../paxos/fixtures';
+import { addManager } from '../simulator/attacks';
 import { fakeEnrolment, recovery } from './fixtures';
 import { findSignerStanding, listDepartures } from './signers';
 import { unpackHeader } from './snapshotHeader';
@@ -131,8 +132,16 @@ describe('stolen', () => {
     const { office, steal } = openSite();
     expect([steal([1]), steal([1])]).toMatchObject([{ reserves: [RESERVE_ID] }, { ok: true, reserves: [] }]);
     office.settle();
-    expect(office.lend(RESERVE_ID)).toMatchObject({ reserve: null });
+    expect(office.lend(RESERVE_ID)).toMatchObject(refusal('kiosk_stolen'));
     expect(office.matchEvent).toMatchObject({ heldBack: 10, remaining: 90 });
+  });
+
+  it('refuses what the kiosk has left with an earlier leader, also if it was only joining', () => {
+    const { office, enrol, steal } = openSite();
+    enrol(4);
+    steal([4]);
+    const addClerk = (kiosk: number) => office.execute({ ...addManager(kiosk), issued: office.tickets.applied });
+    expect([addClerk(4), office.tickets.clerks.size, addClerk(2)]).toMatchObject([refusal('kiosk_stolen'), 0, { ok: true }]);
   });
 
   it('ends the reset code, and takes no new one that the thief may have sent', () => {

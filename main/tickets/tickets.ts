@@ -23,7 +23,7 @@ import {
   type SnapshotPart,
   toMembershipEntry,
 } from '../log/snapshot';
-import { type Bootstrap, type ConfigurationEntry, commandsIn, type Member, type Value } from '../log/values';
+import { type Bootstrap, type ConfigurationEntry, commandsIn, findSubmitter, type Member, type Value } from '../log/values';
 import { Admissions } from './admissions';
 import { CodeDigests } from './codeDigests';
 import { admit } from './commands/admit';
@@ -44,6 +44,7 @@ import { update } from './commands/update';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { Inventory, Pool } from './pool';
 import {
+  refuse,
   refuseCancelled,
   refuseExpired,
   refuseReusedId,
@@ -518,7 +519,7 @@ export class Tickets implements State {
   private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
     const storedResult = this.findEarlierResult(request);
     const dated = isClearlyAfter(report.at, this.time) ? { ...report, at: this.time } : report;
-    const result = storedResult?.ok ? { ...storedResult, duplicate: true as const } : findHandler(report).apply(this, dated, slot, index);
+    const result = storedResult?.ok ? { ...storedResult, duplicate: true as const } : this.runHandler(dated, slot, index);
     if (storedResult === null && request.requestId !== report.requestId) this.storeResult(request, result);
     this.storeResult(report, result);
     return result;
@@ -554,7 +555,14 @@ export class Tickets implements State {
 
   /** Runs a command's handler with the log's time, because the clock of the kiosk that issued the command may be wrong. */
   private applyCommand(command: Command, slot: Slot, index: number): CommandResult {
-    return findHandler(command).apply(this, { ...command, at: this.time }, slot, index);
+    return this.runHandler({ ...command, at: this.time }, slot, index);
+  }
+
+  /** A stolen kiosk's command can follow the theft in the log, if a leader that was cut off had proposed it. It is refused then. */
+  private runHandler(command: Command, slot: Slot, index: number): CommandResult {
+    const submitter = findSubmitter(command);
+    if (this.roster.isStolen(submitter)) return refuse(command.op, 'not_allowed', 'kiosk_stolen', submitter);
+    return findHandler(command).apply(this, command, slot, index);
   }
 
   /** Sets the log's time, forward or back. Whatever the time causes must be undone when it goes back, because a clock can be wrong. */

@@ -11,7 +11,7 @@ import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import type { Site } from '../site';
-import { ABSENT, Attack, checkRule, endAdditionWithoutLeader, KEYS, type Key, TARGETS } from './adversary';
+import { ABSENT, Attack, checkRule, endAdditionWithoutLeader, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
 import { addKiosks, execute, openSite, sell, waitUntil } from './harness';
 
 describe.each(TARGETS)('at %s', (target) => {
@@ -334,6 +334,27 @@ it('a spare kiosk joins a site whose members have all been retired once, by read
   site.start(4);
   addKiosks(site, 1, [4]);
   sell(site, 4);
+});
+
+it('an emptied kiosk goes by its keyring, even if the thief poses as the leader of a kiosk that has missed the news', () => {
+  const attack = new Attack('retired', 'a kiosk that has missed the news');
+  const { site, kiosk, self } = attack;
+  const emptied = site.kiosk(4);
+  kiosk.isExposed = true;
+  for (const other of [1, 2, 3, 4]) site.crash(other);
+  site.wipe(4, true);
+  site.heal();
+  site.start(4);
+  const { epochs } = kiosk.engine!.peers;
+  const situation = { self, members: MEMBERS, commitIndex: site.view(ABSENT).commitIndex, round: 50, epochs };
+  const { status } = listAttacks(situation).pong[0]!;
+  site.onSent = (from, to, message) => {
+    if (from === ABSENT && to === self.node && message.t === 'ping')
+      site.runLater(1, () => kiosk.input({ type: 'message', from: self, message: { ...message, t: 'pong', status } }));
+  };
+  kiosk.input({ type: 'connected', peer: { ...kiosk.member, ...self, supports: 1, observedVote: null }, epochs });
+  waitUntil(site, () => emptied.engine!.canPropose);
+  expect(emptied.engine!.peers.standing(self.node)).toBe('retired');
 });
 
 it('a kiosk remembers a retirement over a power cut, even if that was the last thing that the site did', () => {

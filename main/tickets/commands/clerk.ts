@@ -49,10 +49,9 @@ export const clerk: CommandHandler<ClerkCommand> = {
 export const resetCode: CommandHandler<ResetCodeCommand> = {
   fingerprint: ({ hash }) => [hash],
 
-  apply(state, { kiosk, hash }, slot) {
+  apply(state, { hash }, slot) {
     const { roster, members } = state;
     // A thief's last commands may follow the entry that bars him, and a member can send them in any name.
-    if (roster.isStolen(kiosk)) return refuse('reset-code', 'not_allowed', 'kiosk_stolen', kiosk);
     if (members.some(({ node }) => roster.isStolen(node))) return refuse('reset-code', 'not_allowed', 'change_pending');
     state.resetCodeHash = hash;
     return { ok: true, op: 'reset-code', slot };

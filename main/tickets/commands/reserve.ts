@@ -23,7 +23,7 @@ export const lend: CommandHandler<LendCommand> = {
     const { reserves, now } = state;
     const { kiosk, incarnation } = command;
     const shares = reserves.computeGrant(command, now);
-    if (shares.size === 0 || !state.isMember(incarnation) || state.roster.isStolen(kiosk) || !reserves.isLendUpToDate(command))
+    if (shares.size === 0 || !state.isMember(incarnation) || !reserves.isLendUpToDate(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
     const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, since: now }, shares);
     return { ok: true, op: 'lend', reserve: reserve.id, lent: listReserveNumbers(reserve), slot };

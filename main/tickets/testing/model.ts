@@ -204,6 +204,7 @@ export class Model {
   }
 
   private run(command: Command, actual: CommandResult): ExpectedResult {
+    if (this.stolen.has(('importedBy' in command && command.importedBy) || command.kiosk)) return refuse('not_allowed');
     switch (command.op) {
       case 'buy':
         return this.buy(command);
@@ -231,8 +232,7 @@ export class Model {
       case 'update':
         return this.update(command);
       case 'reset-code':
-        if ([...this.stolen].some((kiosk) => kiosk === command.kiosk || this.members.get(kiosk) !== undefined))
-          return refuse('not_allowed');
+        if ([...this.stolen].some((kiosk) => this.members.get(kiosk) !== undefined)) return refuse('not_allowed');
         this.resetCodeHash = command.hash;
         return this.succeed({});
       case 'shift':
