@@ -61,12 +61,25 @@ it('a removal ends when the kiosk is a member again and has caught up, unless a 
     expect(fences.isFenced).toBe(true);
   }
   log.commitIndex = 42;
+  fences.lift();
   // The kiosk has been added again, but a peer that does not know this yet reports the old removal once more.
   fences.raise('removed', { removedFrom: 30 });
   await flush();
   expect(fences.isFenced).toBe(false);
   expect((await start(42)).fences.isFenced).toBe(false);
   expect((await start(10)).fences.isFenced).toBe(true);
+});
+
+it('a peer that claims a false commit index keeps a fence only for as long as it is heard', async () => {
+  const { fences, log } = await start();
+  fences.raise('revoked', { reason });
+  log.now += FENCE_MIN_DURATION_MS;
+  const isFencedWith = (commitIndex: number) => {
+    log.peers = [{ commitIndex }];
+    fences.lift();
+    return fences.isFenced;
+  };
+  expect([isFencedWith(1e9), isFencedWith(10)]).toEqual([true, false]);
 });
 
 it('a damaged file is a fence until the kiosk reaches a leader', async () => {

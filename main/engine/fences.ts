@@ -72,13 +72,14 @@ export class Fences {
       const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MIN_DURATION_MS;
       if (isRecent && !this.wasReaddedAfterRemoval(fence)) continue;
       const { commitIndex, peers } = this.replicaView;
-      this.save(kind, { ...fence, liftedAt: Math.max(commitIndex, ...peers.map((peer) => peer.commitIndex)) });
+      // A peer's commit index is never saved, because a false one would keep the fence after that peer is barred.
+      if (peers.every((peer) => peer.commitIndex <= commitIndex)) this.save(kind, { ...fence, liftedAt: commitIndex });
     }
   }
 
   /**
    * Reports whether a fence is active. A lifted fence remains active until the commit index reaches the slot `liftedAt`. The commit index
-   * can be lower than that while the kiosk is catching up, or after a power cut.
+   * can be lower than that after a power cut.
    */
   private isActive({ liftedAt }: Fence): boolean {
     return liftedAt === undefined || this.replicaView.commitIndex < liftedAt;
