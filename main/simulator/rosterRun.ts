@@ -56,8 +56,11 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
   }
   site.faults = quietFaults;
   restoreAll(site);
-  site.runUntil(() => findUndoneStep(site, ids) === null, LIVENESS_MS);
+  const isDone = () => findUndoneStep(site, ids) === null;
+  site.runUntil(isDone, LIVENESS_MS);
   checkIdle(site);
+  // An enrolment that was still in flight may have entered the log only now.
+  if (!isDone() && site.runUntil(isDone, LIVENESS_MS)) checkIdle(site);
   const undoneStep = findUndoneStep(site, ids);
   assertRule(undoneStep === null, 'liveness', undoneStep ?? '');
 }
