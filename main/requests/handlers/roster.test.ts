@@ -127,6 +127,16 @@ describe('entering a theft', () => {
     expect(keyring.trustLevel(2)).toBe('stolen');
   });
 
+  it.each<[string, (office: TestBoxOffice) => unknown]>([
+    ['stolen', (office) => office.execute({ op: 'stolen', kiosk: 2, kiosks: [1] })],
+    ['no member', (office) => office.setMembers(2, 3)],
+  ])('locks the kiosk out here even if the log, which may be his, has this one as %s', async (_, forge) => {
+    const { office, keyring, steal } = openKiosk();
+    forge(office);
+    expect(await steal(2)).toMatchObject({ said: { code: 'stolen_not_logged' } });
+    expect(keyring.trustLevel(2)).toBe('stolen');
+  });
+
   it('locks nobody out if the list has this kiosk or an unknown one', async () => {
     const { keyring, steal } = openKiosk();
     expect([await steal(2, 1), await steal(2, 33)]).toMatchObject([{ said: { code: 'stolen_self' } }, { said: { code: 'no_such_kiosk' } }]);

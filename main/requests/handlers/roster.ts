@@ -103,14 +103,17 @@ export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): 
   const { op, requestId, kiosks } = command;
   const { self, files, engine, links } = deps;
   const refuse = refusalFactory(op, requestId);
-  const result = engine.tickets.findKnownResult(command) ?? checkTheftReport(engine.tickets, self.id, kiosks);
+  const result = engine.tickets.findKnownResult(command);
   if (result?.ok === false) return refuse(result.reason, result);
+  if (kiosks.includes(self.id)) return refuse('not_allowed', messageFields('stolen_self', self.id));
   // A number that is marked as stolen can never be used again, so guard against typos by accepting only known kiosks.
   const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);
   if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
 
   await files.updateKeyring((keyring) => keyring.reportStolen(kiosks));
-  return command;
+  // The lockout must not depend on the log, which the thief may have emptied or forged.
+  if (checkTheftReport(engine.tickets, self.id, kiosks) === null) return command;
+  return refuse('not_allowed', messageFields('stolen_not_logged', kiosks.join(', ')));
 }
 
 /** Records a theft in the log. If that fails, the reconciler retries it later. */

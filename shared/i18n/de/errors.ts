@@ -282,6 +282,8 @@ export const errors: Catalogue['errors'] = {
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
     `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
+  stolen_not_logged: (kiosks) =>
+    `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt, weil dieser kein Mitglied ist; auch an einem Kiosk, der verkauft, als gestohlen eintragen`,
   clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',
   first_is_manager: () => 'der erste Mitarbeiter muss zur Leitung gehören: die Berechtigung „Mitarbeiter verwalten“ vergeben',
   clerk_exists: (clerk) => `den Mitarbeiter ${clerk} gibt es schon; einen anderen Namen wählen oder den Mitarbeiter ändern`,

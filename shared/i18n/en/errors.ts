@@ -286,6 +286,8 @@ export const errors = {
   stolen_self: (kiosk: number) => `kiosk ${kiosk} can't mark itself as stolen; do this at another kiosk`,
   stolen_only_here: (kiosks: string) =>
     `kiosk ${kiosks} is locked out at this kiosk, and the others will follow once there is a majority; switch them on or, if they are lost too, recover the site`,
+  stolen_not_logged: (kiosks: string) =>
+    `kiosk ${kiosks} is locked out at this kiosk only, because this one is not a member; mark it as stolen at a kiosk that sells too`,
   clerks_exist: () => 'this site already has clerks; sign in as one of them',
   first_is_manager: () => 'the first clerk of a site must be a manager: add the permission "clerks"',
   clerk_exists: (clerk: string) => `clerk ${clerk} already exists; use another id, or change that one`,
