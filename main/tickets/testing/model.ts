@@ -348,7 +348,8 @@ export class Model {
   private hold({ action, without }: CommandOf<'hold'>): ExpectedResult {
     if (action.kind === 'release') {
       const findHold = ({ holds, lapsed }: ModelEvent) => holds.get(action.hold) ?? lapsed.get(action.hold);
-      const event = [...this.events.values()].find((other) => this.now < (findHold(other)?.until ?? 0));
+      // The holds of a postponed event outlast their time.
+      const event = [...this.events.values()].find((other) => other.holds.has(action.hold) || this.now < (findHold(other)?.until ?? 0));
       if (event === undefined) return refuse('unknown_hold');
       const { n } = findHold(event)!;
       for (const holds of [event.holds, event.lapsed]) holds.delete(action.hold);
