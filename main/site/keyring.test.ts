@@ -231,6 +231,19 @@ describe('the log', () => {
     keyring.learnFromLog([successor.enrolment]);
     expect([show(keyring, successor), show(keyring, four)]).toEqual(['4 pinned', null]);
   });
+
+  const accomplice = enrol(9, four);
+  it.each([
+    ['names his number twice', [four, enrol(4, four, { keys: four.keys })]],
+    ['has his new keys before their signer', [enrol(4, accomplice), accomplice]],
+  ])('does not erase a later report of a theft, although it is false and %s', (_, machines) => {
+    const keyring = makeKeyring({ enrolments: [four.enrolment] });
+    const enrolments = machines.map(({ enrolment }) => enrolment);
+    keyring.learnFromLog(enrolments);
+    keyring.reportStolen([4]);
+    keyring.learnFromLog(enrolments);
+    expect(keyring.reportedThefts).toEqual([4]);
+  });
 });
 
 it('a chain of pins ends at a cycle', () => {
