@@ -232,17 +232,16 @@ describe('the log', () => {
     expect([show(keyring, successor), show(keyring, four)]).toEqual(['4 pinned', null]);
   });
 
-  const accomplice = enrol(9, four);
   it.each([
-    ['names his number twice', [four, enrol(4, four, { keys: four.keys })]],
-    ['has his new keys before their signer', [enrol(4, accomplice), accomplice]],
-  ])('does not erase a later report of a theft, although it is false and %s', (_, machines) => {
-    const keyring = makeKeyring({ enrolments: [four.enrolment] });
-    const enrolments = machines.map(({ enrolment }) => enrolment);
-    keyring.learnFromLog(enrolments);
-    keyring.reportStolen([4]);
-    keyring.learnFromLog(enrolments);
-    expect(keyring.reportedThefts).toEqual([4]);
+    ['was reported at this kiosk', { reported: [4] }, generateKeys()],
+    ['concerns the same link key', {}, { ...generateKeys(), link: four.keys.link }],
+    ['concerns the same signing key', {}, { ...generateKeys(), signing: four.keys.signing }],
+  ])('cannot erase a theft that %s', (_, saved, keys) => {
+    const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4], ...saved });
+    for (const { enrolment } of [enrol(4, one, { keys }), four]) {
+      keyring.learnFromLog([enrolment]);
+      expect(keyring.trustLevel(4)).toBe('stolen');
+    }
   });
 });
 

@@ -162,19 +162,19 @@ export class Keyring {
    * Pins the given enrolments, which must be in log order, and returns true if any were new. Skips those with an invalid signature.
    *
    * A kiosk number can be enrolled twice if a recovery has discarded part of the log. The new enrolment then replaces the old one. The
-   * number is also no longer marked as stolen, because that applied to the old keys. A second call with the same list changes nothing,
-   * however a thief has arranged it. Otherwise his false log could erase a theft that is reported later.
+   * number is also no longer marked as stolen, if it has new keys and the theft was not reported at this kiosk. A report always stays,
+   * because the thief may have written this log or an earlier one.
    */
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
-    for (const enrolment of indexByKiosk(enrolments).values()) {
-      const previous = this.logPins.get(enrolment.kiosk);
-      if (previous?.signature === enrolment.signature || this.isRoot(enrolment.kiosk) || this.findSigner(enrolment) === undefined) continue;
-      this.logPins.set(enrolment.kiosk, enrolment);
-      if (previous !== undefined) this.stolen.delete(enrolment.kiosk);
+    for (const enrolment of enrolments) {
+      const { kiosk, link, signing, signature } = enrolment;
+      const previous = this.logPins.get(kiosk);
+      if (previous?.signature === signature || this.isRoot(kiosk) || this.findSigner(enrolment) === undefined) continue;
+      this.logPins.set(kiosk, enrolment);
+      if (previous !== undefined && previous.link !== link && previous.signing !== signing) this.forget([], [kiosk]);
       hasChanged = true;
     }
-    if (hasChanged) this.learnFromLog(enrolments);
     return hasChanged;
   }
 
