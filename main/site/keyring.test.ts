@@ -180,6 +180,15 @@ it('goes back to the site file for a member whose keys the true log lacks', () =
   expect([show(keyring, two), show(keyring, impostor)]).toEqual(['2 pinned', null]);
 });
 
+it('replaces or forgets a false key that has the signature of the true enrolment', () => {
+  const impostor = { ...enrol(4, three).enrolment, by: 2, signature: four.enrolment.signature };
+  const [learning, forgetting] = [makeKeyring(), makeKeyring()];
+  for (const keyring of [learning, forgetting]) keyring.pinMembers([impostor]);
+  learning.learnFromLog([four.enrolment]);
+  forgetting.forgetUnconfirmed([four.enrolment], [1, 2, 3, 4]);
+  expect([learning.get(4), forgetting.get(4)]).toEqual([four.enrolment, undefined]);
+});
+
 describe('after a restore', () => {
   // The backup was made before kiosk 4 joined, so the new root has got the same number.
   const root = makeRoot(4);

@@ -168,9 +168,9 @@ export class Keyring {
   learnFromLog(enrolments: readonly Enrolment[]): boolean {
     let hasChanged = false;
     for (const enrolment of enrolments) {
-      const { kiosk, link, signing, signature } = enrolment;
+      const { kiosk, link, signing } = enrolment;
       const previous = this.logPins.get(kiosk);
-      if (previous?.signature === signature || this.isRoot(kiosk) || this.findSigner(enrolment) === undefined) continue;
+      if (isSameEnrolment(previous, enrolment) || this.isRoot(kiosk) || this.findSigner(enrolment) === undefined) continue;
       this.logPins.set(kiosk, enrolment);
       if (previous !== undefined && previous.link !== link && previous.signing !== signing) this.forget([], [kiosk]);
       hasChanged = true;
@@ -207,11 +207,11 @@ export class Keyring {
    * @param members everybody who has ever been a member. The log need not have the keys of the first members, so the site file decides
    */
   forgetUnconfirmed(logged: readonly Enrolment[], members: readonly KioskId[]): void {
-    for (const [kiosk, { signature }] of this.logPins) {
+    for (const [kiosk, pinned] of this.logPins) {
       const versions = logged.filter((enrolment) => enrolment.kiosk === kiosk);
-      const fitsSiteFile = (this.sitePins.get(kiosk)?.signature ?? signature) === signature;
+      const fitsSiteFile = isSameEnrolment(this.sitePins.get(kiosk) ?? pinned, pinned);
       const isConfirmed =
-        versions.length > 0 ? versions.some((other) => other.signature === signature) : members.includes(kiosk) && fitsSiteFile;
+        versions.length > 0 ? versions.some((other) => isSameEnrolment(other, pinned)) : members.includes(kiosk) && fitsSiteFile;
       if (!isConfirmed && !this.isRoot(kiosk) && !this.lost.has(kiosk) && !this.stolen.has(kiosk)) this.logPins.delete(kiosk);
     }
   }
@@ -307,4 +307,9 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
 
 function indexByKiosk(enrolments: readonly Enrolment[]): Map<KioskId, Enrolment> {
   return new Map(enrolments.map((enrolment) => [enrolment.kiosk, enrolment]));
+}
+
+/** The signature alone is not enough, because a false log can pin other keys with a copy of it. */
+function isSameEnrolment(a: Enrolment | undefined, b: Enrolment): boolean {
+  return (['kiosk', 'link', 'signing', 'by', 'signature'] as const).every((field) => a?.[field] === b[field]);
 }
