@@ -134,6 +134,9 @@ export class Cluster extends Site {
             handle.close = async () => {
               await close();
               for (const pid of pids) process.kill(pid, 'SIGSTOP');
+              // The kiosk's thread runs on until the main thread has been scheduled and has taken the signal.
+              for (const pid of process.platform === 'linux' ? pids : [])
+                while (!(await readFile(`/proc/${pid}/stat`, 'utf8')).includes(') T '));
             };
             return handle;
           };
