@@ -2,7 +2,7 @@ import { compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shar
 import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { KIOSK_ID_MAX } from '../../shared/constants';
-import { compareEpochs, countCommonEpochs, type EpochList, findCommonSlot, type Relation } from '../log/epochs';
+import { compareEpochs, countCommonEpochs, type EpochList, findCommonSlot, isBehindEpochs, type Relation } from '../log/epochs';
 import type { Message } from '../log/messages';
 import { findSubmitter, type Value } from '../log/values';
 import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../paxos';
@@ -117,9 +117,8 @@ export class Peers {
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
   }
 
-  /** Returns the kiosks that the keyring should list, or null while this kiosk's log is too old to say. */
-  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[] } | null {
-    if (this.goesByKeyring) return null;
+  /** Returns the kiosks that have left, for the keyring to copy. */
+  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[] } {
     const { roster } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     return {
@@ -406,8 +405,8 @@ export class Peers {
   /** Whether the keyring has more of this same log. It may know that a kiosk which the log has retired so far was added again. */
   private get goesByKeyring(): boolean {
     if (this.isLogCurrent) return false;
-    const [log, { epochs }] = [this.deps.tickets(), this.deps.config.keyring];
-    return log.applied === 0 || compareEpochs(log, { applied: epochs.at(-1)?.slot ?? 0, epochs }).kind === 'ahead';
+    const log = this.deps.tickets();
+    return log.applied === 0 || isBehindEpochs(log, this.deps.config.keyring.epochs);
   }
 
   /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */

@@ -22,6 +22,7 @@ export function createEngineConfig(
 ): EngineConfig {
   const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;
+  const { enrolments, inherited = [] } = files.keyring.serialize();
   return {
     self: { node: kiosk, incarnation, name, host, port, priority },
     uid: site.uid,
@@ -30,9 +31,9 @@ export function createEngineConfig(
     venueSettings: pickVenueSettings(site),
     manager: site.manager,
     firstRound: randomInt(FIRST_ROUND_MULTIPLIER_MAX) * ROUNDS_PER_PROCESS,
-    // A kiosk must not bootstrap a site that already has a log. The keyring copies its enrolments from the log, so any enrolment proves
-    // that a log exists, even if this kiosk has lost its data folder.
-    mayBootstrap: !isRejoining && files.keyring.serialize().enrolments.length === 0,
+    // A kiosk must not bootstrap a site that already has a log. Enrolments from a log, or keys from before a restore, prove that one
+    // exists, even if this kiosk has lost its data folder.
+    mayBootstrap: !isRejoining && enrolments.length + inherited.length === 0,
     random: Math.random,
     clock: Date.now,
     supports: COMMANDS_VERSION,

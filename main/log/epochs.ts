@@ -51,3 +51,8 @@ export function compareEpochs(ours: EpochList, theirs: EpochList): Relation {
   if (common < ours.epochs.length) return { kind: 'behind', slot };
   return { kind: common < theirs.epochs.length ? 'ahead' : 'equal', slot };
 }
+
+/** Reports whether a log is only an earlier part of the one that had these epochs. */
+export function isBehindEpochs(log: EpochList, epochs: readonly Epoch[]): boolean {
+  return compareEpochs(log, { applied: epochs.at(-1)?.slot ?? 0, epochs }).kind === 'ahead';
+}

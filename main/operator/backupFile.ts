@@ -10,7 +10,7 @@ import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserve
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { savedKeyringSchema } from '../site/keyring';
+import { exportedKeyringSchema } from '../site/keyring';
 import { isSignedBy } from '../site/keys';
 import type { Result } from '../site/load';
 import { checkFormat } from '../storage/errors';
@@ -47,7 +47,7 @@ const headerSchema = labelSchema.extend({
   version: printableSchema,
   /** When the backup was written, in ms since 1970 by the kiosk's clock. */
   at: z.int(),
-  keyring: savedKeyringSchema,
+  keyring: exportedKeyringSchema,
 });
 export type BackupHeader = z.infer<typeof headerSchema>;
 

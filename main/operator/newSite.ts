@@ -162,7 +162,7 @@ export async function restoreAsNewSite(
         site,
         kiosk,
         keys,
-        keyring: { enrolments: [...enrolments, root], stolen, lost: oldKiosks },
+        keyring: { enrolments: [], inherited: enrolments, stolen, lost: oldKiosks },
       },
     };
   } catch (error) {

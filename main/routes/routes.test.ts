@@ -177,16 +177,21 @@ it.each([
   expect(await allowedRoles(name, argument)).toBe(roles);
 });
 
-it('a kiosk without a log, at which everybody has all permissions, refuses the routes that change the machine', async () => {
+it('a kiosk without a log, at which everybody has all permissions, serves only the routes that are known to be harmless there', async () => {
   const session: Session = { ...signedIn(...PERMISSIONS), state: 'set_up', hasLog: false };
-  const refused: string[] = [];
+  const served: string[] = [];
   for (const [name, { validArgument }] of Object.entries(KIOSK_CASES)) {
     const reply = await routerFor(session, { [name]: { ...routesFor(session)[name]!, handle: () => null } })(name, validArgument);
-    if (!reply.ok && reply.error.code === 'no_pin_to_check') refused.push(name);
+    if (reply.ok) served.push(name);
   }
-  expect(refused.join(' ')).toBe(
-    'setSetting markIncidentsSeen printChoice usbPrinters saveReceiptPrinter removeReceiptPrinter testReceiptPrinter judgeTestPage openDrawer',
-  );
+  // A new route must call `requireLog`, unless its handler asks the session, or it neither changes the machine nor reveals a secret.
+  const harmless = `view windowMode settings checkout saveCheckout signIn checkResetCode resetPin signOut lock execute approve console
+    actions acknowledge freshness log trace traceVersion traceTopics membershipChanges invitation cancelInvitation
+    checkManager machine ledgers calendars calendar stepUpdate restartForUpdate rejoin leaveSite sale search codeLength
+    gateTickets refunds report lastCount shifts printShiftReport shiftReport exportCsv exportPdf openFile tickets print
+    printDecision printQueue openSales openSaleDetails drives chooseBackupTarget recoverySheet drawResetCode
+    printRecoverySheet backUpNow setCable setSlowMotion stoppedKiosks guide setGuide startKiosk`;
+  expect(served).toEqual(harmless.split(/\s+/));
 });
 
 it('a setting cannot hide behind one that anyone may change', async () => {

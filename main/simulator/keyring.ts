@@ -21,6 +21,11 @@ export class SimulatedKeyring {
     return this.retired.includes(kiosk);
   }
 
+  /** A theft that was reported at this kiosk stays. */
+  forgetThefts(kiosks: readonly KioskId[]): void {
+    for (const kiosk of kiosks) if (!this.reportedThefts.includes(kiosk)) this.levels.delete(kiosk);
+  }
+
   reportStolen(kiosk: KioskId): void {
     this.levels.set(kiosk, 'stolen');
     if (!this.reportedThefts.includes(kiosk)) this.reportedThefts.push(kiosk);

@@ -4,6 +4,7 @@ import type { FencesByKind } from '../../shared/domain/fences';
 import { toEnglish } from '../../shared/i18n/messages';
 import { type Effect, Engine, type EngineConfig, type Event, type Outcome, type StopReason } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { isBehindEpochs } from '../log/epochs';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { findLedgerFault, type LedgerFault, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import type { Message } from '../log/messages';
@@ -370,14 +371,15 @@ export class SimulatedKiosk {
     const { keyring, tickets } = this;
     const pinned = [...tickets.members.map(({ node }) => node), ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk)];
     for (const kiosk of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
+    if (tickets.epochs.length === 0 || isBehindEpochs(tickets, keyring.epochs)) return;
+    keyring.forgetThefts(keyring.stolen);
     for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
-    const gone = this.engine!.peers.listRetired();
-    if (gone !== null) Object.assign(keyring, { retired: gone.retired, epochs: tickets.epochs });
+    Object.assign(keyring, { retired: this.engine!.peers.listRetired().retired, epochs: tickets.epochs });
   }
 
   private stop(why: StopReason): void {
     if (why.kind === 'divergence') throw new Error(why.why);
-    if (why.kind === 'deceived') for (const kiosk of why.falseThefts) this.keyring.levels.delete(kiosk);
+    if (why.kind === 'deceived') this.keyring.forgetThefts(why.falseThefts);
     this.stopped = why.kind === 'amnesia' ? toEnglish(why.why) : why.kind === 'deceived' ? 'it was deceived' : 'update this kiosk';
     this.site.crash(this.id, `stops: ${this.stopped}`);
     if (!this.isExposed) this.site.checker.onStopped(this);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Enrolment } from '../../shared/domain/enrolment';
-import { EMPTY_KEYRING, Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
+import { EMPTY_KEYRING, Keyring, type LoggedKiosks, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, isSignedBy, type PrivateKeys, signEnrolment } from './keys';
 
 const UID = 'uid00000';
@@ -32,6 +32,12 @@ const sitePins = [one, two, three].map(({ enrolment }) => enrolment);
 
 function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
   return new Keyring(UID, sitePins, { ...EMPTY_KEYRING, ...saved });
+}
+
+/** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
+function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
+  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [] };
+  return { applied: 40, epochs: [{ slot: 40, hash }], generation: 0, ...empty, ...kiosks };
 }
 
 /** Shows a machine's key to a keyring, and returns its number and its trust, or null. */
@@ -100,14 +106,14 @@ describe('a theft', () => {
     for (const stolen of [2, 4]) {
       const keyring = makeKeyring();
       show(keyring, five);
-      expect([keyring.markStolen([stolen]), keyring.markStolen([stolen])]).toEqual([true, false]);
+      keyring.markStolen([stolen]);
       expect([keyring.trustLevel(5), show(keyring, five)]).toEqual(['unknown', null]);
     }
   });
 
   it('spares what the log has, and what those kiosks enrol', () => {
-    const keyring = makeKeyring({ stolen: [2] });
-    keyring.learnFromLog([four.enrolment]);
+    const keyring = makeKeyring();
+    keyring.copyLog(makeLog({ enrolments: [four.enrolment], stolen: [2] }));
     expect([two, four, five].map((machine) => show(keyring, machine))).toEqual(['2 stolen', '4 pinned', '5 vouched']);
   });
 
@@ -117,8 +123,7 @@ describe('a theft', () => {
 
   it('is remembered after a restart', () => {
     const keyring = makeKeyring();
-    keyring.learnFromLog([four.enrolment]);
-    keyring.markStolen([4]);
+    keyring.copyLog(makeLog({ enrolments: [four.enrolment], stolen: [4] }));
     expect(show(makeKeyring(keyring.serialize()), four)).toBe('4 stolen');
   });
 });
@@ -127,9 +132,9 @@ describe('a retirement', () => {
   it('breaks every chain through that kiosk, also after a restart, until it is added again', () => {
     const keyring = makeKeyring();
     show(keyring, five);
-    keyring.setRetired([2]);
+    keyring.copyLog(makeLog({ retired: [2] }));
     expect([keyring.trustLevel(5), show(keyring, five), show(makeKeyring(keyring.serialize()), four)]).toEqual(['unknown', null, null]);
-    keyring.setRetired([]);
+    keyring.copyLog(makeLog({}));
     expect(show(keyring, five)).toBe('5 vouched');
   });
 
@@ -140,13 +145,13 @@ describe('a retirement', () => {
   it('is saved, and given to a joining kiosk, with the epochs as of which it is known', () => {
     const keyring = makeKeyring();
     const epochs = [{ slot: 40, hash: 'a' }];
-    keyring.setRetired([2], [], epochs);
-    expect([makeKeyring(keyring.serialize()).epochs, makeKeyring(keyring.export()).epochs]).toEqual([epochs, epochs]);
+    keyring.copyLog(makeLog({ retired: [2], epochs }));
+    expect([makeKeyring(keyring.serialize()).epochs, keyring.exportForJoiner([]).epochs]).toEqual([epochs, epochs]);
   });
 
   it('spares the members that it has enrolled', () => {
-    const keyring = makeKeyring({ retired: [2] });
-    keyring.pinMembers([four.enrolment, enrol(3, one).enrolment]);
+    const keyring = makeKeyring();
+    keyring.copyLog(makeLog({ retired: [2], memberKeys: [four.enrolment, enrol(3, one).enrolment] }));
     expect([three, four, five].map((machine) => show(keyring, machine))).toEqual(['3 pinned', '4 pinned', '5 vouched']);
   });
 });
@@ -158,41 +163,48 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
   expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [2] });
 });
 
-it('keeps only the enrolments that the true log confirms', () => {
-  const keyring = makeKeyring({ enrolments: [three.enrolment, four.enrolment, five.enrolment, enrol(6, one).enrolment] });
-  keyring.forgetUnconfirmed([four.enrolment, enrol(5, one).enrolment], [3, 5]);
-  expect(keyring.serialize().enrolments).toEqual([three.enrolment, four.enrolment]);
-});
+describe.each([
+  ['a first kiosk', sitePins, EMPTY_KEYRING],
+  ['a paired kiosk, whose site file lacks kiosks 1 and 2', [three.enrolment], makeKeyring().exportForJoiner([3])],
+])('a false log at %s', (_, listed, saved) => {
+  const trueLog = makeLog({ enrolments: [four.enrolment], memberKeys: [five.enrolment], stolen: [3], retired: [2] });
+  const forgeries = [1, 2, 3, 4, 5, 6].flatMap((kiosk) => {
+    const { enrolment } = enrol(kiosk, three);
+    const withTrueSignature = { ...(five.chain.find((other) => other.kiosk === kiosk) ?? enrolment), link: enrolment.link };
+    return [enrolment, withTrueSignature].flatMap((key): Partial<LoggedKiosks>[] => [{ enrolments: [key] }, { memberKeys: [key] }]);
+  });
+  const bars = [1, 2, 3, 4, 5, 6].flatMap((kiosk) => ['stolen', 'retired', 'dropped'].map((list) => ({ [list]: [kiosk] })));
+  /** Restarts the kiosk after each log. */
+  const copyLogs = (...logs: LoggedKiosks[]) => {
+    let keyring = new Keyring(UID, listed, saved);
+    for (const log of logs) {
+      keyring.copyLog(log);
+      keyring = new Keyring(UID, listed, keyring.serialize());
+    }
+    return keyring;
+  };
 
-it("no log replaces the first kiosk's keys, even if the site file lacks them", () => {
-  const keyring = new Keyring(UID, [three.enrolment], { ...EMPTY_KEYRING, enrolments: sitePins });
-  const forged = [enrol(1, three).enrolment];
-  keyring.forgetUnconfirmed(forged, [1, 2, 3]);
-  keyring.learnFromLog(forged);
-  keyring.pinMembers(forged);
-  expect(keyring.get(1)).toEqual(one.enrolment);
-});
+  it('leaves nothing behind once the true log has contradicted it', () => {
+    const expected = copyLogs(trueLog);
+    expect([one, two, three, four, five].map(({ enrolment }) => expected.get(enrolment.kiosk))).toEqual([
+      ...sitePins,
+      ...five.chain.slice(0, 2).reverse(),
+    ]);
+    for (const forgery of forgeries)
+      for (const bar of bars)
+        expect(copyLogs(trueLog, makeLog({ ...forgery, ...bar }, 'false'), trueLog).serialize()).toEqual(expected.serialize());
+  });
 
-it('goes back to the site file for a member whose keys the true log lacks', () => {
-  const impostor = enrol(2, three);
-  const keyring = makeKeyring({ enrolments: [impostor.enrolment] });
-  keyring.forgetUnconfirmed([], [1, 2, 3]);
-  expect([show(keyring, two), show(keyring, impostor)]).toEqual(['2 pinned', null]);
-});
-
-it('replaces or forgets a false key that has the signature of the true enrolment', () => {
-  const impostor = { ...enrol(4, three).enrolment, by: 2, signature: four.enrolment.signature };
-  const [learning, forgetting] = [makeKeyring(), makeKeyring()];
-  for (const keyring of [learning, forgetting]) keyring.pinMembers([impostor]);
-  learning.learnFromLog([four.enrolment]);
-  forgetting.forgetUnconfirmed([four.enrolment], [1, 2, 3, 4]);
-  expect([learning.get(4), forgetting.get(4)]).toEqual([four.enrolment, undefined]);
+  it("never replaces the first kiosk's keys", () => {
+    for (const forgery of forgeries) expect(copyLogs(makeLog(forgery)).get(1)).toEqual(one.enrolment);
+  });
 });
 
 describe('after a restore', () => {
   // The backup was made before kiosk 4 joined, so the new root has got the same number.
   const root = makeRoot(4);
-  const restore = (stolen: number[] = []) => new Keyring(UID, [root.enrolment], { enrolments: sitePins, stolen, lost: [1, 2, 3] });
+  const restore = (stolen: number[] = []) =>
+    new Keyring(UID, [root.enrolment], { enrolments: [], inherited: sitePins, stolen, lost: [1, 2, 3] });
 
   it('the former kiosks are lost, and so is every key that they have enrolled', () => {
     const keyring = restore();
@@ -215,9 +227,8 @@ describe('the log', () => {
   it('pins only enrolments that their signers have signed', () => {
     const keyring = makeKeyring();
     const forgeries = [enrol(6, { ...one, keys: generateKeys() }), makeRoot(7), enrol(8, one, { uid: 'uid11111' })];
-    expect(keyring.learnFromLog(forgeries.map(({ enrolment }) => enrolment))).toBe(false);
     const enrolments = [four.enrolment, five.enrolment];
-    expect([keyring.learnFromLog(enrolments), keyring.learnFromLog(enrolments)]).toEqual([true, false]);
+    keyring.copyLog(makeLog({ enrolments: [...forgeries.map(({ enrolment }) => enrolment), ...enrolments] }));
     expect(keyring.serialize().enrolments).toEqual(enrolments);
   });
 
@@ -225,7 +236,7 @@ describe('the log', () => {
     const keyring = makeKeyring();
     const rival = enrol(4, three);
     show(keyring, five);
-    keyring.learnFromLog([rival.enrolment]);
+    keyring.copyLog(makeLog({ enrolments: [rival.enrolment] }));
     expect([keyring.trustLevel(5), ...[five, four, rival].map((machine) => show(keyring, machine))]).toEqual([
       'unknown',
       null,
@@ -237,20 +248,23 @@ describe('the log', () => {
   it('may give a number to other keys after a recovery, which does not let the former keys in', () => {
     const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4] });
     const successor = enrol(4, one);
-    keyring.learnFromLog([successor.enrolment]);
+    keyring.copyLog(makeLog({ enrolments: [successor.enrolment] }));
     expect([show(keyring, successor), show(keyring, four)]).toEqual(['4 pinned', null]);
   });
 
-  it.each([
-    ['was reported at this kiosk', { reported: [4] }, generateKeys()],
-    ['concerns the same link key', {}, { ...generateKeys(), link: four.keys.link }],
-    ['concerns the same signing key', {}, { ...generateKeys(), signing: four.keys.signing }],
-  ])('cannot erase a theft that %s', (_, saved, keys) => {
-    const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4], ...saved });
-    for (const { enrolment } of [enrol(4, one, { keys }), four]) {
-      keyring.learnFromLog([enrolment]);
-      expect(keyring.trustLevel(4)).toBe('stolen');
-    }
+  it('cannot erase a theft that was reported at this kiosk', () => {
+    const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4], reported: [4] });
+    keyring.copyLog(makeLog({ enrolments: [enrol(4, one).enrolment] }));
+    expect(keyring.trustLevel(4)).toBe('stolen');
+  });
+
+  it('takes nothing from the keyring while it is replayed, as after a rejoin or a power cut', () => {
+    const keyring = makeKeyring();
+    const epochs = [10, 40].map((slot) => ({ slot, hash: 'true' }));
+    keyring.copyLog(makeLog({ epochs, enrolments: [four.enrolment], stolen: [2], retired: [3] }));
+    const saved = keyring.serialize();
+    keyring.copyLog(makeLog({ applied: 39, epochs: epochs.slice(0, 1) }));
+    expect(keyring.serialize()).toEqual(saved);
   });
 });
 

@@ -3,15 +3,17 @@ import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
-import { type Epoch, epochListSchema } from '../log/epochs';
+import { type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
 /**
  * What a kiosk knows about the site's keys beyond what is in the site file. It is stored outside the data folder, so that it survives a
- * quarantine.
+ * quarantine. All but `inherited`, `reported` and `lost` is a copy of what one log says; see `Keyring.copyLog`.
  */
 export const savedKeyringSchema = z.object({
   enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
+  /** The keys from earlier site files, which came with a pairing or a restore. They count as if this kiosk's site file had them. */
+  inherited: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
   /** Those of the stolen kiosks that a manager reported at this kiosk. Only these are proposed to a log that lacks them. */
   reported: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
@@ -19,7 +21,7 @@ export const savedKeyringSchema = z.object({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either, but a kiosk that rejoins may find the true log there. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The generation and the epochs of the log from which `retired` and `dropped` were taken. */
+  /** The generation and the epochs of the log that was copied. */
   generation: z.int().min(0).optional(),
   epochs: epochListSchema.shape.epochs.optional(),
   /**
@@ -29,7 +31,22 @@ export const savedKeyringSchema = z.object({
 });
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 
+export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true });
+export type ExportedKeyring = z.infer<typeof exportedKeyringSchema>;
+
 export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
+
+/** What a log says about the site's kiosks. */
+export interface LoggedKiosks extends EpochList {
+  readonly generation: number;
+  /** In log order. They replace the site file's keys, because a number that is spare here may have been given away elsewhere. */
+  readonly enrolments: readonly Enrolment[];
+  /** The keys with which members were added. They count only for numbers that have no other keys. */
+  readonly memberKeys: readonly Enrolment[];
+  readonly stolen: readonly KioskId[];
+  readonly retired: readonly KioskId[];
+  readonly dropped: readonly KioskId[];
+}
 
 /** The kiosk to which a peer's key belongs. */
 export interface Identity {
@@ -44,7 +61,8 @@ export interface Identity {
 /** The public keys of a site's kiosks, as known to one kiosk. This class does no I/O. */
 export class Keyring {
   private sitePins = new Map<KioskId, Enrolment>();
-  private readonly logPins: Map<KioskId, Enrolment>;
+  private readonly inherited: readonly Enrolment[];
+  private logPins: Map<KioskId, Enrolment>;
   /** Enrolments from the chains that peers have sent. They are not saved, because a peer presents them again whenever it connects. */
   private readonly vouched = new Map<KioskId, Enrolment>();
   /** The signer against which each enrolment has been verified. Every status follows all chains, and must not verify them again. */
@@ -55,7 +73,7 @@ export class Keyring {
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
   generation: number;
-  /** The epochs of the log from which this keyring knows who is retired. */
+  /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
 
   constructor(
@@ -63,6 +81,7 @@ export class Keyring {
     sitePins: readonly Enrolment[],
     saved: SavedKeyring = EMPTY_KEYRING,
   ) {
+    this.inherited = saved.inherited ?? [];
     this.setSitePins(sitePins);
     this.logPins = indexByKiosk(saved.enrolments);
     this.stolen = new Set(saved.stolen);
@@ -155,39 +174,29 @@ export class Keyring {
   }
 
   setSitePins(enrolments: readonly Enrolment[]): void {
-    this.sitePins = indexByKiosk(enrolments);
+    this.sitePins = indexByKiosk([...this.inherited, ...enrolments]);
   }
 
   /**
-   * Pins the given enrolments, which must be in log order, and returns true if any were new. Skips those with an invalid signature.
-   *
-   * A kiosk number can be enrolled twice if a recovery has discarded part of the log. The new enrolment then replaces the old one. The
-   * number is also no longer marked as stolen, if it has new keys and the theft was not reported at this kiosk. A report always stays,
-   * because the thief may have written this log or an earlier one.
+   * Replaces all that the keyring has from a log with what this log says, unless this one is only an earlier part of the other. Nothing is
+   * merged, because the other log may have been a thief's, or a recovery may have discarded its end.
    */
-  learnFromLog(enrolments: readonly Enrolment[]): boolean {
-    let hasChanged = false;
-    for (const enrolment of enrolments) {
-      const { kiosk, link, signing } = enrolment;
-      const previous = this.logPins.get(kiosk);
-      if (isSameEnrolment(previous, enrolment) || this.isRoot(kiosk) || this.findSigner(enrolment) === undefined) continue;
-      this.logPins.set(kiosk, enrolment);
-      if (previous !== undefined && previous.link !== link && previous.signing !== signing) this.forget([], [kiosk]);
-      hasChanged = true;
+  copyLog(log: LoggedKiosks): void {
+    // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
+    if (log.epochs.length === 0 || isBehindEpochs(log, this.epochs)) return;
+    const previous = this.logPins;
+    this.logPins = new Map();
+    for (const enrolment of log.memberKeys) if (!this.getPinned(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
+    for (const enrolment of log.enrolments) {
+      const isVerified = isSameEnrolment(previous.get(enrolment.kiosk), enrolment) || this.findSigner(enrolment) !== undefined;
+      if (isVerified && !this.isRoot(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
     }
-    return hasChanged;
-  }
-
-  /** Pins the keys with which members were added, unless their numbers are pinned already. */
-  pinMembers(enrolments: readonly Enrolment[]): void {
-    for (const enrolment of enrolments) if (this.getPinned(enrolment.kiosk) === undefined) this.logPins.set(enrolment.kiosk, enrolment);
-  }
-
-  setRetired(retired: readonly KioskId[], dropped: readonly KioskId[] = [], epochs: readonly Epoch[] = [], generation = 0): void {
-    this.retired = retired;
-    this.dropped = dropped;
-    this.epochs = epochs;
-    this.generation = generation;
+    this.stolen.clear();
+    this.markStolen([...log.stolen, ...this.reported]);
+    this.retired = log.retired;
+    this.dropped = log.dropped;
+    this.generation = log.generation;
+    this.epochs = log.epochs;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -196,40 +205,25 @@ export class Keyring {
     this.reported = [...new Set([...this.reported, ...kiosks])];
   }
 
-  /** Forgets enrolments and thefts that came from a false log. A theft that was reported at this kiosk stays. */
+  /** Forgets enrolments and thefts of a false log, before the true one has arrived. A theft that was reported at this kiosk stays. */
   forget(enrolments: readonly KioskId[], thefts: readonly KioskId[]): void {
     for (const kiosk of enrolments) this.logPins.delete(kiosk);
     for (const kiosk of thefts) if (!this.reported.includes(kiosk)) this.stolen.delete(kiosk);
   }
 
-  /**
-   * Forgets the enrolments that an up-to-date log does not confirm. Those of lost and stolen kiosks stay, because they only identify them.
-   * @param members everybody who has ever been a member. The log need not have the keys of the first members, so the site file decides
-   */
-  forgetUnconfirmed(logged: readonly Enrolment[], members: readonly KioskId[]): void {
-    for (const [kiosk, pinned] of this.logPins) {
-      const versions = logged.filter((enrolment) => enrolment.kiosk === kiosk);
-      const fitsSiteFile = isSameEnrolment(this.sitePins.get(kiosk) ?? pinned, pinned);
-      const isConfirmed =
-        versions.length > 0 ? versions.some((other) => isSameEnrolment(other, pinned)) : members.includes(kiosk) && fitsSiteFile;
-      if (!isConfirmed && !this.isRoot(kiosk) && !this.lost.has(kiosk) && !this.stolen.has(kiosk)) this.logPins.delete(kiosk);
-    }
-  }
-
-  /** Marks kiosks as stolen, so that their keys are refused from now on. Returns false if all of them were already marked. */
-  markStolen(kiosks: readonly KioskId[]): boolean {
-    const previousCount = this.stolen.size;
+  /** Marks kiosks as stolen on the word of a log. */
+  markStolen(kiosks: readonly KioskId[]): void {
     for (const kiosk of kiosks) this.stolen.add(kiosk);
-    return this.stolen.size > previousCount;
   }
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { reportedThefts, retired, dropped, generation, epochs } = this;
+    const { inherited, reportedThefts, retired, dropped, generation, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
       lost: [...this.lost],
+      ...(inherited.length === 0 ? {} : { inherited: [...inherited] }),
       ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
@@ -238,9 +232,15 @@ export class Keyring {
     };
   }
 
-  /** Like `serialize`, but includes the pins of the site file. The result is sent to a joining kiosk, or stored in a backup. */
-  export(): SavedKeyring {
-    return { ...this.serialize(), enrolments: [...this.listPinned()] };
+  /** Like `serialize`, but with all pins in one list. The result is stored in a backup. */
+  export(): ExportedKeyring {
+    const { inherited: _, ...saved } = this.serialize();
+    return { ...saved, enrolments: [...this.listPinned()] };
+  }
+
+  /** Returns the keyring of a joining kiosk, whose site file has the keys of the `listed` kiosks. */
+  exportForJoiner(listed: readonly KioskId[]): SavedKeyring {
+    return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(({ kiosk }) => !listed.includes(kiosk)) };
   }
 
   /** The keys at which the chains end never come from a log, so no log may change them. */
@@ -269,9 +269,10 @@ export class Keyring {
   }
 
   /** Reports whether an enrolment's number belongs to a pinned or lost kiosk, or to a `vouched` kiosk with different keys. */
-  private isNumberTaken({ kiosk, signature }: Enrolment): boolean {
+  private isNumberTaken(enrolment: Enrolment): boolean {
+    const { kiosk } = enrolment;
     if (this.getPinned(kiosk) !== undefined || this.lost.has(kiosk)) return true;
-    return this.trustLevel(kiosk) === 'vouched' && this.vouched.get(kiosk)!.signature !== signature;
+    return this.trustLevel(kiosk) === 'vouched' && !isSameEnrolment(this.vouched.get(kiosk), enrolment);
   }
 
   private hasValidSignature(enrolment: Enrolment, signer: Enrolment | undefined): boolean {
@@ -295,6 +296,7 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
   const newest = saved.filter((keyring) => !saved.some((other) => isNewer(other, keyring)));
   return new Keyring(site.uid, listPinnedEnrolments(site), {
     enrolments: saved.flatMap(({ enrolments }) => enrolments),
+    inherited: [...indexByKiosk(saved.flatMap(({ inherited = [] }) => inherited)).values()],
     stolen: saved.flatMap(({ stolen }) => stolen),
     lost: saved.flatMap(({ lost }) => lost),
     reported: saved.flatMap(({ reported = [] }) => reported),

@@ -36,10 +36,14 @@ function openKiosk() {
       updateKeyring: async (change: (keyring: Keyring) => void) => change(keyring),
     },
     engine: {
-      config: { self: { node: 1, incarnation: '' } },
       problem: null,
       siteTime: 0,
-      peers: { listRetired: () => null },
+      peers: {
+        listRetired: () => ({ retired: [], dropped: [] }),
+        get epochs() {
+          return { applied: office.tickets.applied, epochs: office.tickets.epochs };
+        },
+      },
       get tickets() {
         return office.tickets;
       },
@@ -137,6 +141,13 @@ describe('entering a theft', () => {
     expect(keyring.trustLevel(2)).toBe('stolen');
   });
 
+  it('locks the kiosk out here even if he has used the id of the request', async () => {
+    const { apply, keyring, steal } = openKiosk();
+    apply({ op: 'stolen', requestId: '2', kiosk: 2, clerk: 'ann', issued: 0, at: 0, kiosks: [4] });
+    expect(await steal(2)).toMatchObject({ reason: 'id_reused', said: { code: 'stolen_only_here' } });
+    expect(keyring.trustLevel(2)).toBe('stolen');
+  });
+
   it('locks nobody out if the list has this kiosk or an unknown one', async () => {
     const { keyring, steal } = openKiosk();
     expect([await steal(2, 1), await steal(2, 33)]).toMatchObject([{ said: { code: 'stolen_self' } }, { said: { code: 'no_such_kiosk' } }]);
@@ -177,14 +188,5 @@ describe('a key that a thief has signed', () => {
     office.apply({ kind: 'configuration', command, members: [{ ...office.tickets.members[0]!, node: kiosk, keys }] });
     await syncKeyringWithLog(deps);
     expect(keyring.trustLevel(9)).toBe(trust);
-  });
-
-  it('is forgotten when the kiosk becomes a member, even for the first time', async () => {
-    const { deps, keyring, office } = openKiosk();
-    keyring.learnFromLog([planted]);
-    Object.assign(deps.engine.config.self, office.tickets.members[0]);
-    vi.spyOn(deps.engine.peers, 'listRetired').mockReturnValue({ retired: [], dropped: [] });
-    await syncKeyringWithLog(deps);
-    expect(keyring.trustLevel(9)).toBe('unknown');
   });
 });

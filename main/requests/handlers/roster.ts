@@ -7,7 +7,6 @@ import type { StolenCommand } from '../../../shared/commands/stolen';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
 import { type Enrolment, enrolmentSchema } from '../../../shared/domain/enrolment';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
-import { isMember } from '../../paxos';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
 import { checkTheftReport } from '../../tickets';
@@ -70,32 +69,25 @@ export async function enrolKiosk(
 
 /** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
-  const { roster, memberships, epochs } = engine.tickets;
-  const { self } = engine.config;
-  const gone = engine.peers.listRetired();
-  const known = epochs.map(({ slot, hash }) => ({ slot, hash }));
-  const members = memberships.flatMap((entry) => entry.members);
-  const enrolments = roster.enrolledKiosks.map(({ enrolment }) => enrolment);
+  const { roster, memberships } = engine.tickets;
   // A key for another number, or one that names no signer, would let a thief in past both the list of members and `listEnrolledBy`.
-  const memberKeys = members.flatMap(({ node, keys }) => {
-    const enrolment = enrolmentSchema.safeParse(keys).data;
-    return enrolment?.kiosk === node && enrolment.by !== null ? [enrolment] : [];
-  });
-  return files.updateKeyring((keyring) => {
-    // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
-    if (epochs.length === 0) return;
-    // The keyring outlives the data, so an earlier incarnation may have filled it from a false log.
-    if (gone !== null && isMember(members, self))
-      keyring.forgetUnconfirmed(
-        [...enrolments, ...memberKeys],
-        members.map(({ node }) => node),
-      );
-    // No true log gives a first member other keys. If a false one did, the true log would have nothing to put that right with.
-    keyring.learnFromLog(enrolments.filter(({ kiosk }) => !files.site.members.includes(kiosk)));
-    keyring.pinMembers(memberKeys);
-    keyring.markStolen(roster.stolenKiosks);
-    if (gone !== null) keyring.setRetired(gone.retired, gone.dropped, known, memberships.at(-1)!.generation);
-  });
+  const memberKeys = memberships
+    .flatMap(({ members }) => members)
+    .flatMap(({ node, keys }) => {
+      const enrolment = enrolmentSchema.safeParse(keys).data;
+      return enrolment?.kiosk === node && enrolment.by !== null ? [enrolment] : [];
+    });
+  return files.updateKeyring((keyring) =>
+    keyring.copyLog({
+      ...engine.peers.epochs,
+      ...engine.peers.listRetired(),
+      generation: memberships.at(-1)?.generation ?? 0,
+      // No true log gives a first member other keys, and this kiosk would not hear that member contradict a false one.
+      enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment).filter(({ kiosk }) => !files.site.members.includes(kiosk)),
+      memberKeys,
+      stolen: roster.stolenKiosks,
+    }),
+  );
 }
 
 /** Locks out the kiosks that are reported as stolen, at this kiosk. Returns the command that records the theft in the log. */
@@ -103,8 +95,6 @@ export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): 
   const { op, requestId, kiosks } = command;
   const { self, files, engine, links } = deps;
   const refuse = refusalFactory(op, requestId);
-  const result = engine.tickets.findKnownResult(command);
-  if (result?.ok === false) return refuse(result.reason, result);
   if (kiosks.includes(self.id)) return refuse('not_allowed', messageFields('stolen_self', self.id));
   // A number that is marked as stolen can never be used again, so guard against typos by accepting only known kiosks.
   const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);
@@ -122,11 +112,12 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
   const { self, files, links } = deps;
   const refuse = refusalFactory(op, requestId);
   const outcome = await submitter.sendForOutcome(command, timeoutMs);
-  if ('ok' in outcome)
-    return outcome.reason === 'no_majority' ? refuse(outcome.reason, messageFields('stolen_only_here', kiosks.join(', '))) : outcome;
-  if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
-  if (outcome.result.op !== op) return refuse('id_reused', messageFields('id_reused', requestId));
-  const { reserves, slot } = outcome.result;
+  const refuseLockedOut = (reason: Refusal['reason']) => refuse(reason, messageFields('stolen_only_here', kiosks.join(', ')));
+  if ('ok' in outcome) return outcome.reason === 'no_majority' ? refuseLockedOut(outcome.reason) : outcome;
+  const { result } = outcome;
+  if (!result.ok && result.reason !== 'id_reused') return refuse(result.reason, result);
+  if (!result.ok || result.op !== op) return refuseLockedOut('id_reused');
+  const { reserves, slot } = result;
   return { ok: true, op, requestId, kiosks, reserves, slot, enrolled: listEnrolledBy(kiosks, files.keyring, links.addresses, self.id) };
 }
 
