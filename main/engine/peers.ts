@@ -117,13 +117,14 @@ export class Peers {
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
   }
 
-  /** Returns the kiosks that have left, for the keyring to copy. */
-  listRetired(): { readonly retired: readonly KioskId[]; readonly dropped: readonly KioskId[] } {
-    const { roster } = this.deps.tickets();
+  /** Returns the kiosks that have left, and those that this member is in a site with, for the keyring to copy. */
+  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'fellows', readonly KioskId[]>> {
+    const { roster, members } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
       dropped: kiosks.filter((kiosk) => roster.isDropped(kiosk)),
+      fellows: isMember(members, this.deps.config.self) ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
     };
   }
 

@@ -107,6 +107,34 @@ describe('kiosks that are missing from the site file', () => {
 });
 
 describe('a site that is restored with its old keys', () => {
+  it('takes back a kiosk that knows the restored one only from the lost part of the log', async () => {
+    const site = await LiveSite.create();
+    const oldFile = path.join(site.siteFolder, 'old.json');
+    const file = await site.readSite();
+    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 3) }));
+    const withOldFile = { args: ['--site', oldFile] };
+    await site.startAll([1, 2, 3], withOldFile);
+    await site.sellWithRetry(1);
+    await site.waitUntilArchived(1);
+    const backup = path.join(site.folder, 'backup');
+    await site.runProgram('backup', ['1', backup, '--site', site.siteFile, '--data', site.dataFolder(1)]);
+    await site.start(4);
+    await expect.poll(() => site.stderr(2)).toContain('kiosk 4 is neither in the site file nor in the log');
+    expect(await site.changeMembership(2, 'add', 4)).toMatchObject({ ok: true });
+    const readKeyringOf2 = () => unwrap(readKeyring(site.siteFolder, 2));
+    await expect.poll(readKeyringOf2).toMatchObject({ enrolments: [{ kiosk: 4 }] });
+
+    await site.killKiosks([1, 2, 3, 4]);
+    for (const kiosk of [2, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
+    await site.runProgram('restore', [backup, '4', '--nothing-since', '--site', site.siteFile, '--data', site.dataFolder(4)]);
+    await site.start(4);
+    await site.sellWithRetry(4);
+    await site.start(2, withOldFile);
+    expect(await site.changeMembership(4, 'add', 2)).toMatchObject({ ok: true, members: [2, 4] });
+    await site.sellWithRetry(2);
+    await expect.poll(readKeyringOf2).toMatchObject({ enrolments: [{ kiosk: 4 }], generation: 2 });
+  });
+
   it('still refuses the kiosks that were retired after the backup', async () => {
     const site = await LiveSite.open({ kiosks: 4 });
     const backup = path.join(site.folder, 'backup');

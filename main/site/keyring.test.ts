@@ -36,7 +36,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
-  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [] };
+  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], fellows: [] };
   return { applied: 40, epochs: [{ slot: 40, hash }], generation: 0, ...empty, ...kiosks };
 }
 
@@ -167,13 +167,13 @@ describe.each([
   ['a first kiosk', sitePins, EMPTY_KEYRING],
   ['a paired kiosk, whose site file lacks kiosks 1 and 2', [three.enrolment], makeKeyring().exportForJoiner([3])],
 ])('a false log at %s', (_, listed, saved) => {
-  const trueLog = makeLog({ enrolments: [four.enrolment], memberKeys: [five.enrolment], stolen: [3], retired: [2] });
+  const trueLog = makeLog({ enrolments: [four.enrolment], memberKeys: [five.enrolment], stolen: [3], retired: [2], fellows: [1, 4, 5] });
   const forgeries = [1, 2, 3, 4, 5, 6].flatMap((kiosk) => {
     const { enrolment } = enrol(kiosk, three);
     const withTrueSignature = { ...(five.chain.find((other) => other.kiosk === kiosk) ?? enrolment), link: enrolment.link };
     return [enrolment, withTrueSignature].flatMap((key): Partial<LoggedKiosks>[] => [{ enrolments: [key] }, { memberKeys: [key] }]);
   });
-  const bars = [1, 2, 3, 4, 5, 6].flatMap((kiosk) => ['stolen', 'retired', 'dropped'].map((list) => ({ [list]: [kiosk] })));
+  const bars = trueLog.fellows.flatMap((kiosk) => ['stolen', 'retired', 'dropped'].map((list) => ({ [list]: [kiosk] })));
   /** Restarts the kiosk after each log. */
   const copyLogs = (...logs: LoggedKiosks[]) => {
     let keyring = new Keyring(UID, listed, saved);
@@ -248,14 +248,20 @@ describe('the log', () => {
   it('may give a number to other keys after a recovery, which does not let the former keys in', () => {
     const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4] });
     const successor = enrol(4, one);
-    keyring.copyLog(makeLog({ enrolments: [successor.enrolment] }));
+    keyring.copyLog(makeLog({ enrolments: [successor.enrolment], fellows: [1, 4] }));
     expect([show(keyring, successor), show(keyring, four)]).toEqual(['4 pinned', null]);
   });
 
   it('cannot erase a theft that was reported at this kiosk', () => {
     const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4], reported: [4] });
-    keyring.copyLog(makeLog({ enrolments: [enrol(4, one).enrolment] }));
+    keyring.copyLog(makeLog({ enrolments: [enrol(4, one).enrolment], fellows: [1, 4] }));
     expect(keyring.trustLevel(4)).toBe('stolen');
+  });
+
+  it('does not erase a theft merely by lacking it, as after a recovery', () => {
+    const keyring = makeKeyring({ stolen: [3] });
+    keyring.copyLog(makeLog({ dropped: [3], fellows: [1, 2] }));
+    expect(keyring.trustLevel(3)).toBe('stolen');
   });
 
   it('takes nothing from the keyring while it is replayed, as after a rejoin or a power cut', () => {

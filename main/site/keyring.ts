@@ -8,14 +8,15 @@ import { verifyEnrolment } from './keys';
 
 /**
  * What a kiosk knows about the site's keys beyond what is in the site file. It is stored outside the data folder, so that it survives a
- * quarantine. All but `inherited`, `reported` and `lost` is a copy of what one log says; see `Keyring.copyLog`.
+ * quarantine.
  */
 export const savedKeyringSchema = z.object({
+  /** The keys in the log that was copied last; see `Keyring.copyLog`. */
   enrolments: z.array(enrolmentSchema).max(KIOSK_ID_MAX),
   /** The keys from earlier site files, which came with a pairing or a restore. They count as if this kiosk's site file had them. */
   inherited: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** Those of the stolen kiosks that a manager reported at this kiosk. Only these are proposed to a log that lacks them. */
+  /** Those of the stolen kiosks that a manager reported at this kiosk or its inviter. Only these are proposed to a log that lacks them. */
   reported: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
@@ -31,6 +32,7 @@ export const savedKeyringSchema = z.object({
 });
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 
+/** A keyring in a backup. Its `enrolments` are all pins, wherever they came from. */
 export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true });
 export type ExportedKeyring = z.infer<typeof exportedKeyringSchema>;
 
@@ -41,11 +43,13 @@ export interface LoggedKiosks extends EpochList {
   readonly generation: number;
   /** In log order. They replace the site file's keys, because a number that is spare here may have been given away elsewhere. */
   readonly enrolments: readonly Enrolment[];
-  /** The keys with which members were added. They count only for numbers that have no other keys. */
+  /** The keys with which members were added. They count only for numbers that have no other keys. Their signers may be unknown here. */
   readonly memberKeys: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
   readonly dropped: readonly KioskId[];
+  /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
+  readonly fellows: readonly KioskId[];
 }
 
 /** The kiosk to which a peer's key belongs. */
@@ -178,8 +182,9 @@ export class Keyring {
   }
 
   /**
-   * Replaces all that the keyring has from a log with what this log says, unless this one is only an earlier part of the other. Nothing is
-   * merged, because the other log may have been a thief's, or a recovery may have discarded its end.
+   * Replaces the keys and retirements of the log that was copied before, unless this log is only an earlier part of that one. They are not
+   * merged, because that log may have been a thief's, or a recovery may have discarded its end. A recovery may also have missed a true
+   * theft, so a theft stays unless this kiosk has been admitted to a site that has that number as a member.
    */
   copyLog(log: LoggedKiosks): void {
     // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
@@ -191,8 +196,8 @@ export class Keyring {
       const isVerified = isSameEnrolment(previous.get(enrolment.kiosk), enrolment) || this.findSigner(enrolment) !== undefined;
       if (isVerified && !this.isRoot(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
     }
-    this.stolen.clear();
-    this.markStolen([...log.stolen, ...this.reported]);
+    this.forget([], log.fellows);
+    this.markStolen(log.stolen);
     this.retired = log.retired;
     this.dropped = log.dropped;
     this.generation = log.generation;
@@ -205,13 +210,13 @@ export class Keyring {
     this.reported = [...new Set([...this.reported, ...kiosks])];
   }
 
-  /** Forgets enrolments and thefts of a false log, before the true one has arrived. A theft that was reported at this kiosk stays. */
+  /** Forgets enrolments and thefts that came from a false log. A theft that was reported at this kiosk stays. */
   forget(enrolments: readonly KioskId[], thefts: readonly KioskId[]): void {
     for (const kiosk of enrolments) this.logPins.delete(kiosk);
     for (const kiosk of thefts) if (!this.reported.includes(kiosk)) this.stolen.delete(kiosk);
   }
 
-  /** Marks kiosks as stolen on the word of a log. */
+  /** Marks kiosks as stolen, so that their keys are refused from now on. */
   markStolen(kiosks: readonly KioskId[]): void {
     for (const kiosk of kiosks) this.stolen.add(kiosk);
   }
@@ -238,9 +243,12 @@ export class Keyring {
     return { ...saved, enrolments: [...this.listPinned()] };
   }
 
-  /** Returns the keyring of a joining kiosk, whose site file has the keys of the `listed` kiosks. */
-  exportForJoiner(listed: readonly KioskId[]): SavedKeyring {
-    return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(({ kiosk }) => !listed.includes(kiosk)) };
+  /** Returns the keyring of a joining kiosk. It leaves out the `spares` of that kiosk's site file, so that they end with their entries. */
+  exportForJoiner(spares: readonly KioskId[]): SavedKeyring {
+    return {
+      ...this.serialize(),
+      inherited: [...this.sitePins.values()].filter(({ kiosk, by }) => by === null || !spares.includes(kiosk)),
+    };
   }
 
   /** The keys at which the chains end never come from a log, so no log may change them. */
@@ -288,7 +296,7 @@ export class Keyring {
   }
 }
 
-/** Returns a keyring with the keys that a site file pins, and with everything in the given saved keyrings. */
+/** Returns a keyring with the keys that a site file pins, and with everything in the keyrings of one machine's kiosks. */
 export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
   // A kiosk can be added again, so only the newest keyrings say who has left.
   const isNewer = (a: SavedKeyring, b: SavedKeyring) =>

@@ -64,8 +64,8 @@ export class SiteFiles {
   }
 
   /**
-   * Changes the keyring at once, and resolves when it is saved. A failed write is reported but not thrown, because the same facts can be
-   * learned again from the replicated log.
+   * Changes the keyring at once, and resolves when it is saved. A failed write is reported but not thrown, because the change must
+   * take effect even so, and the next start learns again all that the log has.
    */
   updateKeyring(change: (keyring: Keyring) => void): Promise<void> {
     const { keyring, self } = this.files;

@@ -14,6 +14,10 @@ export class Roster {
     return this.current.enrolled;
   }
 
+  get joiningKiosks(): readonly KioskId[] {
+    return this.current.joining;
+  }
+
   get stolenKiosks(): readonly KioskId[] {
     return this.current.stolen;
   }

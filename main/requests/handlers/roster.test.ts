@@ -39,7 +39,7 @@ function openKiosk() {
       problem: null,
       siteTime: 0,
       peers: {
-        listRetired: () => ({ retired: [], dropped: [] }),
+        listKiosks: () => ({ retired: [], dropped: [], fellows: [] }),
         get epochs() {
           return { applied: office.tickets.applied, epochs: office.tickets.epochs };
         },
@@ -153,17 +153,6 @@ describe('entering a theft', () => {
     expect([await steal(2, 1), await steal(2, 33)]).toMatchObject([{ said: { code: 'stolen_self' } }, { said: { code: 'no_such_kiosk' } }]);
     expect(keyring.serialize().stolen).toEqual([]);
   });
-});
-
-it('a false log cannot give a first member other keys', async () => {
-  const { deps, keyring, office } = openKiosk();
-  const trueKeys = keyring.get(1);
-  const forge = (kiosk: number) => ({
-    enrolment: signEnrolment(UID, { kiosk, ...derivePublicKeys(generateKeys()), by: 3 }, KEYS[2]!.signing),
-  });
-  vi.spyOn(office.tickets.roster, 'enrolledKiosks', 'get').mockReturnValue([1, 9].map(forge) as never);
-  await syncKeyringWithLog(deps);
-  expect([keyring.get(1), keyring.trustLevel(9)]).toEqual([trueKeys, 'pinned']);
 });
 
 describe('a key that a thief has signed', () => {

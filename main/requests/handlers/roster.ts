@@ -70,20 +70,19 @@ export async function enrolKiosk(
 /** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
   const { roster, memberships } = engine.tickets;
-  // A key for another number, or one that names no signer, would let a thief in past both the list of members and `listEnrolledBy`.
   const memberKeys = memberships
     .flatMap(({ members }) => members)
     .flatMap(({ node, keys }) => {
       const enrolment = enrolmentSchema.safeParse(keys).data;
+      // A key for another number, or one that names no signer, would let a thief in past both the list of members and `listEnrolledBy`.
       return enrolment?.kiosk === node && enrolment.by !== null ? [enrolment] : [];
     });
   return files.updateKeyring((keyring) =>
     keyring.copyLog({
       ...engine.peers.epochs,
-      ...engine.peers.listRetired(),
+      ...engine.peers.listKiosks(),
       generation: memberships.at(-1)?.generation ?? 0,
-      // No true log gives a first member other keys, and this kiosk would not hear that member contradict a false one.
-      enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment).filter(({ kiosk }) => !files.site.members.includes(kiosk)),
+      enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
       memberKeys,
       stolen: roster.stolenKiosks,
     }),
