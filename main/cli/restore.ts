@@ -31,10 +31,10 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .description(
       "Restores a site from one backup (or one kiosk's data folder) when all kiosks with newer data are lost for good. It makes a " +
         'new data folder for one kiosk, with everything in the backup, and begins a new generation of the site. Start that kiosk, ' +
-        'then the others with empty data folders, and add them again. Old kiosks that turn up later do not sell, and say what to do. ' +
+        'then the others with empty data folders, and add them again, each after the kiosk that let it in. Old kiosks that turn up later do not sell, and say what to do. ' +
         "Don't use this to test a backup: the restored kiosk sells. Use audit for that.\n\n" +
         'If the keys are lost too, give --site a site.json that does not exist yet, --fingerprint, and a kiosk number that the site has ' +
-        'never used. That kiosk gets new keys, and the others join it anew. Printed tickets stay valid.\n\n' +
+        'never used. That kiosk gets new keys, and the others join it anew. Tickets stay valid if the backup has their sale and their kiosk.\n\n' +
         'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, give the highest ticket number of each event ' +
         'that anybody has seen since the backup: on a ticket, a screen or in the printer. The lowest number is sold first, so ' +
         'everything up to that number may be sold, and stays out of sale. (After an earlier recovery the highest is sold first: then ' +
@@ -77,9 +77,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   if (listPinnedEnrolments(location.site).length === 0)
     throw new CommandError(`${location.siteFile} pins no keys: to restore with new keys, give --site a site.json that does not exist yet`);
   printRestoreResult(location.data, unwrap(await restore(location, { ...request, anchor })));
-  const otherKiosks = location.site.kiosks.map(({ id }) => id).filter((id) => id !== kiosk);
-  const otherSteps = `; then each of kiosks ${otherKiosks.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each`;
-  print(`next: start kiosk ${kiosk}${otherKiosks.length === 0 ? '' : otherSteps}`);
+  print(`next: start kiosk ${kiosk}; then each other kiosk with an empty data folder (or --rejoin), and add_kiosk for each`);
 }
 
 /** Restores a backup as a kiosk with newly generated keys. This is needed if the site file is lost. */

@@ -42,7 +42,7 @@ it('an address heard on the network is dialled, but not shown', () => {
 
 it("a peer can't make a kiosk dial unknown kiosks, or a port that would make the call throw", () => {
   const { addresses, listHosts } = createBook();
-  addresses.learnFromPeer([2, 3].map((kiosk) => ({ kiosk, host: `10.0.9.${kiosk}`, port: 1 })));
+  addresses.learnFromPeer([1, 2, 3].map((kiosk) => ({ kiosk, host: `10.0.9.${kiosk}`, port: 1 })));
   expect(listHosts()).toEqual(['10.0.0.2', '10.0.9.2']);
   expect([7_400, 70_000].map((port) => helloSchema.shape.port.safeParse(port).success)).toEqual([true, false]);
 });

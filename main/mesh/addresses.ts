@@ -83,7 +83,8 @@ export class AddressBook {
    * Learns addresses that a peer has shared. It ignores unknown kiosks, whose addresses would otherwise be probed until the next restart.
    */
   learnFromPeer(addresses: readonly PeerAddress[]): void {
-    for (const address of addresses) if (this.trustedAddresses.has(address.kiosk)) this.addUnverified(address);
+    for (const address of addresses)
+      if (address.kiosk !== this.self && this.trustedAddresses.has(address.kiosk)) this.addUnverified(address);
   }
 
   /** Notes a vouched kiosk that has called, so that the operator can add it. */
@@ -125,7 +126,7 @@ export class AddressBook {
     const unverifiedAddresses = this.unverifiedAddresses.filter(
       (address) => !trustedAddresses.some((other) => isSameAddress(other, address)),
     );
-    return [...trustedAddresses, ...unverifiedAddresses].filter(({ kiosk }) => kiosk !== this.self);
+    return [...trustedAddresses.filter(({ kiosk }) => kiosk !== this.self), ...unverifiedAddresses];
   }
 }
 

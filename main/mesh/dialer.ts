@@ -181,6 +181,8 @@ export class Dialer {
     const { kiosk } = this.peer;
     const check = checkKey(this.options, connection.peer);
     if (!check.ok) this.logAndFail(check.message);
+    // This kiosk's own number is dialled only to see whether a key from before a restore answers.
+    else if (kiosk === this.options.hello.kiosk) this.fail(REFUSED_RETRY_MS);
     else if (check.kiosk !== kiosk) this.logAndFail(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
     else {
       // The expected kiosk has answered, so extend the timeout in case the network is slow.

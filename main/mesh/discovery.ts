@@ -41,6 +41,8 @@ export class Discovery {
   private readonly queryTimer: NodeJS.Timeout;
   private readonly traffic = new Budget(PACKETS_PER_SECOND, PACKETS_BURST);
   private readonly refusals: RefusalLog;
+  /** The addresses from which this kiosk has last sent. */
+  private ownHosts: readonly string[] = [];
   private announceTimer: NodeJS.Timeout | undefined;
   private announcedAt = Number.NEGATIVE_INFINITY;
 
@@ -50,7 +52,8 @@ export class Discovery {
     const listHosts = () => {
       // If the site runs on a single machine, announce this kiosk on the loopback interface only.
       const hosts = isLoopback(self.host) ? [] : listLocalIpAddresses();
-      return hosts.length > 0 ? hosts : [LOOPBACK];
+      this.ownHosts = hosts.length > 0 ? hosts : [LOOPBACK];
+      return this.ownHosts;
     };
     this.socket = new MdnsSocket(
       listHosts,
@@ -75,7 +78,10 @@ export class Discovery {
     else this.refusals.add(`this network is flooded with mDNS packets, for example from ${host}`, 'flood');
     if (isQuery(packet)) this.announceSoon();
     const address = readAnnouncement(packet, host, this.options.uid);
-    if (address !== null && address.kiosk !== this.options.self.id) this.options.onFound(address);
+    if (address === null) return;
+    // Another machine may have this kiosk's number: one that joined after the backup from which this one was restored.
+    const { id, port } = this.options.self;
+    if (address.kiosk !== id || address.port !== port || !this.ownHosts.includes(host)) this.options.onFound(address);
   }
 
   private announceSoon(): void {
