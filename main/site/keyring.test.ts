@@ -165,7 +165,7 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
 
 describe.each([
   ['a first kiosk', sitePins, EMPTY_KEYRING],
-  ['a paired kiosk, whose site file lacks kiosks 1 and 2', [three.enrolment], makeKeyring().exportForJoiner([3])],
+  ['a paired kiosk, whose site file lacks kiosks 1 and 2', [three.enrolment], makeKeyring().exportForJoiner([1, 2, 3])],
 ])('a false log at %s', (_, listed, saved) => {
   const trueLog = makeLog({ enrolments: [four.enrolment], memberKeys: [five.enrolment], stolen: [3], retired: [2], fellows: [1, 4, 5] });
   const forgeries = [1, 2, 3, 4, 5, 6].flatMap((kiosk) => {
@@ -198,6 +198,15 @@ describe.each([
   it("never replaces the first kiosk's keys", () => {
     for (const forgery of forgeries) expect(copyLogs(makeLog(forgery)).get(1)).toEqual(one.enrolment);
   });
+});
+
+it('a joiner inherits the first members and barred kiosks, but no spare, and nobody whose enrolment a restore may lose', () => {
+  const [six, seven] = [enrol(6, one), enrol(7, one)];
+  const listed = [...sitePins, ...[four, six, seven].map(({ enrolment }) => enrolment)];
+  const inviter = new Keyring(UID, listed, { enrolments: [four.enrolment], stolen: [6], lost: [7] });
+  const joiner = new Keyring(UID, [], inviter.exportForJoiner([2]));
+  joiner.copyLog(makeLog({}));
+  expect([1, 2, 3, 4, 6, 7].map((kiosk) => joiner.trustLevel(kiosk)).join(' ')).toBe('pinned pinned unknown unknown stolen lost');
 });
 
 describe('after a restore', () => {

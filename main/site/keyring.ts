@@ -243,12 +243,14 @@ export class Keyring {
     return { ...saved, enrolments: [...this.listPinned()] };
   }
 
-  /** Returns the keyring of a joining kiosk. It leaves out the `spares` of that kiosk's site file, so that they end with their entries. */
-  exportForJoiner(spares: readonly KioskId[]): SavedKeyring {
-    return {
-      ...this.serialize(),
-      inherited: [...this.sitePins.values()].filter(({ kiosk, by }) => by === null || !spares.includes(kiosk)),
-    };
+  /**
+   * Returns the keyring of a joining kiosk. It inherits only keys that no log has and that make nobody a learner, because the operator
+   * can't take an inherited key out of the site file.
+   */
+  exportForJoiner(firstMembers: readonly KioskId[]): SavedKeyring {
+    const isInherited = ({ kiosk }: Enrolment) =>
+      firstMembers.includes(kiosk) || this.isRoot(kiosk) || this.lost.has(kiosk) || this.stolen.has(kiosk);
+    return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(isInherited) };
   }
 
   /** The keys at which the chains end never come from a log, so no log may change them. */
