@@ -31,10 +31,12 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .description(
       "Restores a site from one backup (or one kiosk's data folder) when all kiosks with newer data are lost for good. It makes a " +
         'new data folder for one kiosk, with everything in the backup, and begins a new generation of the site. Start that kiosk, ' +
-        'then the others with empty data folders, and add them again, each after the kiosk that let it in. Old kiosks that turn up later do not sell, and say what to do. ' +
+        'then the others with empty data folders, and add them again. One that was paired after the backup may have to leave the site ' +
+        'and join anew. If an old kiosk turns up, one side stops selling, and says what to do. ' +
         "Don't use this to test a backup: the restored kiosk sells. Use audit for that.\n\n" +
         'If the keys are lost too, give --site a site.json that does not exist yet, --fingerprint, and a kiosk number that the site has ' +
-        'never used. That kiosk gets new keys, and the others join it anew. Tickets stay valid if the backup has their sale and their kiosk.\n\n' +
+        'never used. That kiosk gets new keys, and the others join it anew. Tickets stay valid if the backup has their sale and the ' +
+        'kiosk that printed them.\n\n' +
         'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, give the highest ticket number of each event ' +
         'that anybody has seen since the backup: on a ticket, a screen or in the printer. The lowest number is sold first, so ' +
         'everything up to that number may be sold, and stays out of sale. (After an earlier recovery the highest is sold first: then ' +

@@ -165,12 +165,12 @@ export class Links {
     return engine.fences.reason ?? (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ?? this.mesh?.linkError ?? null;
   }
 
-  /** Returns the id of a kiosk that predates a restore from backup but is still running, or null. It may be selling the same tickets. */
+  /** Returns the id of a kiosk that predates a restore or a recovery but is still running, or null. It may be selling the same tickets. */
   findLostKiosk(): KioskId | null {
     const { keyring } = this.deps.files;
     // A kiosk that was retired or stolen before the backup sells nothing, and must not be able to stop the site.
     for (const [kiosk, seenAt] of this.lostSeenAt)
-      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.trustLevel(kiosk) === 'lost' && !keyring.isRetired(kiosk)) return kiosk;
+      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.mayHaveOldLog(kiosk)) return kiosk;
     return null;
   }
 

@@ -276,11 +276,13 @@ export class Engine {
       case 'disconnected':
         this.peers.onDisconnected(event.node);
         return;
-      case 'handshake':
-        if (!this.peers.believes(event.from.node, 'log-status')) return;
+      case 'handshake': {
+        const mayBeRival = !event.linked && this.tickets.memberships.some(({ kind }) => kind === 'recovery');
+        if (!this.peers.believes(event.from.node, mayBeRival ? 'rival-log-status' : 'log-status')) return;
         if (event.linked) this.guard.onLinked(event.status);
         else this.guard.onPeerLogStatus(event.from, event.status);
         return;
+      }
       case 'last-command-time':
         this.guard.ownCommandAt ??= event.at;
         return;

@@ -38,6 +38,16 @@ describe('if a site has two logs', () => {
     expect(findReasonToStop(RECOVERED)).toBeNull();
   });
 
+  it.each([[[2, 4]], [[2]], [[2, 3, 4, 5, 6]]])(
+    'one kiosk is enough if it sells with the members %j, which the recovered one has missed',
+    (members) => {
+      const findReason = (status: Partial<LogStatus>) => withPeerLogs([2, { ...NEVER_RECOVERED, ...status }]).findReasonToStop(RECOVERED);
+      expect(findReason({ openMs: HOUR, sellingWith: members })).toMatchObject({ code: 'recovery_was_needless', values: [[2], 1] });
+      // A site that has only just come back stops by itself.
+      expect([findReason({ openMs: 0, sellingWith: members }), findReason({ openMs: HOUR, sellingWith: [3, 2, 1] })]).toEqual([null, null]);
+    },
+  );
+
   it('a majority that was restarted after the recovery continues if it has sold since then', () => {
     const restartedStatus = { ...NEVER_RECOVERED, soldMs: HOUR / 4 };
     expect(withPeerLogs([2, restartedStatus], [3, restartedStatus]).findReasonToStop(RECOVERED)).toMatchObject({

@@ -32,6 +32,7 @@ export interface LocalLog extends LogUsage {
 
 interface PeerLog extends LogUsage {
   readonly recoveries: readonly RecoveryInfo[];
+  readonly sellingWith: LogStatus['sellingWith'];
   readonly heardAt: number;
 }
 
@@ -40,18 +41,20 @@ interface PeerLog extends LogUsage {
  * refuse to link, but they learn of each other in the handshake, and one side stops selling until the other is gone.
  *
  * Which side stops depends on the first recovery in which the logs differ:
- * - If the old majority has kept selling since that recovery, the recovered kiosk stops.
+ * - If the old majority has kept selling since that recovery, the recovered kiosk stops. If it has missed a change of members, it
+ *   can't count that majority, and takes one kiosk's word for it.
  * - If the old majority has only just come back, the old majority stops.
  * - If both sides were recovered, the side that was recovered later stops.
  */
 export class OtherLogs {
   private readonly peerLogs = new Map<KioskId, PeerLog>();
 
-  record(kiosk: KioskId, { openMs, soldMs, recoveries }: LogStatus, now: Millis): void {
+  record(kiosk: KioskId, { openMs, soldMs, sellingWith, recoveries }: LogStatus, now: Millis): void {
     this.peerLogs.set(kiosk, {
       sellingSince: openMs === null ? null : now - openMs,
       lastCommandAt: soldMs === null ? null : now - soldMs,
       recoveries: recoveries.map(({ incarnation, ms }) => ({ incarnation, at: now - ms })),
+      sellingWith,
       heardAt: now,
     });
   }
@@ -64,7 +67,11 @@ export class OtherLogs {
       if (localRecovery !== undefined && peerRecovery !== undefined) {
         if (peerRecovery.at < localRecovery.at) reason = localized('recovered_twice', kiosk, localLog.kiosk);
       } else if (localRecovery !== undefined) {
-        if (localRecovery.before.includes(kiosk) && wasUsedSince(other, localRecovery.at, other.heardAt)) survivors[fork]!.push(kiosk);
+        const { before, at } = localRecovery;
+        if (!wasUsedSince(other, at, other.heardAt)) continue;
+        if (other.sellingWith !== undefined && other.sellingWith.toSorted().join() !== before.toSorted().join())
+          reason = localized('recovery_was_needless', [kiosk], localLog.kiosk);
+        else if (before.includes(kiosk)) survivors[fork]!.push(kiosk);
       } else if (peerRecovery !== undefined && !wasUsedSince(localLog, peerRecovery.at, now)) {
         reason = localized('older_generation', kiosk, other.recoveries.length + 1, localLog.kiosk);
       }

@@ -404,7 +404,7 @@ export class Peers {
   }
 
   /** Whether the keyring has more of this same log. It may know that a kiosk which the log has retired so far was added again. */
-  private get goesByKeyring(): boolean {
+  get goesByKeyring(): boolean {
     if (this.isLogCurrent) return false;
     const log = this.deps.tickets();
     return log.applied === 0 || isBehindEpochs(log, this.deps.config.keyring.epochs);

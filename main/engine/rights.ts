@@ -31,7 +31,8 @@ export const STANDINGS = [
 export type Standing = (typeof STANDINGS)[number];
 
 /** A message, or something that a kiosk says when a link opens or is refused. */
-export type Statement = Message['t'] | 'hello' | 'log-status' | 'remembered-votes' | 'you-are-barred' | 'you-run-twice';
+export type Statement =
+  Message['t'] | 'hello' | 'log-status' | 'rival-log-status' | 'remembered-votes' | 'you-are-barred' | 'you-run-twice';
 
 export interface Rights {
   /** The standings from which the statement is believed. */
@@ -58,6 +59,8 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
 
   // Each of these can stop a kiosk, or its sales from the reserve.
   'log-status': { from: [...MEMBERS, 'dropped'], to: [...LINKED, 'vouched', 'dropped', 'retired'] },
+  // The same, said to a site that was recovered. The recovery may have missed that a learner has become a member.
+  'rival-log-status': { from: [...MEMBERS, 'dropped', 'learner'], to: [...LINKED, 'vouched', 'dropped', 'retired'] },
   'remembered-votes': { from: MEMBERS, to: [...READERS, 'vouched'] },
   'you-are-barred': { from: MEMBERS, to: [...READERS, 'leaving', 'dropped', 'retired', 'stolen'] },
   'you-run-twice': { from: MEMBERS, to: READERS },

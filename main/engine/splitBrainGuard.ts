@@ -85,13 +85,14 @@ export class SplitBrainGuard {
 
   /** Returns the status of this kiosk's log, which is sent to peers in the handshake. */
   logStatus(now: Millis): LogStatus {
-    const { generation, recovery } = this.deps.replica.view(now);
+    const { generation, recovery, members } = this.deps.replica.view(now);
     const { sellingSince, lastCommandAt, recoveries } = this.buildLocalLog(now);
     return {
       generation,
       recovery,
       openMs: sellingSince === null ? null : now - sellingSince,
       soldMs: lastCommandAt === null ? null : now - lastCommandAt,
+      ...(this.deps.progress.isOnline && !this.isSuspended ? { sellingWith: members.map(({ node }) => node) } : {}),
       recoveries: recoveries.map(({ incarnation, at }) => ({ incarnation, ms: now - at })),
     };
   }

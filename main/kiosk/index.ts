@@ -410,7 +410,7 @@ class Kiosk implements DriverListener {
     this.links.learnEnrolledAddresses();
   }
 
-  /** Tells the engine to block sales while the site was restored from a backup, but one of its old kiosks is still running. */
+  /** Tells the engine to block sales while a kiosk from before a restore or a recovery is running, and can't be told to stop. */
   private checkBlockers(): void {
     const lostKiosk = this.links.findLostKiosk();
     const reason = lostKiosk === null ? null : localized('lost_kiosk_runs', lostKiosk);

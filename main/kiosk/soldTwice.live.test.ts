@@ -1,4 +1,4 @@
-import { cp, readdir, rename, rm } from 'node:fs/promises';
+import { cp, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { LiveSite, openHosts, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
@@ -118,6 +118,38 @@ describe('nothing is sold twice', () => {
     await site.start(3, { args: ['--rejoin'] });
     expect(await site.runClient(1, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
     await site.sellWithRetry(3);
+    expectNoTicketSoldTwice(site);
+  });
+
+  it.for([
+    ['one of the others by a spare', [1], 5, /kiosk [24] and others are still selling/],
+    ['both others by spares', [1, 2], 5, /kiosk [45] and others are still selling/],
+    ['both others by unknown machines', [1, 2], 3, /^kiosk 1 from before the restore or recovery, or a kiosk that it let in/],
+  ] as const)('by a recovered kiosk that has missed the replacement of %s', async ([, replaced, listedCount, problem], context) => {
+    const hosts = await openHosts(context, [1, 2, 3, 4, 5]);
+    const site = await LiveSite.create();
+    await site.placeOn(hosts);
+    const file = await site.readSite();
+    const oldFile = path.join(site.siteFolder, 'old.json');
+    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, listedCount) }));
+    await Promise.all([site.startAll([1, 2]), site.start(3, { args: ['--site', oldFile] })]);
+    await site.sellWithRetry(3);
+    await hosts.unplug(3);
+    for (const kiosk of replaced) {
+      await site.start(kiosk + 3);
+      expect(await site.changeMembership(2, 'add', kiosk + 3)).toMatchObject({ ok: true });
+      expect(await site.changeMembership(4, 'remove', kiosk)).toMatchObject({ ok: true });
+      await site.kill(kiosk);
+    }
+    await expect.poll(() => site.runClient(3, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
+    await site.sellWithRetry(3);
+
+    await hosts.plugIn(3);
+    await site.expectStatus(3, { problem: expect.stringMatching(problem) });
+    await site.kill(3, 'SIGTERM');
+    await site.start(3, { args: ['--site', oldFile, '--rejoin'] });
+    expect(await site.runClient(4, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
+    for (const kiosk of [3, 4]) await site.sellWithRetry(kiosk);
     expectNoTicketSoldTwice(site);
   });
 

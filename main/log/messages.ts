@@ -60,6 +60,8 @@ export const logStatusSchema = z.object({
   openMs: z.number().min(0).nullable(),
   /** The age in ms of the newest command that this kiosk found at startup or heard of in a peer's handshake; null if unknown. */
   soldMs: z.number().min(0).nullable(),
+  /** The members, if this kiosk is selling with a majority of them right now. */
+  sellingWith: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The recoveries in this log, oldest first: which incarnation was recovered, and how long ago. */
   recoveries: z.array(z.object({ incarnation: incarnationSchema, ms: z.number().min(0) })).max(INCARNATIONS_MAX),
 });

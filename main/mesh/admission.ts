@@ -33,11 +33,11 @@ export function checkKey({ keyring, onLostKioskHandshake }: KeyOptions, peer: Pe
   }
   keyring.markVouched(identity);
   const { kiosk } = identity;
-  if (keyring.trustLevel(kiosk) === 'lost') {
+  if (identity.isFormer) {
     onLostKioskHandshake(kiosk);
     return refuse(
       'before-restore',
-      `it is kiosk ${kiosk}, or was let in by it, before the site was restored: switch it off, or let it leave the site`,
+      `it is kiosk ${kiosk}, or was let in by it, before the site was restored or recovered: switch it off, or let it leave the site`,
     );
   }
   return { ok: true, kiosk };

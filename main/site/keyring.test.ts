@@ -37,7 +37,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
   const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], fellows: [] };
-  return { applied: 40, epochs: [{ slot: 40, hash }], generation: 0, ...empty, ...kiosks };
+  return { applied: 40, epochs: [{ slot: 40, hash }], generation: 1, isReplaying: false, ...empty, ...kiosks };
 }
 
 /** Shows a machine's key to a keyring, and returns its number and its trust, or null. */
@@ -160,7 +160,7 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
   const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [1] });
   keyring.reportStolen([2]);
   keyring.forget([4], [1, 2]);
-  expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [2] });
+  expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [{ kiosk: 2, link: two.enrolment.link, generation: 0 }] });
 });
 
 describe.each([
@@ -207,6 +207,26 @@ it('a joiner inherits the first members and barred kiosks, but no spare, and nob
   const joiner = new Keyring(UID, [], inviter.exportForJoiner([2]));
   joiner.copyLog(makeLog({}));
   expect([1, 2, 3, 4, 6, 7].map((kiosk) => joiner.trustLevel(kiosk)).join(' ')).toBe('pinned pinned unknown unknown stolen lost');
+});
+
+describe('a key that a dropped kiosk has let in', () => {
+  const recovered = makeLog({ dropped: [1, 2] });
+
+  it('passes for that kiosk, as one that may be selling from the old log, until that one is marked as stolen', () => {
+    const keyring = makeKeyring();
+    keyring.copyLog(recovered);
+    const identify = () => [keyring.identify(five.enrolment.link, five.chain), keyring.mayHaveOldLog(2)];
+    expect(identify()).toEqual([{ kiosk: 2, unpinnedChain: [], isFormer: true }, true]);
+    keyring.reportStolen([2]);
+    expect(identify()).toEqual([null, false]);
+  });
+
+  it('is vouched for at a kiosk that rejoins, where the dropped kiosk is still not in good standing', () => {
+    const keyring = makeKeyring();
+    keyring.copyLog(recovered);
+    keyring.copyLog(makeLog({ applied: 0, epochs: [], isReplaying: true }));
+    expect([show(keyring, five), keyring.isInGoodStanding(2)]).toEqual(['5 vouched', false]);
+  });
 });
 
 describe('after a restore', () => {
@@ -261,10 +281,16 @@ describe('the log', () => {
     expect([show(keyring, successor), show(keyring, four)]).toEqual(['4 pinned', null]);
   });
 
-  it('cannot erase a theft that was reported at this kiosk', () => {
-    const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [4], reported: [4] });
-    keyring.copyLog(makeLog({ enrolments: [enrol(4, one).enrolment], fellows: [1, 4] }));
-    expect(keyring.trustLevel(4)).toBe('stolen');
+  it('ends a theft that was reported here only while a later generation has other keys under that number', () => {
+    const keyring = makeKeyring();
+    keyring.copyLog(makeLog({ enrolments: [four.enrolment] }));
+    keyring.reportStolen([4]);
+    const successor = enrol(4, one);
+    const judge = ({ enrolment }: Machine, generation: number) => {
+      keyring.copyLog(makeLog({ enrolments: [enrolment], fellows: [1, 4], generation }));
+      return [keyring.trustLevel(4), ...keyring.reportedThefts].join(' ');
+    };
+    expect([judge(successor, 1), judge(successor, 2), judge(four, 2)]).toEqual(['stolen 4', 'pinned', 'stolen 4']);
   });
 
   it('does not erase a theft merely by lacking it, as after a recovery', () => {

@@ -6,6 +6,10 @@ import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
+/** A manager's report of a theft, with the link key that the number then had here, and the generation of the log. */
+const theftReportSchema = z.object({ kiosk: kioskIdSchema, link: enrolmentSchema.shape.link.nullable(), generation: z.int().min(0) });
+type TheftReport = z.infer<typeof theftReportSchema>;
+
 /**
  * What a kiosk knows about the site's keys beyond what is in the site file. It is stored outside the data folder, so that it survives a
  * quarantine.
@@ -16,11 +20,11 @@ export const savedKeyringSchema = z.object({
   /** The keys from earlier site files, which came with a pairing or a restore. They count as if this kiosk's site file had them. */
   inherited: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** Those of the stolen kiosks that a manager reported at this kiosk or its inviter. Only these are proposed to a log that lacks them. */
-  reported: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** The thefts that a manager reported at this kiosk or its inviter. Only these are proposed to a log that lacks them. */
+  reported: z.array(theftReportSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The kiosks that a recovery has removed. They vouch for nobody either, but a kiosk that rejoins may find the true log there. */
+  /** The kiosks that a recovery has removed. They vouch for nobody either, except to a kiosk that rejoins. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The generation and the epochs of the log that was copied. */
   generation: z.int().min(0).optional(),
@@ -50,6 +54,8 @@ export interface LoggedKiosks extends EpochList {
   readonly dropped: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
+  /** Whether the kiosk still goes by its keyring. */
+  readonly isReplaying: boolean;
 }
 
 /** The kiosk to which a peer's key belongs. */
@@ -57,9 +63,11 @@ export interface Identity {
   readonly kiosk: KioskId;
   /**
    * The chain of enrolments from the peer up to, but not including, a pinned kiosk. It is empty if the peer itself is pinned, or if the
-   * chain leads to a lost kiosk.
+   * chain leads to a lost or dropped kiosk.
    */
   readonly unpinnedChain: readonly Enrolment[];
+  /** Whether the peer is from before a restore or a recovery, and must not link. `kiosk` may then be the one that has let it in. */
+  readonly isFormer?: true;
 }
 
 /** The public keys of a site's kiosks, as known to one kiosk. This class does no I/O. */
@@ -73,9 +81,11 @@ export class Keyring {
   private readonly verifiedSigners = new WeakMap<Enrolment, Enrolment>();
   readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
-  private reported: readonly KioskId[];
+  private reported: readonly TheftReport[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
+  /** Whether this kiosk has set its data aside, or is new, and has not yet caught up with the log that was copied. */
+  private isReplaying = false;
   generation: number;
   /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
@@ -97,9 +107,19 @@ export class Keyring {
     this.epochs = saved.epochs ?? [];
   }
 
-  /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
+  /**
+   * The thefts that a manager reported at this kiosk. The log may not have them yet. A report does not count while a later generation has
+   * other keys under its number: the recovery has missed the stolen kiosk, and the number was given again.
+   */
   get reportedThefts(): readonly KioskId[] {
-    return this.reported.filter((kiosk) => this.stolen.has(kiosk));
+    const isNumberReused = ({ kiosk, link, generation }: TheftReport) =>
+      generation < this.generation && link !== null && (this.getPinned(kiosk)?.link ?? link) !== link;
+    return this.reported.filter((report) => !isNumberReused(report)).map(({ kiosk }) => kiosk);
+  }
+
+  /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
+  mayHaveOldLog(kiosk: KioskId): boolean {
+    return !this.isRetired(kiosk) && (this.trustLevel(kiosk) === 'lost' || (this.trustLevel(kiosk) === 'pinned' && this.isDropped(kiosk)));
   }
 
   isRetired(kiosk: KioskId): boolean {
@@ -108,7 +128,7 @@ export class Keyring {
 
   /** Reports whether a kiosk's signature is enough by itself: its key is pinned, and it is not retired, dropped, lost or stolen. */
   isInGoodStanding(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) === 'pinned' && !this.hasLeft(kiosk);
+    return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.dropped.includes(kiosk);
   }
 
   /** Returns a kiosk's enrolment, whether or not it is still trusted. */
@@ -145,7 +165,8 @@ export class Keyring {
    */
   identify(link: string, chain: readonly Enrolment[]): Identity | null {
     const pinned = this.listPinned().find((enrolment) => enrolment.link === link);
-    if (pinned !== undefined) return { kiosk: pinned.kiosk, unpinnedChain: [] };
+    if (pinned !== undefined)
+      return { kiosk: pinned.kiosk, unpinnedChain: [], ...(this.trustLevel(pinned.kiosk) === 'lost' ? { isFormer: true } : {}) };
 
     const [own] = chain;
     if (own?.link !== link) return null;
@@ -154,12 +175,13 @@ export class Keyring {
 
     const signers = unpinned.map(({ by }) => by!);
     if (signers.some((signer) => this.stolen.has(signer))) return null;
-    // If the chain leads to a lost kiosk, identify the peer as that kiosk. The peer's own number can't be used, because it may have been
-    // given to another kiosk since the restore.
+    // If the chain leads to a lost or dropped kiosk, identify the peer as that kiosk. The peer's own number can't be used, because it may
+    // have been given to another kiosk since.
     const pinnedSigner = signers.at(-1)!;
     // The number of a kiosk that is known as stolen or retired is never given again.
     const isBarred = unpinned.some(({ kiosk }) => this.stolen.has(kiosk) || this.isRetired(kiosk));
-    if (this.lost.has(pinnedSigner)) return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [] };
+    if (this.lost.has(pinnedSigner) || this.isDropped(pinnedSigner))
+      return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [], isFormer: true };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
     if (repeatsNumber || signers.some((signer) => this.hasLeft(signer)) || unpinned.some((enrolment) => this.isNumberTaken(enrolment)))
@@ -187,6 +209,7 @@ export class Keyring {
    * theft, so a theft stays unless this kiosk has been admitted to a site that has that number as a member.
    */
   copyLog(log: LoggedKiosks): void {
+    this.isReplaying = log.isReplaying;
     // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
     if (log.epochs.length === 0 || isBehindEpochs(log, this.epochs)) return;
     const previous = this.logPins;
@@ -196,24 +219,30 @@ export class Keyring {
       const isVerified = isSameEnrolment(previous.get(enrolment.kiosk), enrolment) || this.findSigner(enrolment) !== undefined;
       if (isVerified && !this.isRoot(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
     }
-    this.forget([], log.fellows);
-    this.markStolen(log.stolen);
     this.retired = log.retired;
     this.dropped = log.dropped;
     this.generation = log.generation;
     this.epochs = log.epochs;
+    this.forget([], log.fellows);
+    this.markStolen(log.stolen);
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
   reportStolen(kiosks: readonly KioskId[]): void {
     this.markStolen(kiosks);
-    this.reported = [...new Set([...this.reported, ...kiosks])];
+    const { generation, reportedThefts } = this;
+    const added = [...new Set(kiosks)].filter((kiosk) => !reportedThefts.includes(kiosk));
+    this.reported = [
+      ...this.reported.filter(({ kiosk }) => !added.includes(kiosk)),
+      ...added.map((kiosk) => ({ kiosk, link: this.getPinned(kiosk)?.link ?? null, generation })),
+    ];
   }
 
   /** Forgets enrolments and thefts that came from a false log. A theft that was reported at this kiosk stays. */
   forget(enrolments: readonly KioskId[], thefts: readonly KioskId[]): void {
     for (const kiosk of enrolments) this.logPins.delete(kiosk);
-    for (const kiosk of thefts) if (!this.reported.includes(kiosk)) this.stolen.delete(kiosk);
+    for (const kiosk of thefts) this.stolen.delete(kiosk);
+    this.markStolen(this.reportedThefts);
   }
 
   /** Marks kiosks as stolen, so that their keys are refused from now on. */
@@ -223,13 +252,13 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, reportedThefts, retired, dropped, generation, epochs } = this;
+    const { inherited, reported, retired, dropped, generation, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
       lost: [...this.lost],
       ...(inherited.length === 0 ? {} : { inherited: [...inherited] }),
-      ...(reportedThefts.length === 0 ? {} : { reported: [...reportedThefts] }),
+      ...(reported.length === 0 ? {} : { reported: [...reported] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
       ...(generation === 0 ? {} : { generation }),
@@ -259,7 +288,12 @@ export class Keyring {
   }
 
   private hasLeft(kiosk: KioskId): boolean {
-    return this.isRetired(kiosk) || this.dropped.includes(kiosk);
+    return this.isRetired(kiosk) || this.isDropped(kiosk);
+  }
+
+  /** A kiosk that rejoins may be undoing a needless recovery, and find the true log with those that the dropped kiosks have let in. */
+  private isDropped(kiosk: KioskId): boolean {
+    return !this.isReplaying && this.dropped.includes(kiosk);
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
@@ -309,7 +343,7 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     inherited: [...indexByKiosk(saved.flatMap(({ inherited = [] }) => inherited)).values()],
     stolen: saved.flatMap(({ stolen }) => stolen),
     lost: saved.flatMap(({ lost }) => lost),
-    reported: saved.flatMap(({ reported = [] }) => reported),
+    reported: [...indexByKiosk(saved.flatMap(({ reported = [] }) => reported)).values()],
     retired: newest.flatMap(({ retired = [] }) => retired),
     dropped: newest.flatMap(({ dropped = [] }) => dropped),
     generation: newest[0]?.generation,
@@ -317,8 +351,8 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
   });
 }
 
-function indexByKiosk(enrolments: readonly Enrolment[]): Map<KioskId, Enrolment> {
-  return new Map(enrolments.map((enrolment) => [enrolment.kiosk, enrolment]));
+function indexByKiosk<Item extends { readonly kiosk: KioskId }>(items: readonly Item[]): Map<KioskId, Item> {
+  return new Map(items.map((item) => [item.kiosk, item]));
 }
 
 /** The signature alone is not enough, because a false log can pin other keys with a copy of it. */

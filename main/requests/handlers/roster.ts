@@ -81,6 +81,7 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
     keyring.copyLog({
       ...engine.peers.epochs,
       ...engine.peers.listKiosks(),
+      isReplaying: engine.peers.goesByKeyring,
       generation: memberships.at(-1)?.generation ?? 0,
       enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
       memberKeys,

@@ -493,7 +493,7 @@ export const errors: Catalogue['errors'] = {
   older_generation: (kiosk, generation, self) =>
     `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
   recovery_was_needless: (runningKiosks, self) =>
-    `Kiosk ${self} wurde wiederhergestellt, aber die Kioske ${runningKiosks.join(' und ')} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${runningKiosks[0]} wieder zulassen; sind sie in fremden Händen, sie stattdessen als gestohlen eintragen`,
+    `Kiosk ${self} wurde wiederhergestellt, aber ${runningKiosks.length === 1 ? `Kiosk ${runningKiosks[0]} und andere` : `die Kioske ${runningKiosks.join(' und ')}`} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${runningKiosks[0]} wieder zulassen; sind sie in fremden Händen, sie stattdessen als gestohlen eintragen`,
   states_differ: (self, others) =>
     `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, am falschen „Neu beitreten“ wählen`,
   recovered_twice: (kiosk, self) =>

@@ -29,7 +29,7 @@ export const incidents: Catalogue['incidents'] = {
     'unknown-key': 'Sein Schlüssel ist hier unbekannt. Vielleicht gehört er zu einem anderen Standort.',
     'too-many-connections': 'Zu viele Verbindungen auf einmal. Hält das an, den Rechner vom Netz nehmen.',
     'wrong-code': 'Der Rechner wollte mit einem falschen Code beitreten. War das kein Tippfehler, klären Sie, wem er gehört.',
-    'before-restore': 'Dieser Kiosk stammt aus der Zeit vor dem Einspielen der Sicherung. Bitte ausschalten.',
+    'before-restore': 'Dieser Kiosk stammt aus der Zeit vor der Wiederherstellung. Bitte ausschalten.',
     stolen: 'Er ist als gestohlen markiert und befindet sich in Ihrem Netz.',
     retired: 'Er ist stillgelegt, läuft aber noch. Dort den Standort verlassen.',
     unlisted: 'Er wurde diesem Standort nicht hinzugefügt.',

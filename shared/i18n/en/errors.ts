@@ -496,7 +496,7 @@ export const errors = {
   older_generation: (kiosk: number, generation: number, self: number) =>
     `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
   recovery_was_needless: (runningKiosks: readonly number[], self: number) =>
-    `kiosk ${self} was recovered, but kiosks ${runningKiosks.join(' and ')} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --rejoin, then use change readmit ${self} at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
+    `kiosk ${self} was recovered, but ${runningKiosks.length === 1 ? `kiosk ${runningKiosks[0]} and others` : `kiosks ${runningKiosks.join(' and ')}`} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --rejoin, then use change readmit ${self} at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
   states_differ: (self: number, others: readonly number[]) =>
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
   recovered_twice: (kiosk: number, self: number) =>
@@ -526,7 +526,7 @@ export const errors = {
   own_certificate_revoked: (kiosk: number) =>
     `kiosk ${kiosk} was marked as stolen; to use this machine again, let it leave the site and join as a new kiosk`,
   lost_kiosk_runs: (kiosk: number) =>
-    `kiosk ${kiosk} from before the restore, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it leave the site. If it isn't yours, mark kiosk ${kiosk} as stolen`,
+    `kiosk ${kiosk} from before the restore or recovery, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it leave the site. If it isn't yours, mark kiosk ${kiosk} as stolen`,
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>

@@ -29,7 +29,7 @@ export const incidents = {
     'unknown-key': 'Its key is not known here. It may belong to another site.',
     'too-many-connections': 'It opened too many connections. If this goes on, take it off the network.',
     'wrong-code': 'It tried to join with a wrong code. If that was no typo, find out whose machine it is.',
-    'before-restore': 'It is a kiosk from before the site was restored. Switch it off.',
+    'before-restore': 'It is a kiosk from before the site was restored or recovered. Switch it off.',
     stolen: 'It was marked as stolen, and is on your network.',
     retired: 'It was retired, but is still running. Let it leave the site.',
     unlisted: 'It has not been added to this site.',

@@ -62,7 +62,7 @@ export const errors: MessageFormatters = {
   older_generation: (kiosk, generation, self) =>
     `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: choose Rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
   recovery_was_needless: (runningKiosks, self) =>
-    `kiosk ${self} was recovered, but kiosks ${runningKiosks.join(' and ')} are still selling, so this one does not sell: choose Rejoin, then readmit it at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
+    `kiosk ${self} was recovered, but ${runningKiosks.length === 1 ? `kiosk ${runningKiosks[0]} and others` : `kiosks ${runningKiosks.join(' and ')}`} are still selling, so this one does not sell: choose Rejoin, then readmit it at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
   states_differ: (self, others) =>
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, choose Rejoin at the wrong one`,
   recovered_twice: (kiosk, self) =>
