@@ -76,6 +76,7 @@ describe('a key', () => {
     ['a changed signing key', () => ({ ...four, chain: [{ ...four.enrolment, signing: five.enrolment.signing }] })],
     ['the number of a pinned kiosk', () => enrol(3, two)],
     ['a signer with the number of a pinned kiosk', () => enrol(6, enrol(3, two))],
+    ['a signer that is a pinned kiosk under a second number', () => enrol(7, enrol(6, one, { keys: three.keys }))],
     ['the same number twice', () => enrol(4, five)],
     [
       'a cycle',
@@ -146,7 +147,7 @@ describe('a retirement', () => {
     const keyring = makeKeyring();
     const epochs = [{ slot: 40, hash: 'a' }];
     keyring.copyLog(makeLog({ retired: [2], epochs }));
-    expect([makeKeyring(keyring.serialize()).epochs, keyring.exportForJoiner([]).epochs]).toEqual([epochs, epochs]);
+    expect([makeKeyring(keyring.serialize()).epochs, keyring.exportForJoiner(3, []).epochs]).toEqual([epochs, epochs]);
   });
 
   it('spares the members that it has enrolled', () => {
@@ -165,7 +166,7 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
 
 describe.each([
   ['a first kiosk', sitePins, EMPTY_KEYRING],
-  ['a paired kiosk, whose site file lacks kiosks 1 and 2', [three.enrolment], makeKeyring().exportForJoiner([1, 2, 3])],
+  ['a paired kiosk, whose site file lacks kiosks 1 and 2', [three.enrolment], makeKeyring().exportForJoiner(3, [1, 2, 3])],
 ])('a false log at %s', (_, listed, saved) => {
   const trueLog = makeLog({ enrolments: [four.enrolment], memberKeys: [five.enrolment], stolen: [3], retired: [2], fellows: [1, 4, 5] });
   const forgeries = [1, 2, 3, 4, 5, 6].flatMap((kiosk) => {
@@ -200,13 +201,13 @@ describe.each([
   });
 });
 
-it('a joiner inherits the first members and barred kiosks, but no spare, and nobody whose enrolment a restore may lose', () => {
+it('a joiner inherits its chain, the first members and barred kiosks, but nobody else whose enrolment a restore may lose', () => {
   const [six, seven] = [enrol(6, one), enrol(7, one)];
   const listed = [...sitePins, ...[four, six, seven].map(({ enrolment }) => enrolment)];
   const inviter = new Keyring(UID, listed, { enrolments: [four.enrolment], stolen: [6], lost: [7] });
-  const joiner = new Keyring(UID, [], inviter.exportForJoiner([2]));
+  const joiner = new Keyring(UID, [], inviter.exportForJoiner(3, [2]));
   joiner.copyLog(makeLog({}));
-  expect([1, 2, 3, 4, 6, 7].map((kiosk) => joiner.trustLevel(kiosk)).join(' ')).toBe('pinned pinned unknown unknown stolen lost');
+  expect([1, 2, 3, 4, 6, 7].map((kiosk) => joiner.trustLevel(kiosk)).join(' ')).toBe('pinned pinned pinned unknown stolen lost');
 });
 
 describe('a key that a dropped kiosk has let in', () => {

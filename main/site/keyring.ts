@@ -171,7 +171,8 @@ export class Keyring {
     const [own] = chain;
     if (own?.link !== link) return null;
     const unpinned = this.traceToPinned(chain);
-    if (unpinned === null) return null;
+    // If two pairings race for a number, the loser keeps a valid enrolment under that number too. It must not be a second identity.
+    if (unpinned === null || unpinned.some(({ signing }) => this.listPinned().some((other) => other.signing === signing))) return null;
 
     const signers = unpinned.map(({ by }) => by!);
     if (signers.some((signer) => this.stolen.has(signer))) return null;
@@ -273,13 +274,12 @@ export class Keyring {
   }
 
   /**
-   * Returns the keyring of a joining kiosk. It inherits only keys that no log has and that make nobody a learner, because the operator
-   * can't take an inherited key out of the site file.
+   * Returns the keyring of a joining kiosk. The operator can't take an inherited key out of the site file, so it inherits only the keys of
+   * its own chain, and those that can't become a learner's.
    */
-  exportForJoiner(firstMembers: readonly KioskId[]): SavedKeyring {
-    const isInherited = ({ kiosk }: Enrolment) =>
-      firstMembers.includes(kiosk) || this.isRoot(kiosk) || this.lost.has(kiosk) || this.stolen.has(kiosk);
-    return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(isInherited) };
+  exportForJoiner(joiner: KioskId, firstMembers: readonly KioskId[]): SavedKeyring {
+    const needed = [...this.chain(joiner).map(({ kiosk }) => kiosk), ...firstMembers, ...this.lost, ...this.stolen];
+    return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(({ kiosk }) => needed.includes(kiosk)) };
   }
 
   /** The keys at which the chains end never come from a log, so no log may change them. */

@@ -113,6 +113,9 @@ function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, fil
   });
   // Addresses in a site file must be unique, but a new kiosk can have the address of the kiosk that it replaces. Keep only the later one.
   const kiosks = [...new Map(specs.map((spec) => [`${spec.host} ${spec.port}`, spec])).values()].sort((a, b) => a.id - b.id);
-  const saved = keyring.exportForJoiner(engine.tickets.memberships[0]!.members.map(({ node }) => node));
+  const saved = keyring.exportForJoiner(
+    kiosk,
+    engine.tickets.memberships[0]!.members.map(({ node }) => node),
+  );
   return { kiosk, site: { ...site, kiosks, members: [self.id] }, keyring: saved, backupCode: files.keys.backupCode };
 }
