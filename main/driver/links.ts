@@ -125,10 +125,7 @@ export class Links {
       buildDynamicHello: (to) => this.buildDynamicHello(to),
       findLinkRefusal: (hello) => this.findLinkRefusal(hello),
       believes: (kiosk, type) => engine.peers.believes(kiosk, type),
-      onLostKioskHandshake: (kiosk) => {
-        this.lostSeenAt.set(kiosk, performance.now());
-        this.deps.onLostKiosk();
-      },
+      onLostKioskHandshake: (kiosk) => this.onLostKiosk(kiosk),
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
       onRefusedBy: (kiosk, notice) => this.onRefusedBy(kiosk, notice),
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
@@ -279,12 +276,20 @@ export class Links {
     };
   }
 
+  private onLostKiosk(kiosk: KioskId): void {
+    this.lostSeenAt.set(kiosk, performance.now());
+    this.deps.onLostKiosk();
+  }
+
   private findLinkRefusal(hello: Hello): LinkRefusal | null {
     const { self, engine, driver } = this.deps;
     const { kiosk } = hello;
     const logStatus = engine.guard.logStatus(driver.now());
     this.reportPeerLogStatus(toIdentity(hello), hello);
     if (haveLogsDiverged(hello, logStatus) && engine.peers.mayTell(kiosk, 'log-status')) {
+      // The recovery may have missed its enrolment. Its word is not believed, so it stops the sales only while it answers.
+      if (hello.sellingWith !== undefined && hello.generation < logStatus.generation && engine.peers.standing(kiosk) === 'vouched')
+        setImmediate(() => this.onLostKiosk(kiosk));
       const message = `since a recovery kiosk ${kiosk} (generation ${hello.generation}) and kiosk ${self.id} (generation ${logStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`;
       return { reason: 'other-log', message, logStatus };
     }

@@ -11,6 +11,8 @@ import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
 import { HASH_INTERVAL_SLOTS } from '../paxos';
 import { highWaterMarkFolder } from '../site/folders';
+import { writeKeyring } from '../site/keyFiles';
+import { EMPTY_KEYRING } from '../site/keyring';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
 
@@ -150,6 +152,43 @@ describe('nothing is sold twice', () => {
     await site.start(3, { args: ['--site', oldFile, '--rejoin'] });
     expect(await site.runClient(4, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
     for (const kiosk of [3, 4]) await site.sellWithRetry(kiosk);
+    expectNoTicketSoldTwice(site);
+  });
+
+  it.for([
+    ['knows the later kiosks', true, /kiosk [23] and others are still selling/],
+    ['has forgotten them', false, /^kiosk [23] from before the restore or recovery/],
+  ] as const)('after a needless restore of an early backup, at a kiosk that %s', async ([, knowsKeys, problem], context) => {
+    const hosts = await openHosts(context, THREE_KIOSKS);
+    const site = await LiveSite.create({ kiosks: 3, members: 1 });
+    await site.placeOn(hosts);
+    const file = await site.readSite();
+    const [oldFile, backup] = [path.join(site.siteFolder, 'old.json'), path.join(site.folder, 'backup')];
+    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 1) }));
+    const paths = ['--site', oldFile, '--data', site.dataFolder(1)];
+    await site.start(1, { args: paths });
+    await site.sellWithRetry(1);
+    await site.waitUntilArchived(1);
+    await site.runProgram('backup', ['1', backup, ...paths]);
+    for (const kiosk of [2, 3]) {
+      await site.start(kiosk);
+      await expect.poll(() => site.stderr(1)).toContain(`kiosk ${kiosk} is neither in the site file nor in the log`);
+      expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ ok: true });
+    }
+    await site.kill(1, 'SIGTERM');
+    await hosts.unplug(1);
+    await rm(site.dataFolder(1), { recursive: true });
+    if (!knowsKeys) for (const kiosk of THREE_KIOSKS) await writeKeyring(site.siteFolder, kiosk, EMPTY_KEYRING);
+    await site.runProgram('restore', [backup, '1', '--nothing-since', ...paths]);
+    await site.start(1, { args: paths });
+    await site.sellWithRetry(1);
+
+    await hosts.plugIn(1);
+    await site.expectStatus(1, { problem: expect.stringMatching(problem) });
+    await site.kill(1, 'SIGTERM');
+    await site.start(1, { args: [...paths, '--rejoin'] });
+    expect(await site.runClient(2, ['change', 'readmit', '1'])).toMatchObject({ status: 0 });
+    for (const kiosk of [1, 2]) await site.sellWithRetry(kiosk);
     expectNoTicketSoldTwice(site);
   });
 

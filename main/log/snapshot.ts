@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { newKioskFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
+import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { holdSchema } from '../../shared/domain/events';
 import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
@@ -120,8 +121,10 @@ const rosterSchema = z.strictObject({
   joining: z.array(kioskIdSchema),
   /** The kiosks that were members or joining at a recovery, and have not been added again. They may still be using the old log. */
   dropped: z.array(kioskIdSchema),
-  /** The kiosks that a recovery has named as retired, and that have not been added again. */
+  /** The kiosks that a recovery has named as retired or missed, and that have not been added again. */
   retired: z.array(kioskIdSchema),
+  /** The keys of the kiosks whose enrolments a restore has lost. Omitted if there are none. */
+  missed: z.array(enrolmentSchema).optional(),
   stolen: z.array(kioskIdSchema),
   /** For each kiosk, the last slot in which `change remove` withdrew the requests to add it. */
   withdrawals: z.array(z.strictObject({ kiosk: kioskIdSchema, slot: z.int().min(1) })),

@@ -5,6 +5,7 @@ import { type Command, commandSchema } from '../../shared/commands';
 import { type ChangeCommand, change } from '../../shared/commands/change';
 import { heldBackRangesSchema } from '../../shared/commands/recover';
 import { KIOSK_ID_MAX } from '../../shared/constants';
+import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
@@ -48,6 +49,8 @@ const recoverySchema = z.strictObject({
   /** The kiosks that the recovered kiosk knows as retired or stolen. The entries that said so may be among the lost ones. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** The keys of the kiosks that the restored kiosk knows, but its backup does not. */
+  missed: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
   /** The time of the recovery, in milliseconds since 1970. */
   at: z.int().min(0),
 });

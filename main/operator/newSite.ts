@@ -67,7 +67,7 @@ export async function inspectBackup(
     header !== null || oldSite === null
       ? anchor.keyring
       : buildKeyring(oldSite, anchor.keyring, loadTrustAnchor(oldSiteFolder, oldSite).keyring).export();
-  const keyring = new Keyring(uid, metadata.enrolments, header?.keyring ?? ownKeyring);
+  const keyring = new Keyring(uid, [...ownKeyring.enrolments, ...metadata.enrolments], header?.keyring ?? ownKeyring);
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
   // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.

@@ -67,9 +67,7 @@ export async function restore(
   const reopened = await openSourceWithSiteCode(backup, code, anchor.backupCode);
   if (!reopened.ok) return reopened;
   const { id: kiosk, name, host, port, priority } = spec;
-  // The backup may be from before this kiosk was enrolled, and the others keep only the keys that the log has.
-  const keys = anchor.keyring.enrolments.find((enrolment) => enrolment.kiosk === kiosk);
-  const self = { node: kiosk, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
+  const self = { node: kiosk, name, host, port, priority };
   const departures = { ...anchor.keyring, enrolled: anchor.enrolled };
   try {
     return {

@@ -225,7 +225,7 @@ describe('a restore', () => {
     const fields = { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 };
     await saveKeyring({ enrolments: [signEnrolment(UID, fields, unwrap(readKeys(siteFolder(), 2)).signing)] });
     await cli('restore', tempPath('earlier'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
-    expect(await findRecovery('new')).toMatchObject({ retired: [6] });
+    expect(await findRecovery('new')).toMatchObject({ missed: [{ kiosk: 6 }] });
   });
 
   it("with new keys does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {

@@ -1,4 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
+import type { Enrolment } from '../../shared/domain/enrolment';
 import type { SiteFile } from '../../shared/domain/site';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
@@ -13,8 +14,8 @@ import { findDataFolder, listLocalKiosks } from './localKiosks';
 export interface TrustAnchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
-  /** The kiosks whose keys came from the log, without those from before a restore with new keys. */
-  readonly enrolled: readonly KioskId[];
+  /** The keys that came from the log, without those from before a restore with new keys. */
+  readonly enrolled: readonly Enrolment[];
   /**
    * The kiosks whose signature is enough. Anybody else's backup must agree with the log in one of `dataFolders`. It is null on a machine
    * that has no kiosk, and therefore can't know who belongs to the site now.
@@ -49,7 +50,7 @@ export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor
   return {
     uid: site.uid,
     keyring: keyring.export(),
-    enrolled: enrolments.map(({ kiosk }) => kiosk).filter((kiosk) => !lost.includes(kiosk)),
+    enrolled: enrolments.filter(({ kiosk }) => !lost.includes(kiosk)),
     believed: saved.length === 0 ? null : believed,
     dataFolders: believed.flatMap((kiosk) => findDataFolder(siteFolder, kiosk) ?? []),
     fingerprint: null,

@@ -47,7 +47,7 @@ export interface LoggedKiosks extends EpochList {
   readonly generation: number;
   /** In log order. They replace the site file's keys, because a number that is spare here may have been given away elsewhere. */
   readonly enrolments: readonly Enrolment[];
-  /** The keys with which members were added. They count only for numbers that have no other keys. Their signers may be unknown here. */
+  /** The keys that members were added with, or that a restore has named. They count only for numbers without other keys. */
   readonly memberKeys: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
@@ -119,7 +119,8 @@ export class Keyring {
 
   /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
   mayHaveOldLog(kiosk: KioskId): boolean {
-    return !this.isRetired(kiosk) && (this.trustLevel(kiosk) === 'lost' || (this.trustLevel(kiosk) === 'pinned' && this.isDropped(kiosk)));
+    const trust = this.trustLevel(kiosk);
+    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDropped(kiosk)));
   }
 
   isRetired(kiosk: KioskId): boolean {

@@ -2,6 +2,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { EnrolledKiosk, RosterState } from '../log/snapshot';
+import type { Recovery } from '../log/values';
 
 /** Tracks the kiosks that were enrolled through the log, and those that are joining, were left out by a recovery, or are stolen. */
 export class Roster {
@@ -22,14 +23,19 @@ export class Roster {
     return this.current.stolen;
   }
 
-  /** The kiosks that a recovery has named as retired. The log may say nothing else about them. */
+  /** The keys of the kiosks whose enrolments a restore has lost. */
+  get missedKeys(): readonly Enrolment[] {
+    return this.current.missed ?? [];
+  }
+
+  /** The kiosks that a recovery has named as retired or missed. The log may say nothing else about them. */
   get retiredKiosks(): readonly KioskId[] {
     return this.current.retired;
   }
 
   /** Returns the state to store in a snapshot, or null if it is empty. */
   state(): RosterState | null {
-    return Object.values(this.current).every((list) => list.length === 0) ? null : this.current;
+    return Object.values(this.current).every((list = []) => list.length === 0) ? null : this.current;
   }
 
   get(kiosk: KioskId): EnrolledKiosk | undefined {
@@ -87,10 +93,14 @@ export class Roster {
   }
 
   /** Applies a recovery. It also drops the kiosks that are joining, because the lost entries may have made them members. */
-  recover(formerMembers: readonly KioskId[], retired: readonly KioskId[]): void {
+  recover(formerMembers: readonly KioskId[], { retired = [], missed = [] }: Pick<Recovery, 'retired' | 'missed'>): void {
     const { current } = this;
-    current.retired = [...new Set([...current.retired, ...retired])];
-    current.dropped = [...current.dropped, ...current.joining.splice(0), ...formerMembers].filter((kiosk) => !retired.includes(kiosk));
+    const missedKiosks = missed.map(({ kiosk }) => kiosk);
+    if (missed.length > 0) current.missed = [...this.missedKeys, ...missed];
+    current.retired = [...new Set([...current.retired, ...retired, ...missedKiosks])];
+    current.dropped = [...current.dropped, ...current.joining.splice(0), ...formerMembers, ...missedKiosks].filter(
+      (kiosk) => !retired.includes(kiosk),
+    );
   }
 
   markStolen(kiosk: KioskId): void {

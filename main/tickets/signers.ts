@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
+import type { Enrolment } from '../../shared/domain/enrolment';
 import { type Epoch, findCommonSlot } from '../log/epochs';
 import { getFirstGovernedSlot, type MembershipEntry } from '../log/snapshot';
 import type { Recovery } from '../log/values';
@@ -40,26 +41,26 @@ export interface Departures {
   readonly retired?: readonly KioskId[] | undefined;
   readonly epochs?: readonly Epoch[] | undefined;
   readonly generation?: number | undefined;
-  /** The kiosks that its log had enrolled. Those that a restored log lacks are retired, or their keys would count as vouched for. */
-  readonly enrolled?: readonly KioskId[];
+  /** The keys that its log had. Those that a restored log lacks are dropped like its members, because they may still be selling. */
+  readonly enrolled?: readonly Enrolment[];
 }
 
 /** Returns the fields by which a recovery at kiosk `self` passes on what its keyring knows. Empty lists are omitted. */
-export function listDepartures(state: State, known: Departures, self: KioskId): Pick<Recovery, 'retired' | 'stolen'> {
+export function listDepartures(state: State, known: Departures, self: KioskId): Pick<Recovery, 'retired' | 'stolen' | 'missed'> {
   // The log may be newer than the keyring, and have added a kiosk again.
-  const { memberships } = state;
+  const { memberships, roster } = state;
   const { epochs = [], generation = 0, enrolled = [] } = known;
   const knownSlot = findCommonSlot(state, { epochs });
   const isLogNewer = knownSlot === (epochs.at(-1)?.slot ?? 0) || memberships.some((entry) => entry.generation > generation);
   const isMemberAt = (index: number, kiosk: KioskId) => memberships[index]!.members.some(({ node }) => node === kiosk);
   const isBack = (kiosk: KioskId) =>
     memberships.some(({ slot }, index) => index > 0 && slot > knownSlot && isMemberAt(index, kiosk) && !isMemberAt(index - 1, kiosk));
-  const retired = [
-    ...(known.retired ?? []).filter((kiosk) => !(isLogNewer && isBack(kiosk))),
-    ...enrolled.filter((kiosk) => !state.wasEverMember(kiosk) && state.roster.get(kiosk) === undefined),
-  ].filter((kiosk) => kiosk !== self);
-  const stolen = [...known.stolen].filter((kiosk) => kiosk !== self && !state.roster.isStolen(kiosk));
-  return { ...(retired.length === 0 ? {} : { retired: [...new Set(retired)] }), ...(stolen.length === 0 ? {} : { stolen }) };
+  const retired = [...new Set(known.retired)].filter((kiosk) => kiosk !== self && !(isLogNewer && isBack(kiosk)));
+  const stolen = [...known.stolen].filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
+  const isKnown = (kiosk: KioskId) =>
+    state.wasEverMember(kiosk) || roster.get(kiosk) !== undefined || roster.missedKeys.some((other) => other.kiosk === kiosk);
+  const missed = enrolled.filter(({ kiosk }) => !isKnown(kiosk));
+  return Object.fromEntries(Object.entries({ retired, stolen, missed }).filter(([, list]) => list.length > 0));
 }
 
 /**

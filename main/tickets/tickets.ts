@@ -438,7 +438,7 @@ export class Tickets implements State {
     if (value.kind === 'recovery')
       this.roster.recover(
         previousMembership!.members.map(({ node }) => node),
-        value.retired ?? [],
+        value,
       );
     for (const { node: kiosk } of membership?.members ?? []) this.roster.welcome(kiosk);
     if (value.kind === 'configuration' && membership !== null && value.command.change.kind === 'remove')

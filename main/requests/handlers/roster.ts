@@ -84,7 +84,7 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
       isReplaying: engine.peers.goesByKeyring,
       generation: memberships.at(-1)?.generation ?? 0,
       enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
-      memberKeys,
+      memberKeys: [...memberKeys, ...roster.missedKeys],
       stolen: roster.stolenKiosks,
     }),
   );
