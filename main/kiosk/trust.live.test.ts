@@ -126,7 +126,11 @@ describe('a site that is restored with its old keys', () => {
 
     await site.killKiosks([1, 2, 3, 4]);
     for (const kiosk of [2, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
+    // On its own machine, kiosk 4 would not have the others' keyrings.
+    const keyringOf2 = readKeyringOf2();
+    for (const kiosk of [1, 2, 3]) await writeKeyring(site.siteFolder, kiosk, EMPTY_KEYRING);
     await site.runProgram('restore', [backup, '4', '--nothing-since', '--site', site.siteFile, '--data', site.dataFolder(4)]);
+    await writeKeyring(site.siteFolder, 2, keyringOf2);
     await site.start(4);
     await site.sellWithRetry(4);
     await site.start(2, withOldFile);

@@ -67,7 +67,9 @@ export async function restore(
   const reopened = await openSourceWithSiteCode(backup, code, anchor.backupCode);
   if (!reopened.ok) return reopened;
   const { id: kiosk, name, host, port, priority } = spec;
-  const self = { node: kiosk, name, host, port, priority };
+  // The backup may be from before this kiosk was added, and the other site files may lack its keys.
+  const keys = anchor.keyring.enrolments.find((enrolment) => enrolment.kiosk === kiosk);
+  const self = { node: kiosk, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
   const departures = { ...anchor.keyring, enrolled: anchor.enrolled };
   try {
     return {
