@@ -161,7 +161,7 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
   const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [1] });
   keyring.reportStolen([2]);
   keyring.forget([4], [1, 2]);
-  expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [{ kiosk: 2, link: two.enrolment.link, generation: 0 }] });
+  expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [{ kiosk: 2, link: two.enrolment.link, generation: 1 }] });
 });
 
 describe.each([

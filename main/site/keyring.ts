@@ -7,7 +7,7 @@ import { type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../
 import { verifyEnrolment } from './keys';
 
 /** A manager's report of a theft, with the link key that the number then had here, and the generation of the log. */
-const theftReportSchema = z.object({ kiosk: kioskIdSchema, link: enrolmentSchema.shape.link.nullable(), generation: z.int().min(0) });
+const theftReportSchema = z.object({ kiosk: kioskIdSchema, link: enrolmentSchema.shape.link.nullable(), generation: z.int().min(1) });
 type TheftReport = z.infer<typeof theftReportSchema>;
 
 /**
@@ -232,7 +232,9 @@ export class Keyring {
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
   reportStolen(kiosks: readonly KioskId[]): void {
     this.markStolen(kiosks);
-    const { generation, reportedThefts } = this;
+    const { reportedThefts } = this;
+    // A keyring that has copied no epoch yet belongs to the first generation.
+    const generation = Math.max(1, this.generation);
     const added = [...new Set(kiosks)].filter((kiosk) => !reportedThefts.includes(kiosk));
     this.reported = [
       ...this.reported.filter(({ kiosk }) => !added.includes(kiosk)),
