@@ -58,7 +58,7 @@ export class Peers {
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
   /** Whether this kiosk is a member, or has caught up with a leader and its own keyring. Until then it is replaying history. */
-  private isLogCurrent = false;
+  isLogCurrent = false;
 
   constructor(private readonly deps: EngineDeps) {}
 
@@ -404,7 +404,7 @@ export class Peers {
   }
 
   /** Whether the keyring has more of this same log. It may know that a kiosk which the log has retired so far was added again. */
-  get goesByKeyring(): boolean {
+  private get goesByKeyring(): boolean {
     if (this.isLogCurrent) return false;
     const log = this.deps.tickets();
     return log.applied === 0 || isBehindEpochs(log, this.deps.config.keyring.epochs);

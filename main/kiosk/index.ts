@@ -406,7 +406,7 @@ class Kiosk implements DriverListener {
 
   /** Updates the keyring with the log's enrolments, thefts and retirements, and adds the enrolled kiosks' addresses to the address book. */
   private syncRoster(): void {
-    void syncKeyringWithLog({ files: this.files, engine: this.engine });
+    void syncKeyringWithLog({ self: this.self, files: this.files, engine: this.engine });
     this.links.learnEnrolledAddresses();
   }
 

@@ -104,6 +104,27 @@ describe('kiosks that are missing from the site file', () => {
     await site.start(3, withOldFile);
     await site.sellWithRetry(3);
   });
+
+  it('give a rejoining kiosk a log in which a recovery has dropped their signer for a while', async () => {
+    const site = await LiveSite.create();
+    const oldFile = path.join(site.siteFolder, 'old.json');
+    const file = await site.readSite();
+    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 3) }));
+    const recover = async (kiosk: number, lost: readonly number[]) => {
+      await site.killKiosks(lost);
+      await expect.poll(() => site.runClient(kiosk, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
+    };
+    await site.startSelling();
+    await site.sellWithRetry(2);
+    await recover(2, [1, 3]);
+    await Promise.all([site.start(1, { args: ['--rejoin'] }), site.start(4)]);
+    for (const kiosk of [1, 4]) expect(await site.changeMembership(2, 'add', kiosk)).toMatchObject({ ok: true });
+    await site.sellWithRetry(4);
+    await recover(4, [1, 2]);
+    await site.start(3, { args: ['--site', oldFile, '--rejoin'] });
+    expect(await site.changeMembership(4, 'add', 3)).toMatchObject({ ok: true, members: [3, 4] });
+    await site.sellWithRetry(3);
+  });
 });
 
 describe('a site that is restored with its old keys', () => {
@@ -136,7 +157,7 @@ describe('a site that is restored with its old keys', () => {
     await site.start(2, withOldFile);
     expect(await site.changeMembership(4, 'add', 2)).toMatchObject({ ok: true, members: [2, 4] });
     await site.sellWithRetry(2);
-    await expect.poll(readKeyringOf2).toMatchObject({ enrolments: [{ kiosk: 4 }], generation: 2 });
+    await expect.poll(readKeyringOf2).toMatchObject({ enrolments: [{ kiosk: 4 }], recoveredAt: expect.any(Number) });
   });
 
   it('still refuses the kiosks that were retired after the backup', async () => {

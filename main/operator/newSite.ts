@@ -9,7 +9,7 @@ import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
 import type { KioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
-import { buildKeyring, Keyring, type SavedKeyring } from '../site/keyring';
+import { buildKeyring, chooseKioskNumber, Keyring, type SavedKeyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
@@ -115,10 +115,14 @@ export async function restoreAsNewSite(
   const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
   const retired = [...metadata.retired, ...(ownKeyring.retired ?? [])];
-  const nextKiosk = Math.max(...oldKiosks, ...stolen, ...retired, ...metadata.members.map(({ node }) => node)) + 1;
+  const used = [...oldKiosks, ...stolen, ...retired, ...metadata.members.map(({ node }) => node)];
+  const nextKiosk = chooseKioskNumber(used);
   let kiosk = self.id ?? nextKiosk;
-  while (self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) kiosk += 1;
-  if (kiosk > KIOSK_ID_MAX) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
+  while (kiosk !== null && self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) {
+    used.push(kiosk);
+    kiosk = chooseKioskNumber(used);
+  }
+  if (kiosk === null || nextKiosk === null) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
   if (keyring.trustLevel(kiosk) !== 'unknown' || retired.includes(kiosk))
     return toFailure(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 

@@ -230,7 +230,7 @@ describe('a restore', () => {
 
   it("with new keys does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {
     await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
-      Object.assign(header.keyring, { retired: [2], generation: 9 });
+      Object.assign(header.keyring, { retired: [2], recoveredAt: 9 });
     });
     expect(await restoreWithNewKeys('forged')).toMatchObject({ status: 0 });
     expect(await findRecovery('new/data')).not.toHaveProperty('retired');
@@ -249,9 +249,9 @@ it('does not forget a retirement because the keyring is damaged', async () => {
 });
 
 it('goes by the newest keyring in the folder, because a kiosk can be added again', async () => {
-  await saveKeyring({ retired: [1], generation: 1, epochs: [EPOCH] });
-  await saveKeyring({ generation: 1, epochs: [EPOCH, { ...EPOCH, slot: 90 }] }, 1);
+  await saveKeyring({ retired: [1], epochs: [EPOCH] });
+  await saveKeyring({ epochs: [EPOCH, { ...EPOCH, slot: 90 }] }, 1);
   expect(await verify()).toMatchObject({ status: 0 });
-  await saveKeyring({ dropped: [1], generation: 2, epochs: [EPOCH] });
+  await saveKeyring({ dropped: [1], recoveredAt: 1, epochs: [EPOCH] });
   expect(await verify()).toMatchObject({ status: 1 });
 });

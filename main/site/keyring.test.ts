@@ -37,7 +37,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
   const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], fellows: [] };
-  return { applied: 40, epochs: [{ slot: 40, hash }], generation: 1, isReplaying: false, ...empty, ...kiosks };
+  return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, isReplaying: false, ...empty, ...kiosks };
 }
 
 /** Shows a machine's key to a keyring, and returns its number and its trust, or null. */
@@ -161,7 +161,11 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
   const keyring = makeKeyring({ enrolments: [four.enrolment], stolen: [1] });
   keyring.reportStolen([2]);
   keyring.forget([4], [1, 2]);
-  expect(keyring.serialize()).toEqual({ ...EMPTY_KEYRING, stolen: [2], reported: [{ kiosk: 2, link: two.enrolment.link, generation: 1 }] });
+  expect(keyring.serialize()).toEqual({
+    ...EMPTY_KEYRING,
+    stolen: [2],
+    reported: [{ kiosk: 2, link: two.enrolment.link, recoveredAt: 0 }],
+  });
 });
 
 describe.each([
@@ -287,11 +291,11 @@ describe('the log', () => {
     keyring.copyLog(makeLog({ enrolments: [four.enrolment] }));
     keyring.reportStolen([4]);
     const successor = enrol(4, one);
-    const judge = ({ enrolment }: Machine, generation: number) => {
-      keyring.copyLog(makeLog({ enrolments: [enrolment], fellows: [1, 4], generation }));
+    const judge = ({ enrolment }: Machine, recoveredAt: number) => {
+      keyring.copyLog(makeLog({ enrolments: [enrolment], fellows: [1, 4], recoveredAt }));
       return [keyring.trustLevel(4), ...keyring.reportedThefts].join(' ');
     };
-    expect([judge(successor, 1), judge(successor, 2), judge(four, 2)]).toEqual(['stolen 4', 'pinned', 'stolen 4']);
+    expect([judge(successor, 0), judge(successor, 2), judge(four, 2)]).toEqual(['stolen 4', 'pinned', 'stolen 4']);
   });
 
   it('does not erase a theft merely by lacking it, as after a recovery', () => {

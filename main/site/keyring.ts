@@ -6,8 +6,8 @@ import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
-/** A manager's report of a theft, with the link key that the number then had here, and the generation of the log. */
-const theftReportSchema = z.object({ kiosk: kioskIdSchema, link: enrolmentSchema.shape.link.nullable(), generation: z.int().min(1) });
+/** A manager's report of a theft, with the link key that the number then had here, and the keyring's `recoveredAt`. */
+const theftReportSchema = z.object({ kiosk: kioskIdSchema, link: enrolmentSchema.shape.link.nullable(), recoveredAt: z.int().min(0) });
 type TheftReport = z.infer<typeof theftReportSchema>;
 
 /**
@@ -26,8 +26,8 @@ export const savedKeyringSchema = z.object({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either, except to a kiosk that rejoins. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The generation and the epochs of the log that was copied. */
-  generation: z.int().min(0).optional(),
+  /** When the copied log was last recovered, in ms since 1970. Its generation would not do, because a restore can set that back. */
+  recoveredAt: z.int().min(0).optional(),
   epochs: epochListSchema.shape.epochs.optional(),
   /**
    * The site's kiosks from before it was restored on a new machine. Their tickets stay valid, but the kiosks are not allowed to connect.
@@ -44,7 +44,7 @@ export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [
 
 /** What a log says about the site's kiosks. */
 export interface LoggedKiosks extends EpochList {
-  readonly generation: number;
+  readonly recoveredAt: number;
   /** In log order. They replace the site file's keys, because a number that is spare here may have been given away elsewhere. */
   readonly enrolments: readonly Enrolment[];
   /** The keys that members were added with, or that a restore has named. They count only for numbers without other keys. */
@@ -54,7 +54,7 @@ export interface LoggedKiosks extends EpochList {
   readonly dropped: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
-  /** Whether the kiosk still goes by its keyring. */
+  /** Whether the kiosk is still replaying history. */
   readonly isReplaying: boolean;
 }
 
@@ -84,9 +84,9 @@ export class Keyring {
   private reported: readonly TheftReport[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  /** Whether this kiosk has set its data aside, or is new, and has not yet caught up with the log that was copied. */
+  /** Whether this kiosk has set its data aside, or is new, and has not yet caught up with the site. */
   private isReplaying = false;
-  generation: number;
+  recoveredAt: number;
   /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
 
@@ -103,7 +103,7 @@ export class Keyring {
     this.reported = saved.reported ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
-    this.generation = saved.generation ?? 0;
+    this.recoveredAt = saved.recoveredAt ?? 0;
     this.epochs = saved.epochs ?? [];
   }
 
@@ -112,8 +112,8 @@ export class Keyring {
    * other keys under its number: the recovery has missed the stolen kiosk, and the number was given again.
    */
   get reportedThefts(): readonly KioskId[] {
-    const isNumberReused = ({ kiosk, link, generation }: TheftReport) =>
-      generation < this.generation && link !== null && (this.getPinned(kiosk)?.link ?? link) !== link;
+    const isNumberReused = ({ kiosk, link, recoveredAt }: TheftReport) =>
+      recoveredAt < this.recoveredAt && link !== null && (this.getPinned(kiosk)?.link ?? link) !== link;
     return this.reported.filter((report) => !isNumberReused(report)).map(({ kiosk }) => kiosk);
   }
 
@@ -216,14 +216,15 @@ export class Keyring {
     if (log.epochs.length === 0 || isBehindEpochs(log, this.epochs)) return;
     const previous = this.logPins;
     this.logPins = new Map();
-    for (const enrolment of log.memberKeys) if (!this.getPinned(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
+    for (const enrolment of log.memberKeys)
+      if (isSameEnrolment(this.getPinned(enrolment.kiosk) ?? enrolment, enrolment)) this.logPins.set(enrolment.kiosk, enrolment);
     for (const enrolment of log.enrolments) {
       const isVerified = isSameEnrolment(previous.get(enrolment.kiosk), enrolment) || this.findSigner(enrolment) !== undefined;
       if (isVerified && !this.isRoot(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
     }
     this.retired = log.retired;
     this.dropped = log.dropped;
-    this.generation = log.generation;
+    this.recoveredAt = log.recoveredAt;
     this.epochs = log.epochs;
     this.forget([], log.fellows);
     this.markStolen(log.stolen);
@@ -232,13 +233,11 @@ export class Keyring {
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
   reportStolen(kiosks: readonly KioskId[]): void {
     this.markStolen(kiosks);
-    const { reportedThefts } = this;
-    // A keyring that has copied no epoch yet belongs to the first generation.
-    const generation = Math.max(1, this.generation);
+    const { recoveredAt, reportedThefts } = this;
     const added = [...new Set(kiosks)].filter((kiosk) => !reportedThefts.includes(kiosk));
     this.reported = [
       ...this.reported.filter(({ kiosk }) => !added.includes(kiosk)),
-      ...added.map((kiosk) => ({ kiosk, link: this.getPinned(kiosk)?.link ?? null, generation })),
+      ...added.map((kiosk) => ({ kiosk, link: this.getPinned(kiosk)?.link ?? null, recoveredAt })),
     ];
   }
 
@@ -256,7 +255,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, reported, retired, dropped, generation, epochs } = this;
+    const { inherited, reported, retired, dropped, recoveredAt, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -265,7 +264,7 @@ export class Keyring {
       ...(reported.length === 0 ? {} : { reported: [...reported] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
-      ...(generation === 0 ? {} : { generation }),
+      ...(recoveredAt === 0 ? {} : { recoveredAt }),
       ...(epochs.length === 0 ? {} : { epochs }),
     };
   }
@@ -294,7 +293,7 @@ export class Keyring {
     return this.isRetired(kiosk) || this.isDropped(kiosk);
   }
 
-  /** A kiosk that rejoins may be undoing a needless recovery, and find the true log with those that the dropped kiosks have let in. */
+  /** A kiosk that is replaying may be undoing a needless recovery, or have yet to read that the dropped kiosk was added again. */
   private isDropped(kiosk: KioskId): boolean {
     return !this.isReplaying && this.dropped.includes(kiosk);
   }
@@ -339,7 +338,7 @@ export class Keyring {
 export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
   // A kiosk can be added again, so only the newest keyrings say who has left.
   const isNewer = (a: SavedKeyring, b: SavedKeyring) =>
-    ((a.generation ?? 0) - (b.generation ?? 0) || (a.epochs?.length ?? 0) - (b.epochs?.length ?? 0)) > 0;
+    ((a.recoveredAt ?? 0) - (b.recoveredAt ?? 0) || (a.epochs?.length ?? 0) - (b.epochs?.length ?? 0)) > 0;
   const newest = saved.filter((keyring) => !saved.some((other) => isNewer(other, keyring)));
   return new Keyring(site.uid, listPinnedEnrolments(site), {
     enrolments: saved.flatMap(({ enrolments }) => enrolments),
@@ -349,9 +348,16 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     reported: [...indexByKiosk(saved.flatMap(({ reported = [] }) => reported)).values()],
     retired: newest.flatMap(({ retired = [] }) => retired),
     dropped: newest.flatMap(({ dropped = [] }) => dropped),
-    generation: newest[0]?.generation,
+    recoveredAt: newest[0]?.recoveredAt,
     epochs: newest[0]?.epochs,
   });
+}
+
+/** Returns the number after all `used` ones or, if a thief has used the last one, the first gap. It is null if there is none. */
+export function chooseKioskNumber(used: readonly KioskId[]): KioskId | null {
+  const next = Math.max(0, ...used) + 1;
+  if (next <= KIOSK_ID_MAX) return next;
+  return Array.from({ length: KIOSK_ID_MAX }, (_, index) => index + 1).find((kiosk) => !used.includes(kiosk)) ?? null;
 }
 
 function indexByKiosk<Item extends { readonly kiosk: KioskId }>(items: readonly Item[]): Map<KioskId, Item> {

@@ -16,6 +16,7 @@ export { toShiftView } from './shifts';
 export {
   checkSigner,
   type Departures,
+  findRecoveryTime,
   findSignerStanding,
   listDepartures,
   listRetiredKiosks,

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { requestSchema } from '../../../shared/api/requests';
 import type { Command } from '../../../shared/commands';
+import { KIOSK_ID_MAX } from '../../../shared/constants';
 import type { Outcome } from '../../engine';
 import { AddressBook } from '../../mesh/addresses';
 import { Keyring } from '../../site/keyring';
@@ -80,6 +81,12 @@ describe('enrolling a machine', () => {
     office.apply({ ...recovery(), retired: [12] });
     expect(await enrol()).toMatchObject(number(13));
     expect([5, 9].map((kiosk) => keyring.trustLevel(kiosk))).toEqual(['pinned', 'pinned']);
+  });
+
+  it('gives it the first gap if a thief has used the last number', async () => {
+    const { enrol, keyring } = openKiosk();
+    keyring.markStolen([5, KIOSK_ID_MAX]);
+    expect([await enrol(), await enrol()]).toMatchObject([number(6), number(7)]);
   });
 
   it('takes the next number if another kiosk was faster', async () => {

@@ -4,12 +4,12 @@ import type { KioskId } from '../../../shared/ballot';
 import type { EnrolCommand } from '../../../shared/commands/enrol';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { StolenCommand } from '../../../shared/commands/stolen';
-import { KIOSK_ID_MAX } from '../../../shared/constants';
 import { type Enrolment, enrolmentSchema } from '../../../shared/domain/enrolment';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
+import { chooseKioskNumber } from '../../site/keyring';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
-import { checkTheftReport } from '../../tickets';
+import { checkTheftReport, findRecoveryTime } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -39,11 +39,11 @@ export async function enrolKiosk(
   const pinned = files.keyring.listPinned().find((other) => other.link === link || other.signing === signing);
   if (pinned !== undefined && engine.tickets.roster.get(pinned.kiosk) === undefined)
     return { ok: false, why: localized('number_taken', pinned.kiosk) };
-  for (let takenNumber = 0; ; ) {
+  for (const takenNumbers: KioskId[] = []; ; ) {
     if (engine.problem !== null) return { ok: false, why: engine.problem };
     const earlier = engine.tickets.roster.findByKey({ link, signing });
-    const kiosk = earlier?.kiosk ?? Math.max(takenNumber, findHighestKioskId(deps)) + 1;
-    if (kiosk > KIOSK_ID_MAX) return { ok: false, why: localized('numbers_used_up') };
+    const kiosk = earlier?.kiosk ?? chooseKioskNumber([...takenNumbers, ...listUsedNumbers(deps)]);
+    if (kiosk === null) return { ok: false, why: localized('numbers_used_up') };
     const command: EnrolCommand = {
       op: 'enrol',
       requestId: `enrol:${randomUUID()}`,
@@ -63,12 +63,12 @@ export async function enrolKiosk(
       return { ok: true, enrolment: engine.tickets.roster.get(kiosk)!.enrolment };
     }
     if (result.said.code !== 'number_taken' || earlier !== undefined) return { ok: false, why: result.said };
-    takenNumber = kiosk;
+    takenNumbers.push(kiosk);
   }
 }
 
 /** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
-export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): Promise<void> {
+export function syncKeyringWithLog({ self, files, engine }: Pick<HandlerDeps, 'self' | 'files' | 'engine'>): Promise<void> {
   const { roster, memberships } = engine.tickets;
   const memberKeys = memberships
     .flatMap(({ members }) => members)
@@ -81,10 +81,11 @@ export function syncKeyringWithLog({ files, engine }: Pick<HandlerDeps, 'files' 
     keyring.copyLog({
       ...engine.peers.epochs,
       ...engine.peers.listKiosks(),
-      isReplaying: engine.peers.goesByKeyring,
-      generation: memberships.at(-1)?.generation ?? 0,
+      isReplaying: !engine.peers.isLogCurrent,
+      recoveredAt: findRecoveryTime(engine.tickets),
       enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
-      memberKeys: [...memberKeys, ...roster.missedKeys],
+      // This kiosk's own keys are in its site file. Among the log's keys they would mean that it has joined with a code.
+      memberKeys: [...memberKeys, ...roster.missedKeys].filter(({ kiosk }) => kiosk !== self.id),
       stolen: roster.stolenKiosks,
     }),
   );
@@ -121,11 +122,11 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
   return { ok: true, op, requestId, kiosks, reserves, slot, enrolled: listEnrolledBy(kiosks, files.keyring, links.addresses, self.id) };
 }
 
-/** Returns the highest number that a kiosk of this site has ever had, as far as this kiosk knows. */
-function findHighestKioskId({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId {
+/** Returns the numbers that the kiosks of this site have ever had, as far as this kiosk knows. */
+function listUsedNumbers({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId[] {
   const { enrolments, stolen, lost } = files.keyring.export();
   const { roster, memberships } = engine.tickets;
   const enrolled = [...enrolments, ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)].map(({ kiosk }) => kiosk);
   const members = memberships.flatMap((entry) => entry.members.map(({ node }) => node));
-  return Math.max(...enrolled, ...members, ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost, ...roster.retiredKiosks);
+  return [...enrolled, ...members, ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost, ...roster.retiredKiosks];
 }
