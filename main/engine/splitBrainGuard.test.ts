@@ -50,9 +50,11 @@ it('the age of a recovery is right even if the wall clock was ahead when it was 
 });
 
 it('a recovery is dated after the last sale, even if the wall clock is behind', () => {
-  expect(chooseRecoveryTime(null, EPOCH)).toBe(EPOCH);
-  expect(chooseRecoveryTime(EPOCH - HOUR, EPOCH)).toBe(EPOCH);
-  expect(chooseRecoveryTime(EPOCH + HOUR, EPOCH)).toBeGreaterThan(EPOCH + HOUR);
+  const now = Date.UTC(2026, 0, 1);
+  expect(chooseRecoveryTime(null, now)).toBe(now);
+  expect(chooseRecoveryTime(Number.MAX_SAFE_INTEGER, now)).toBe(now);
+  expect(chooseRecoveryTime(now - HOUR, now)).toBe(now);
+  expect(chooseRecoveryTime(now + HOUR, now)).toBeGreaterThan(now + HOUR);
 });
 
 it('a blocker stops all sales, also from the reserve, only for as long as it lasts', () => {

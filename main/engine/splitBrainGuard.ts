@@ -1,5 +1,5 @@
 import type { Incarnation, KioskId } from '../../shared/ballot';
-import { isClearlyAfter } from '../../shared/clocks';
+import { isClearlyAfter, isPossibleTime } from '../../shared/clocks';
 import { formatClockTime } from '../../shared/domain/day';
 import type { FenceKind } from '../../shared/domain/fences';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
@@ -224,10 +224,10 @@ export class SplitBrainGuard {
 
 /**
  * Returns the timestamp for a new recovery, which is normally `now`. If the wall clock is behind `lastCommandAt`, the time of the last
- * known command, it returns a time shortly after that command instead. All times are in ms since 1970.
+ * known command, it returns a time shortly after that command instead, unless no clock can show that. All times are in ms since 1970.
  */
 export function chooseRecoveryTime(lastCommandAt: number | null, now: number): number {
-  return lastCommandAt === null || lastCommandAt < now ? now : lastCommandAt + MIN_SELLING_MS;
+  return lastCommandAt === null || lastCommandAt < now || !isPossibleTime(lastCommandAt) ? now : lastCommandAt + MIN_SELLING_MS;
 }
 
 function findLatest(a: number | null, b: number | null): number | null {

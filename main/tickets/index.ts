@@ -16,7 +16,6 @@ export { toShiftView } from './shifts';
 export {
   checkSigner,
   type Departures,
-  findRecoveryTime,
   findSignerStanding,
   listDepartures,
   listRetiredKiosks,

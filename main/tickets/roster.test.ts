@@ -72,19 +72,16 @@ describe('a recovery', () => {
     const { tickets } = office;
     const list = (epochs: typeof before) => listDepartures(tickets, { retired: [2, 3, 6], stolen: [2, 7], epochs }, 2);
     const later = { ...before[0]!, slot: tickets.applied + 1, hash: 'later' };
-    for (const older of [before, [...before, later]]) expect(list(older)).toEqual({ retired: [6], stolen: [7] });
-    expect(list([...tickets.epochs, later])).toEqual({ retired: [3, 6], stolen: [7] });
-    // The keyring's log was recovered later, so this one is an abandoned branch, whatever its generation.
-    expect(listDepartures(tickets, { retired: [3], stolen: [], epochs: [...before, later], recoveredAt: 2_000 }, 2)).toEqual({
-      retired: [3],
-    });
+    expect(list(before)).toEqual({ retired: [6], stolen: [7] });
+    // This log may be an abandoned branch, although it has a recovery that the keyring's lacks.
+    for (const start of [before, tickets.epochs]) expect(list([...start, later])).toEqual({ retired: [3, 6], stolen: [7] });
   });
 
   it('names a kiosk that joined in the restored log, if the keyring is from an earlier restore of an older backup', () => {
     const { office } = openSite();
     const epochs = [...office.tickets.epochs, { slot: office.tickets.applied + 1, hash: 'the earlier restore' }];
     office.setMembers(1, 2, 3, 4);
-    expect(listDepartures(office.tickets, { retired: [4], stolen: [], epochs, recoveredAt: 1 }, 2)).toEqual({ retired: [4] });
+    expect(listDepartures(office.tickets, { retired: [4], stolen: [], epochs }, 2)).toEqual({ retired: [4] });
   });
 });
 

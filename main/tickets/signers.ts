@@ -40,23 +40,17 @@ export interface Departures {
   readonly stolen: Iterable<KioskId>;
   readonly retired?: readonly KioskId[] | undefined;
   readonly epochs?: readonly Epoch[] | undefined;
-  readonly recoveredAt?: number | undefined;
   /** The keys that its log had. Those that a restored log lacks are dropped like its members, because they may still be selling. */
   readonly enrolled?: readonly Enrolment[];
 }
 
-/** Returns the time of a log's last recovery in ms since 1970, or 0 if it has none. */
-export function findRecoveryTime({ memberships }: State): number {
-  return memberships.findLast(({ kind }) => kind === 'recovery')?.at ?? 0;
-}
-
 /** Returns the fields by which a recovery at kiosk `self` passes on what its keyring knows. Empty lists are omitted. */
 export function listDepartures(state: State, known: Departures, self: KioskId): Pick<Recovery, 'retired' | 'stolen' | 'missed'> {
-  // The log may be newer than the keyring, and have added a kiosk again.
+  // The log may be newer than the keyring, and have added a kiosk again. If the two have diverged, nobody can tell, so it is retired.
   const { memberships, roster } = state;
-  const { epochs = [], recoveredAt = 0, enrolled = [] } = known;
+  const { epochs = [], enrolled = [] } = known;
   const knownSlot = findCommonSlot(state, { epochs });
-  const isLogNewer = knownSlot === (epochs.at(-1)?.slot ?? 0) || findRecoveryTime(state) > recoveredAt;
+  const isLogNewer = knownSlot === (epochs.at(-1)?.slot ?? 0);
   const isMemberAt = (index: number, kiosk: KioskId) => memberships[index]!.members.some(({ node }) => node === kiosk);
   const isBack = (kiosk: KioskId) =>
     memberships.some(({ slot }, index) => index > 0 && slot > knownSlot && isMemberAt(index, kiosk) && !isMemberAt(index - 1, kiosk));

@@ -9,7 +9,7 @@ import { type LocalizedMessage, localized, messageFields } from '../../../shared
 import { chooseKioskNumber } from '../../site/keyring';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
-import { checkTheftReport, findRecoveryTime } from '../../tickets';
+import { checkTheftReport } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -82,7 +82,7 @@ export function syncKeyringWithLog({ self, files, engine }: Pick<HandlerDeps, 's
       ...engine.peers.epochs,
       ...engine.peers.listKiosks(),
       isReplaying: !engine.peers.isLogCurrent,
-      recoveredAt: findRecoveryTime(engine.tickets),
+      recoveredAt: memberships.findLast(({ kind }) => kind === 'recovery')?.at ?? 0,
       enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
       // This kiosk's own keys are in its site file. Among the log's keys they would mean that it has joined with a code.
       memberKeys: [...memberKeys, ...roster.missedKeys].filter(({ kiosk }) => kiosk !== self.id),
