@@ -171,8 +171,8 @@ describe('a site that is restored with its old keys', () => {
     expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
     expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
     const listRetired = () => unwrap(readKeyring(site.siteFolder, 1)).retired;
-    await expect.poll(listRetired).toEqual([3, 4]);
     await site.killKiosks([1, 2, 3, 4]);
+    expect(listRetired()).toEqual([3, 4]);
     for (const kiosk of [1, 2, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
     await site.runProgram('restore', [backup, '1', '--nothing-since', ...paths]);
     await site.start(1);

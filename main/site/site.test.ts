@@ -212,6 +212,8 @@ describe('add', () => {
   it('never uses a number twice, even if its keys are gone or only a keyring knows it', async () => {
     await rm(keysFolder(folder, 2), { recursive: true });
     await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [7] });
+    // A keyring that could not be read again does not replace the saved one.
+    await expect(writeKeyring(folder, 3, { ...EMPTY_KEYRING, epochs: Array(10_001).fill({ slot: 1, hash: '' }) })).rejects.toThrow();
     for (const kiosk of ['2', '7']) expect(await run('add', folder, '--kiosk', kiosk)).toMatchObject(failure('never used twice'));
   });
 

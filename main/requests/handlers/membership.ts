@@ -6,6 +6,7 @@ import { type MessageFields, messageFields, toMessageFields } from '../../../sha
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
+import { syncKeyringWithLog } from './roster';
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -48,7 +49,7 @@ export class MembershipHandler {
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
     if (!this.deps.driver.view().areMembersEffective) return refuse('timeout', messageFields('unknown_yet', requestId));
-    return this.buildResponse('change', requestId, change.kiosk, null);
+    return this.confirm('change', command, null);
   }
 
   /** Resolves once the change is in force or refused. */
@@ -79,11 +80,14 @@ export class MembershipHandler {
     }
     if (outcome.kind !== 'applied') return refuse(...explainOutcome(outcome, requestId, 'changed', this.deps));
     if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
-    return this.buildResponse(op, requestId, change.kiosk, outcome.slot);
+    return this.confirm(op, command, outcome.slot);
   }
 
-  private buildResponse(op: ChangeResponse['op'], requestId: string, kiosk: number, slot: Slot | null): ChangeResponse {
+  private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<ChangeResponse> {
+    const { kiosk } = change;
     const { members, membersEffectiveFrom } = this.deps.driver.view();
+    // The commit index is not durable yet. After a power cut, only the keyring would know that the removal is in force.
+    if (change.kind === 'remove') await syncKeyringWithLog(this.deps);
     return {
       ok: true,
       op,
