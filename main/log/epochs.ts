@@ -20,7 +20,7 @@ export type Epoch = z.infer<typeof epochSchema>;
 export const epochListSchema = z.object({ applied: z.int().min(0), epochs: z.array(epochSchema).max(EPOCHS_MAX).readonly() });
 export type EpochList = z.infer<typeof epochListSchema>;
 
-/** Reports whether a command may start an epoch. It does if it succeeds. */
+/** Reports whether a command may start an epoch. It does if it changes what the log says about the kiosks. */
 export function mayStartEpoch(command: Command): boolean {
   return command.op === 'enrol' || command.op === 'stolen' || (command.op === 'change' && command.change.kind !== 'leader');
 }

@@ -22,6 +22,15 @@ it('a snapshot has no roster until a kiosk is enrolled or stolen', () => {
   expect(unpackHeader(openSite().office.tickets.snapshot())).not.toHaveProperty('roster');
 });
 
+it('starts no epoch at a command that only repeats what the log has, because every hello carries all epochs', () => {
+  const { office, enrol, steal } = openSite();
+  const addMember = () => office.execute({ op: 'change', kiosk: 2, change: { kind: 'add', kiosk: 1 }, outcome: 'already' });
+  const run = () => [enrol(4), steal([3]), addMember()];
+  const before = office.tickets.epochs.length;
+  expect([...run(), ...run()].filter((result) => !result?.ok)).toEqual([]);
+  expect([office.tickets.epochs.length - before, office.tickets.matchesEpochs]).toEqual([2, true]);
+});
+
 describe('a recovery', () => {
   /** Kiosks 1 to 3 are members, and 4 and 5 are joining. The log has never heard of 6 to 8. */
   function recover(departures: object) {

@@ -299,11 +299,12 @@ export class Tickets implements State {
     this.recentResults.expire(slot);
     if (value.kind === 'batch' && value.setsTimeBack) this.setTime(value.at);
     else if (value.kind === 'batch' || value.kind === 'recovery') this.setTime(Math.max(this.time, value.at));
+    const kiosksBefore = commandsIn(value).some(mayStartEpoch) ? this.kiosksDigest : null;
     const results = this.execute(slot, value);
     this.chain.add(slot, value, results);
     const isInForce = slot > 1 && slot === getFirstGovernedSlot(this.membership.at(-1)!);
-    const hasSucceeded = (command: Command, index: number) => mayStartEpoch(command) && results[index]!.ok;
-    if (isInForce || value.kind === 'configuration' || value.kind === 'recovery' || commandsIn(value).some(hasSucceeded)) this.startEpoch();
+    const haveKiosksChanged = kiosksBefore !== null && kiosksBefore !== this.kiosksDigest;
+    if (isInForce || value.kind === 'configuration' || value.kind === 'recovery' || haveKiosksChanged) this.startEpoch();
     return results;
   }
 
