@@ -105,6 +105,14 @@ export class Site {
     return site;
   }
 
+  /** Writes a second site file that has only the first `count` kiosks, as if the others had been added later. Returns its path. */
+  async writeOldSiteFile(count: number): Promise<string> {
+    const site = await this.readSite();
+    const file = path.join(this.siteFolder, 'old.json');
+    await writeFile(file, JSON.stringify({ ...site, kiosks: site.kiosks.slice(0, count) }));
+    return file;
+  }
+
   /** Runs each kiosk on its own host from now on, and writes the hosts' addresses into the site file. */
   async placeOn(hosts: Pick<Hosts, 'address' | 'on'>): Promise<void> {
     this.wrapper = (kiosk) => hosts.on(kiosk);

@@ -1,4 +1,4 @@
-import { cp, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { LiveSite, openHosts, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
@@ -131,9 +131,7 @@ describe('nothing is sold twice', () => {
     const hosts = await openHosts(context, [1, 2, 3, 4, 5]);
     const site = await LiveSite.create();
     await site.placeOn(hosts);
-    const file = await site.readSite();
-    const oldFile = path.join(site.siteFolder, 'old.json');
-    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, listedCount) }));
+    const oldFile = await site.writeOldSiteFile(listedCount);
     await Promise.all([site.startAll([1, 2]), site.start(3, { args: ['--site', oldFile] })]);
     await site.sellWithRetry(3);
     await hosts.unplug(3);
@@ -162,10 +160,8 @@ describe('nothing is sold twice', () => {
     const hosts = await openHosts(context, THREE_KIOSKS);
     const site = await LiveSite.create({ kiosks: 3, members: 1 });
     await site.placeOn(hosts);
-    const file = await site.readSite();
-    const [oldFile, backup] = [path.join(site.siteFolder, 'old.json'), path.join(site.folder, 'backup')];
-    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 1) }));
-    const paths = ['--site', oldFile, '--data', site.dataFolder(1)];
+    const backup = path.join(site.folder, 'backup');
+    const paths = ['--site', await site.writeOldSiteFile(1), '--data', site.dataFolder(1)];
     await site.start(1, { args: paths });
     await site.sellWithRetry(1);
     await site.waitUntilArchived(1);

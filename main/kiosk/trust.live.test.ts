@@ -1,4 +1,4 @@
-import { lstat, readdir, rm, writeFile } from 'node:fs/promises';
+import { lstat, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
@@ -72,10 +72,7 @@ describe('a kiosk that was off while a retired one was added again', () => {
 describe('kiosks that are missing from the site file', () => {
   it('link only once they are added, and form a majority with a kiosk that was off meanwhile, even after their signer is retired', async () => {
     const site = await LiveSite.create();
-    const oldFile = path.join(site.siteFolder, 'old.json');
-    const file = await site.readSite();
-    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 3) }));
-    const withOldFile = { args: ['--site', oldFile] };
+    const withOldFile = { args: ['--site', await site.writeOldSiteFile(3)] };
     await site.startAll([1, 2, 3], withOldFile);
     await site.sellWithRetry(3);
     await site.kill(3);
@@ -107,9 +104,7 @@ describe('kiosks that are missing from the site file', () => {
 
   it('give a rejoining kiosk a log in which a recovery has dropped their signer for a while', async () => {
     const site = await LiveSite.create();
-    const oldFile = path.join(site.siteFolder, 'old.json');
-    const file = await site.readSite();
-    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 3) }));
+    const oldFile = await site.writeOldSiteFile(3);
     const recover = async (kiosk: number, lost: readonly number[]) => {
       await site.killKiosks(lost);
       await expect.poll(() => site.runClient(kiosk, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
@@ -130,10 +125,7 @@ describe('kiosks that are missing from the site file', () => {
 describe('a site that is restored with its old keys', () => {
   it('takes back a kiosk that knows the restored one only from the lost part of the log', async () => {
     const site = await LiveSite.create();
-    const oldFile = path.join(site.siteFolder, 'old.json');
-    const file = await site.readSite();
-    await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 3) }));
-    const withOldFile = { args: ['--site', oldFile] };
+    const withOldFile = { args: ['--site', await site.writeOldSiteFile(3)] };
     await site.startAll([1, 2, 3], withOldFile);
     await site.sellWithRetry(1);
     await site.waitUntilArchived(1);

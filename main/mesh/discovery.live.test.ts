@@ -1,5 +1,4 @@
 import type { Socket } from 'node:dgram';
-import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build } from 'vite';
@@ -95,9 +94,8 @@ it('a restored kiosk finds an old one that has got the same number after the bac
   await site.waitUntilArchived(1);
   await site.kill(1);
   const file = await site.readSite();
-  const oldFile = path.join(site.siteFolder, 'old.json');
+  const oldFile = await site.writeOldSiteFile(1);
   const [backup, restored] = [path.join(site.folder, 'backup'), path.join(site.folder, 'restored')];
-  await writeFile(oldFile, JSON.stringify({ ...file, kiosks: file.kiosks.slice(0, 1) }));
   await site.runProgram('backup', ['1', backup, '--site', oldFile, '--data', site.dataFolder(1)]);
   const self = { id: 2, host: hosts.address(1), port: file.kiosks[1]!.port + 1 };
   const options = { self, soldUpTo: new Map(), data: path.join(restored, 'data') };
