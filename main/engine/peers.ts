@@ -414,8 +414,9 @@ export class Peers {
   private isRetired(kiosk: KioskId): boolean {
     const { config, tickets } = this.deps;
     if (this.goesByKeyring) return config.keyring.isRetired(kiosk);
+    if (config.keyring.isRetired(kiosk) && isBehindEpochs(tickets(), config.keyring.epochs)) return true;
     if (findSignerStanding(tickets(), kiosk) !== 'retired') return false;
-    return !this.isMember(kiosk) || config.keyring.isRetired(kiosk) || tickets().memberships.at(-1)!.kind === 'recovery';
+    return !this.isMember(kiosk) || tickets().memberships.at(-1)!.kind === 'recovery';
   }
 
   private isInvited(kiosk: KioskId): boolean {
