@@ -1,5 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import type { ChangeCommand } from '../../shared/commands/change';
+import { isOutOfEpochs } from '../log/epochs';
 import { type ConfigurationEntry, MEMBERS_MAX, type Member, type Shop } from '../log/values';
 import { isSameIdentity, type Leadership, type Millis } from '../paxos';
 import { findSignerStanding } from '../tickets';
@@ -40,6 +41,8 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
   if (tickets.findKnownResult(command) !== null) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ node: kiosk }) => kiosk === change.kiosk);
+  const isAlwaysAllowed = change.kind === 'leader' || (change.kind === 'remove' && member !== undefined);
+  if (isOutOfEpochs(tickets) && !isAlwaysAllowed) return withOutcome('not_allowed');
   switch (change.kind) {
     case 'add': {
       if (member !== undefined) {

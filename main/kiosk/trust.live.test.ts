@@ -1,4 +1,4 @@
-import { lstat, readdir, rm } from 'node:fs/promises';
+import { lstat, mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
@@ -6,7 +6,7 @@ import { listPinnedEnrolments } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
 import { writeKioskFiles } from '../site/create';
-import { readKeyring, writeKeyring } from '../site/keyFiles';
+import { keysFolder, readKeyring, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { siteFilePath } from '../site/load';
 import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
@@ -67,6 +67,16 @@ describe('a kiosk that was off while a retired one was added again', () => {
     await site.changeMembership(2, 'add', 3);
     for (const kiosk of [2, 3]) await site.sellWithRetry(kiosk);
   });
+});
+
+it('says so if a theft could not be saved, and saves it once the disk allows', async () => {
+  const site = await LiveSite.create();
+  await site.start(1);
+  const obstacle = path.join(keysFolder(site.siteFolder, 1), 'keyring.json');
+  await mkdir(obstacle);
+  expect(await site.ask(1, { op: 'stolen', kiosks: [3] })).toMatchObject({ said: { code: 'stolen_not_saved' } });
+  await rm(obstacle, { recursive: true });
+  await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1)).stolen).toEqual([3]);
 });
 
 describe('kiosks that are missing from the site file', () => {

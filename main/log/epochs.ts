@@ -7,7 +7,9 @@ import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 
 /** A site needs about four epochs for each kiosk that it ever has, and two for each change of an address. */
-const EPOCHS_MAX = 10_000;
+export const EPOCHS_MAX = 10_000;
+/** This many epochs are kept for barring kiosks, which takes at most three for each number, and for recoveries. */
+const RESERVED_EPOCHS = 1_000;
 
 export const epochSchema = z.strictObject({
   slot: z.int().min(1),
@@ -23,6 +25,11 @@ export type EpochList = z.infer<typeof epochListSchema>;
 /** Reports whether a command may start an epoch. It does if it changes what the log says about the kiosks. */
 export function mayStartEpoch(command: Command): boolean {
   return command.op === 'enrol' || command.op === 'stolen' || (command.op === 'change' && command.change.kind !== 'leader');
+}
+
+/** Reports whether a log may only bar kiosks from now on. With more than `EPOCHS_MAX` epochs, no kiosk could read another's hello. */
+export function isOutOfEpochs({ epochs }: Pick<EpochList, 'epochs'>): boolean {
+  return epochs.length >= EPOCHS_MAX - RESERVED_EPOCHS;
 }
 
 /** How another kiosk's log relates to this one's. If one is behind the other, `slot` starts the first epoch that it lacks. */

@@ -89,7 +89,7 @@ export async function deleteAllKeys(siteFolder: string): Promise<void> {
     if (path.basename(file) === KEYS_FILE) await rm(path.join(folder, file), { force: true });
 }
 
-/** Saves a kiosk's keyring beside its keys. @throws the system's error, or ZodError if a false log has made it too large to be read */
+/** Saves a kiosk's keyring beside its keys. @throws the system's error, or ZodError if it could not be read again */
 export async function writeKeyring(siteFolder: string, kiosk: KioskId, keyring: SavedKeyring): Promise<void> {
   await writeDurably(path.join(keysFolder(siteFolder, kiosk), KEYRING_FILE), JSON.stringify(savedKeyringSchema.parse(keyring)));
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import { EPOCHS_MAX } from '../log/epochs';
 import { EMPTY_KEYRING, Keyring, type LoggedKiosks, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, isSignedBy, type PrivateKeys, signEnrolment } from './keys';
 
@@ -302,6 +303,14 @@ describe('the log', () => {
     const keyring = makeKeyring({ stolen: [3] });
     keyring.copyLog(makeLog({ dropped: [3], fellows: [1, 2] }));
     expect(keyring.trustLevel(3)).toBe('stolen');
+  });
+
+  it("can't keep a theft from being saved, however many epochs it has", () => {
+    const keyring = makeKeyring();
+    const epochs = Array.from({ length: EPOCHS_MAX + 1 }, (_, index) => ({ slot: index + 1, hash: 'false' }));
+    keyring.copyLog(makeLog({ applied: epochs.length, epochs, retired: [2] }));
+    keyring.reportStolen([3]);
+    expect(savedKeyringSchema.parse(keyring.serialize())).toMatchObject({ retired: [2], stolen: [3] });
   });
 
   it('takes nothing from the keyring while it is replayed, as after a rejoin or a power cut', () => {

@@ -3,7 +3,7 @@ import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
-import { type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
+import { EPOCHS_MAX, type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
 /** A manager's report of a theft, with the link key that the number then had here, and the keyring's `recoveredAt`. */
@@ -225,7 +225,8 @@ export class Keyring {
     this.retired = log.retired;
     this.dropped = log.dropped;
     this.recoveredAt = log.recoveredAt;
-    this.epochs = log.epochs;
+    // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
+    this.epochs = log.epochs.slice(0, EPOCHS_MAX);
     this.forget([], log.fellows);
     this.markStolen(log.stolen);
   }

@@ -37,6 +37,8 @@ export interface SiteFilesDeps {
 
 /** Holds the site file, the kiosk's keys and its keyring, and reloads the site file when it changes. */
 export class SiteFiles {
+  /** It is false while the last write of the keyring has failed. */
+  isKeyringSaved = true;
   /** The site file's inode, size and mtime at the last check. It starts empty, so that the first check always reloads the file. */
   private lastFileState = '';
   private isChecking = false;
@@ -64,22 +66,19 @@ export class SiteFiles {
   }
 
   /**
-   * Changes the keyring at once, and resolves when it is saved. A failed write is reported but not thrown, because the change must
-   * take effect even so, and the next start learns again all that the log has.
+   * Changes the keyring at once, and resolves when it is saved. A failed write is not thrown, because the change must take effect even
+   * so. It is logged, and repeated by `tick`.
    */
   updateKeyring(change: (keyring: Keyring) => void): Promise<void> {
-    const { keyring, self } = this.files;
+    const { keyring } = this;
     const previous = keyring.serialize();
     change(keyring);
     if (isDeepStrictEqual(keyring.serialize(), previous)) return this.pendingKeyringWrite;
     this.deps.onKeyringChange();
-    this.pendingKeyringWrite = this.pendingKeyringWrite
-      .then(() => writeKeyring(path.dirname(this.sitePath), self.id, keyring.serialize()))
-      .catch((error: Error) => this.deps.log(`the other kiosks' keys could not be saved: ${error.message}`));
-    return this.pendingKeyringWrite;
+    return this.saveKeyring();
   }
 
-  /** Reloads the site file if it has changed. It is called periodically. */
+  /** Reloads the site file if it has changed, and saves the keyring if that has failed. It is called periodically. */
   async tick(): Promise<void> {
     // Run one check at a time. If the disk hangs, overlapping checks would use up the I/O threads that the journal needs.
     if (this.isChecking) return;
@@ -89,6 +88,7 @@ export class SiteFiles {
       const fileState = stats === null ? '' : `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
       if (fileState !== this.lastFileState) await this.readSite();
       this.lastFileState = fileState;
+      if (!this.isKeyringSaved) await this.saveKeyring();
     } finally {
       this.isChecking = false;
     }
@@ -100,6 +100,19 @@ export class SiteFiles {
       this.pendingRefresh = null;
     });
     await withTimeout(this.pendingRefresh, READ_TIMEOUT_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
+  }
+
+  private saveKeyring(): Promise<void> {
+    this.pendingKeyringWrite = this.pendingKeyringWrite.then(async () => {
+      try {
+        await writeKeyring(path.dirname(this.sitePath), this.files.self.id, this.keyring.serialize());
+        this.isKeyringSaved = true;
+      } catch (error) {
+        if (this.isKeyringSaved) this.deps.log(`the other kiosks' keys could not be saved: ${(error as Error).message}`);
+        this.isKeyringSaved = false;
+      }
+    });
+    return this.pendingKeyringWrite;
   }
 
   /** Reloads the site file. The new contents are ignored if they are unreadable, invalid or incomplete, or do not pin this kiosk's keys. */

@@ -34,6 +34,7 @@ function openKiosk() {
       site,
       keyring,
       keys: KEYS[0],
+      isKeyringSaved: true,
       updateKeyring: async (change: (keyring: Keyring) => void) => change(keyring),
     },
     engine: {

@@ -104,7 +104,7 @@ export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): 
   await files.updateKeyring((keyring) => keyring.reportStolen(kiosks));
   // The lockout must not depend on the log, which the thief may have emptied or forged.
   if (checkTheftReport(engine.tickets, self.id, kiosks) === null) return command;
-  return refuse('not_allowed', messageFields('stolen_not_logged', kiosks.join(', ')));
+  return refuse('not_allowed', messageFields(files.isKeyringSaved ? 'stolen_not_logged' : 'stolen_not_saved', kiosks.join(', ')));
 }
 
 /** Records a theft in the log. If that fails, the reconciler retries it later. */
@@ -113,7 +113,8 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
   const { self, files, links } = deps;
   const refuse = refusalFactory(op, requestId);
   const outcome = await submitter.sendForOutcome(command, timeoutMs);
-  const refuseLockedOut = (reason: Refusal['reason']) => refuse(reason, messageFields('stolen_only_here', kiosks.join(', ')));
+  const refuseLockedOut = (reason: Refusal['reason']) =>
+    refuse(reason, messageFields(files.isKeyringSaved ? 'stolen_only_here' : 'stolen_not_saved', kiosks.join(', ')));
   if ('ok' in outcome) return outcome.reason === 'no_majority' ? refuseLockedOut(outcome.reason) : outcome;
   const { result } = outcome;
   if (!result.ok && result.reason !== 'id_reused') return refuse(result.reason, result);

@@ -4,6 +4,7 @@ import type { Command } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
+import { EPOCHS_MAX } from '../../log/epochs';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
@@ -12,7 +13,7 @@ import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import type { Site } from '../site';
 import { ABSENT, Attack, checkRule, endAdditionWithoutLeader, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
-import { addKiosks, execute, openSite, sell, waitUntil } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil } from './harness';
 
 describe.each(TARGETS)('at %s', (target) => {
   it.each(Object.keys(KEYS) as Key[])('the %s key says everything, and gets only what its standing allows', (key) => {
@@ -365,6 +366,49 @@ it('a kiosk remembers a retirement over a power cut, even if that was the last t
   site.start(2);
   site.run(500);
   expect(site.kiosk(2).engine!.peers.standing(3)).toBe('retired');
+});
+
+describe.each([3, 6])('the kiosk that has answered `change remove %i` remembers it over a power cut', (kiosk) => {
+  it.each([1, 2].flatMap((at) => [0, 30, 300].map((diskMs) => [at, diskMs] as const)))(
+    'at kiosk %i, whose journal takes %i ms',
+    (at, diskMs) => {
+      const site = openSite(1, { initialMembers: 5, kiosks: 6 });
+      site.crash(6);
+      awaitResult(site, site.enrol(1, 6));
+      site.run(1_000);
+      site.slowDisk(at, diskMs);
+      execute(site, at, { op: 'change', change: { kind: 'remove', kiosk } });
+      restartOffline(site, at);
+      expect(site.kiosk(at).engine!.peers.standing(kiosk)).toBe('retired');
+    },
+  );
+});
+
+it('a member that uses up the epochs leaves a site that can still bar kiosks, and sells on', () => {
+  const site = openSite(1, { initialMembers: 4, kiosks: 5 });
+  awaitResult(site, site.enrol(1, 5));
+  awaitConvergence(site);
+  // Pretend that the site has had these epochs, and that the kiosks have told each other.
+  const epochs = new Array(0.9 * EPOCHS_MAX).fill(site.kiosk(1).tickets.epochs.at(-1));
+  for (const kiosk of site.kiosks.values()) {
+    const { applied } = kiosk.tickets;
+    for (const { identity: from } of site.kiosks.values())
+      kiosk.engine!.peers.receive(from, { t: 'epochs', applied, epochs, wantsResponse: false });
+    kiosk.tickets.epochs = epochs;
+  }
+  const refusal = { ok: false, said: { code: 'too_many_changes' } };
+  execute(site, 1, { op: 'stolen', kiosks: [4] });
+  waitUntil(site, () => !site.view(1).members.some(({ node }) => node === 4) && site.view(1).areMembersEffective);
+  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
+  const { length } = site.kiosk(1).tickets.epochs;
+  const changes = [
+    { kind: 'remove', kiosk: 3 },
+    { kind: 'add', kiosk: 3 },
+    { kind: 'address', kiosk: 2, host: 'elsewhere', port: 1 },
+  ] as const;
+  for (const change of changes) expect(awaitResult(site, site.submit(1, { op: 'change', change }))).toMatchObject(refusal);
+  sell(site, 1);
+  expect(site.kiosk(1).tickets.epochs).toHaveLength(length);
 });
 
 describe('a retired key reads nothing', () => {

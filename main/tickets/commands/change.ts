@@ -1,4 +1,5 @@
 import type { ChangeCommand } from '../../../shared/commands/change';
+import { isOutOfEpochs } from '../../log/epochs';
 import { refuse, refuseWithdrawnChange } from '../refusals';
 import type { CommandHandler } from './handler';
 import { refuseAsLent } from './recall';
@@ -9,7 +10,7 @@ export const change: CommandHandler<ChangeCommand> = {
   // at another kiosk may carry a different one.
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
-  apply({ reserves, roster, now }, { change: { kind, kiosk }, outcome }, slot) {
+  apply({ reserves, roster, now, epochs }, { change: { kind, kiosk }, outcome }, slot) {
     // If the kiosk is not a member, a removal only withdraws the requests to add it, and its permission to join.
     if (kind === 'remove' && (roster.endJoining(kiosk) || outcome === 'done')) {
       roster.withdrawAdditions(kiosk, slot);
@@ -33,6 +34,7 @@ export const change: CommandHandler<ChangeCommand> = {
         return refuseWithdrawnChange();
       case 'not_allowed':
         if (kind !== 'remove' && roster.isStolen(kiosk)) return refuse('change', 'not_allowed', 'kiosk_stolen', kiosk);
+        if (isOutOfEpochs({ epochs })) return refuse('change', 'not_allowed', 'too_many_changes');
         return refuse('change', 'not_allowed', 'change_not_allowed', kind, kiosk);
       case undefined:
         return refuse('change', 'not_allowed', 'change_alone');

@@ -1,6 +1,7 @@
 import type { KioskId } from '../../../shared/ballot';
 import type { EnrolCommand } from '../../../shared/commands/enrol';
 import type { StolenCommand } from '../../../shared/commands/stolen';
+import { isOutOfEpochs } from '../../log/epochs';
 import { MEMBERS_MAX } from '../../log/values';
 import { type Refused, refuse } from '../refusals';
 import type { CommandHandler, State } from './handler';
@@ -24,6 +25,7 @@ export const enrol: CommandHandler<EnrolCommand> = {
         : earlier.kiosk !== kiosk || earlier.link !== link || earlier.signing !== signing;
     if (hasOtherKeys || roster.isStolen(kiosk) || state.wasEverMember(kiosk)) return refuse('enrol', 'not_allowed', 'number_taken', kiosk);
     if (members.length >= MEMBERS_MAX) return refuse('enrol', 'not_allowed', 'site_full', MEMBERS_MAX);
+    if (isOutOfEpochs(state)) return refuse('enrol', 'not_allowed', 'too_many_changes');
     roster.add({ enrolment, name, host, port, clerk: approver ?? clerk, at });
     return { ok: true, op: 'enrol', slot };
   },

@@ -271,6 +271,8 @@ export const errors: Catalogue['errors'] = {
   numbers_used_up: () =>
     'dieser Standort hat alle Kiosknummern verbraucht, daher kann kein Rechner beitreten; einen neuen Standort anlegen',
   site_full: (members) => `dieser Standort hat schon ${members} Kioske, mehr sind nicht möglich; zuerst einen außer Betrieb nehmen`,
+  too_many_changes: () =>
+    'die Kioske dieses Standorts wurden tausendfach geändert und lassen sich nur noch außer Betrieb nehmen; im Protokoll nachsehen, wer das war, und eine frühere Sicherung einspielen',
   enrol_no_majority: () =>
     'die Kioske des Standorts haben keine Mehrheit, daher kann jetzt kein Rechner beitreten; die fehlenden Kioske einschalten und erneut versuchen',
   enrolment_of_other: (kiosk) => `Kiosk ${kiosk} hat diese Aufnahme nicht signiert; den Beitritt am neuen Rechner neu beginnen`,
@@ -282,6 +284,8 @@ export const errors: Catalogue['errors'] = {
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
     `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
+  stolen_not_saved: (kiosks) =>
+    `Kiosk ${kiosks} ist nur bis zum Neustart dieses Kiosks ausgesperrt, weil sich das nicht speichern lässt; die Festplatte prüfen und den Diebstahl auch an den anderen eintragen`,
   stolen_not_logged: (kiosks) =>
     `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt, weil dieser kein Mitglied ist; auch an einem Kiosk, der verkauft, als gestohlen eintragen`,
   clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',

@@ -277,6 +277,8 @@ export const errors = {
   number_taken: (kiosk: number) => `the number or the keys of kiosk ${kiosk} are already in use; start joining again on the new machine`,
   numbers_used_up: () => 'this site has used all its kiosk numbers, so no machine can join; create a new site',
   site_full: (members: number) => `this site already has ${members} kiosks, which is the limit; retire one first`,
+  too_many_changes: () =>
+    "this site's kiosks have been changed thousands of times, so they can only be retired now; see in the log who did that, and restore an earlier backup",
   enrol_no_majority: () => "the site's kiosks have no majority, so no machine can join now; switch the missing kiosks on and try again",
   enrolment_of_other: (kiosk: number) => `kiosk ${kiosk} did not sign this enrolment; start joining again on the new machine`,
   members_only: (kiosk: number) => `kiosk ${kiosk} is not a member of this site, so nothing was changed; do this at a kiosk that is`,
@@ -286,6 +288,8 @@ export const errors = {
   stolen_self: (kiosk: number) => `kiosk ${kiosk} can't mark itself as stolen; do this at another kiosk`,
   stolen_only_here: (kiosks: string) =>
     `kiosk ${kiosks} is locked out at this kiosk, and the others will follow once there is a majority; switch them on or, if they are lost too, recover the site`,
+  stolen_not_saved: (kiosks: string) =>
+    `kiosk ${kiosks} is locked out only until this kiosk restarts, because that can't be saved; check this kiosk's disk, and mark the theft at the others too`,
   stolen_not_logged: (kiosks: string) =>
     `kiosk ${kiosks} is locked out at this kiosk only, because this one is not a member; mark it as stolen at a kiosk that sells too`,
   clerks_exist: () => 'this site already has clerks; sign in as one of them',
