@@ -1,4 +1,5 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { EventEmitter, once } from 'node:events';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
@@ -8,6 +9,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { ALPHA } from '../paxos';
 import { SimulatedKeyring } from '../simulator/keyring';
+import type { Store } from '../storage';
 import { Driver, type DriverListener } from './driver';
 
 const MEMBER = { node: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
@@ -115,6 +117,22 @@ describe('commands', () => {
     await settle();
     expect(slots()).toEqual([['a', 'b'], ['d']]);
   });
+});
+
+it.each([
+  ['saves it', 'applied', noop],
+  ['fails', 'timeout', () => Promise.reject(new Error('disk full'))],
+  ['hangs', 'timeout', () => new Promise<void>(() => {})],
+])('a theft is confirmed only once its commit index is durable: the disk %s', async (_, kind, finishWrite) => {
+  const { driver } = await bootstrapDriver();
+  const disk = new EventEmitter();
+  const append = vi.spyOn(STORE as Pick<Store, 'append'>, 'append');
+  onTestFinished(() => append.mockRestore());
+  append.mockImplementation((records) => (records.some(({ t }) => t === 'commit') ? once(disk, 'ready').then(finishWrite) : noop()));
+  const outcome = driver.request({ op: 'stolen', kiosks: [2], requestId: 'theft', kiosk: 1, clerk: 'ann', issued: 1, at: 0 }, 1_000);
+  expect([await Promise.race([outcome, settle()]), driver.engine.tickets.roster.isStolen(2)]).toEqual([undefined, true]);
+  disk.emit('ready');
+  expect(await outcome).toMatchObject({ kind });
 });
 
 it('clients get a response when the kiosk fails, and afterwards', async () => {

@@ -6,8 +6,10 @@ import type { RequestId } from '../../shared/domain/ids';
 import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
 import { type Effect, type Engine, type EngineView, type Event, type Outcome, TICK_MS } from '../engine';
 import type { History } from '../history/history';
+import { mayStartEpoch } from '../log/epochs';
 import type { Message } from '../log/messages';
 import { type Store, writeFences } from '../storage';
+import { withTimeout } from '../timeout';
 import type { SlowMotion } from './slowMotion';
 import type { Trace } from './trace';
 
@@ -46,6 +48,7 @@ export class Driver {
   private isStepping = false;
   private tickTimer: NodeJS.Timeout;
   private tickMs: number;
+  private journalWrite = Promise.resolve();
   private fenceWrites = Promise.resolve();
   /** Whether the engine has stopped. It then gets no more events, except those needed to answer clients. */
   private stopped = false;
@@ -80,8 +83,28 @@ export class Driver {
     return this.slowMotion?.isOn ? { ...view, faults: view.faults.filter(({ kind }) => kind !== 'link' && kind !== 'processor') } : view;
   }
 
-  /** Gives a client's command to the engine, and resolves with its outcome. Never rejects. */
+  /**
+   * Gives a client's command to the engine, and resolves with its outcome. Never rejects. A command that changes who is believed succeeds
+   * only once the commit index is durable here, because after a power cut this kiosk would otherwise believe a barred one again.
+   */
   request(command: Command, timeoutMs: number): Promise<Outcome> {
+    const response = this.submit(command, timeoutMs);
+    if (!mayStartEpoch(command)) return response;
+    return response.then(async (outcome) => {
+      if (outcome.kind !== 'applied' || !outcome.result.ok) return outcome;
+      const isSaved = await withTimeout(this.saveCommitIndex(), timeoutMs, 'saving the commit index').catch(() => false);
+      return isSaved ? outcome : { kind: 'timeout' };
+    });
+  }
+
+  /** Resolves to true once the commit index is durable, and to false if the engine stops first. */
+  private async saveCommitIndex(): Promise<boolean> {
+    this.dispatch({ type: 'save-commit-index', slot: this.engine.tickets.applied });
+    for (let count = this.engine.pendingAppendCount; count > 0; count -= 1) await this.journalWrite;
+    return !this.stopped;
+  }
+
+  private submit(command: Command, timeoutMs: number): Promise<Outcome> {
     this.lastId += 1;
     const handle = this.lastId;
     return new Promise((resolve) => {
@@ -200,7 +223,7 @@ export class Driver {
         this.reads.delete(effect.id);
         return;
       case 'append':
-        void this.write(async () => {
+        this.journalWrite = this.write(async () => {
           await (effect.checkpoint ? store.checkpoint(effect.records) : store.append(effect.records));
           this.listener.links.trace.onDurable(effect.records);
         }, 'appended');

@@ -60,7 +60,7 @@ export interface ReadEvent {
 }
 
 /** The types of replica input that the engine generates itself. Callers can't pass them in as events. */
-type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' | 'read' | 'write' | 'hand-over' | 'suspend';
+type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'read' | 'write' | 'hand-over' | 'suspend';
 
 /** Starts sending a command to the leader, or stops sending it; see `Forwarder`. */
 export type CommandInput =

@@ -138,6 +138,11 @@ export class Engine {
   }
 
   /** The ticket state machine. Installing a snapshot replaces this object. */
+  /** How many `append` effects it takes until everything that has been journaled so far is durable, including the one in flight. */
+  get pendingAppendCount(): number {
+    return this.queuedBatches.length + (this.activeBatch === null ? 0 : 1);
+  }
+
   get tickets(): Tickets {
     return this.application;
   }

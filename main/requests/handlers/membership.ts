@@ -6,7 +6,6 @@ import { type MessageFields, messageFields, toMessageFields } from '../../../sha
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
-import { syncKeyringWithLog } from './roster';
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -83,11 +82,9 @@ export class MembershipHandler {
     return this.confirm(op, command, outcome.slot);
   }
 
-  private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<ChangeResponse> {
+  private confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): ChangeResponse {
     const { kiosk } = change;
     const { members, membersEffectiveFrom } = this.deps.driver.view();
-    // The commit index is not durable yet. After a power cut, only the keyring would know that the removal is in force.
-    if (change.kind === 'remove') await syncKeyringWithLog(this.deps);
     return {
       ok: true,
       op,
