@@ -45,6 +45,7 @@ export class SiteFiles {
   private latestReadId = 0;
   private appliedReadId = 0;
   private pendingKeyringWrite: Promise<void> = Promise.resolve();
+  private isKeyringWriteQueued = false;
   private pendingRefresh: Promise<void> | null = null;
 
   constructor(
@@ -102,8 +103,12 @@ export class SiteFiles {
     await withTimeout(this.pendingRefresh, READ_TIMEOUT_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
   }
 
+  /** Changes that are made during a write share the next one. */
   private saveKeyring(): Promise<void> {
+    if (this.isKeyringWriteQueued) return this.pendingKeyringWrite;
+    this.isKeyringWriteQueued = true;
     this.pendingKeyringWrite = this.pendingKeyringWrite.then(async () => {
+      this.isKeyringWriteQueued = false;
       try {
         await writeKeyring(path.dirname(this.sitePath), this.files.self.id, this.keyring.serialize());
         this.isKeyringSaved = true;
