@@ -7,9 +7,9 @@ import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 
 /** A site needs about four epochs for each kiosk that it ever has, and two for each change of an address. */
-export const EPOCHS_MAX = 10_000;
-/** This many epochs are kept for barring kiosks, which takes at most three for each number, and for recoveries. */
-const RESERVED_EPOCHS = 1_000;
+export const EPOCHS_MAX = 3_000;
+/** A log may use this many for any change. The rest suffice to withdraw every number and mark it as stolen, and for recoveries. */
+export const FREE_EPOCHS = 2_400;
 
 export const epochSchema = z.strictObject({
   slot: z.int().min(1),
@@ -29,7 +29,7 @@ export function mayStartEpoch(command: Command): boolean {
 
 /** Reports whether a log may only bar kiosks from now on. With more than `EPOCHS_MAX` epochs, no kiosk could read another's hello. */
 export function isOutOfEpochs({ epochs }: Pick<EpochList, 'epochs'>): boolean {
-  return epochs.length >= EPOCHS_MAX - RESERVED_EPOCHS;
+  return epochs.length >= FREE_EPOCHS;
 }
 
 /** How another kiosk's log relates to this one's. If one is behind the other, `slot` starts the first epoch that it lacks. */

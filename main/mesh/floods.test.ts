@@ -4,6 +4,7 @@ import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
 import { type ConnectionFlood, connectFlood, createTlsFloods, forgeCostlyKeys, PLAIN_FLOODS } from '../../e2e/harness/floods';
 import { poseAsKiosk } from '../../e2e/harness/kioskServer';
+import { EPOCHS_MAX } from '../log/epochs';
 import { Keyring } from '../site/keyring';
 import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
 import { createWorkBudget, Meter } from './meter';
@@ -61,6 +62,14 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     const [answer] = await flood(one, link['handshakes with an 8192-bit key exchange'], 1);
     expect(answer).toBeLessThan(10);
   });
+});
+
+it('the largest hello that a retired kiosk can have is read, so that it can be added again', async () => {
+  vi.spyOn(Keyring.prototype, 'isRetired').mockReturnValue(true);
+  const epochs = Array.from({ length: EPOCHS_MAX }, (_, index) => ({ slot: 100_000_000 + index, hash: 'f'.repeat(32) }));
+  const one = await network.startMesh(1, keys[0]);
+  await network.startMesh(2, keys[1], { peers: [at(1, one)], hello: { epochs } });
+  await one.waitForLinks('+2');
 });
 
 it.each(['stolen', 'retired'])('a huge hello with a %s key is not read', async (standing) => {

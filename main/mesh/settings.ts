@@ -92,8 +92,8 @@ export const CHAIN_RECORD_BYTES_MAX = 5_120;
  */
 export const HANDSHAKE_CLEAR_BYTES_MAX = 4_096;
 export const HANDSHAKE_ENCRYPTED_BYTES_MAX = 768;
-/** How much a vouched, retired or stolen kiosk may send until it is linked. It is enough for a hello with 1,500 epochs. */
-export const UNTRUSTED_BYTES_MAX = 100_000;
+/** How much a vouched, retired or stolen kiosk may send until it is linked. It is enough for a hello with `EPOCHS_MAX` epochs. */
+export const UNTRUSTED_BYTES_MAX = 200_000;
 /** Linked peers that may not propose commands together get this many times the processor time of an unauthenticated address. */
 export const THROTTLED_SHARE_FACTOR = 10;
 /** What such a peer is charged for each TLS record, on top of the work that can be measured. */

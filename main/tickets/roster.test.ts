@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EPOCHS_MAX } from '../log/epochs';
+import { FREE_EPOCHS } from '../log/epochs';
 import { member } from '../paxos/fixtures';
 import { addManager } from '../simulator/attacks';
 import { fakeEnrolment, recovery } from './fixtures';
@@ -34,7 +34,7 @@ it('starts no epoch at a command that only repeats what the log has, because eve
 
 it('keeps the last epochs for barring kiosks', () => {
   const { office, enrol, steal } = openSite();
-  office.tickets.epochs = new Array(0.9 * EPOCHS_MAX - 1).fill(office.tickets.epochs.at(-1));
+  office.tickets.epochs = new Array(FREE_EPOCHS - 1).fill(office.tickets.epochs.at(-1));
   expect([enrol(4), enrol(5), steal([3])]).toMatchObject([{ ok: true }, refusal('too_many_changes'), { ok: true }]);
 });
 

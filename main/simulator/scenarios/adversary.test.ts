@@ -4,7 +4,7 @@ import type { Command } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
-import { EPOCHS_MAX } from '../../log/epochs';
+import { FREE_EPOCHS } from '../../log/epochs';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
@@ -389,7 +389,7 @@ it('a member that uses up the epochs leaves a site that can still bar kiosks, an
   awaitResult(site, site.enrol(1, 5));
   awaitConvergence(site);
   // Pretend that the site has had these epochs, and that the kiosks have told each other.
-  const epochs = new Array(0.9 * EPOCHS_MAX).fill(site.kiosk(1).tickets.epochs.at(-1));
+  const epochs = new Array(FREE_EPOCHS).fill(site.kiosk(1).tickets.epochs.at(-1));
   for (const kiosk of site.kiosks.values()) {
     const { applied } = kiosk.tickets;
     for (const { identity: from } of site.kiosks.values())
