@@ -137,12 +137,12 @@ export class Engine {
     this.reconciler = new Reconciler(deps);
   }
 
-  /** The ticket state machine. Installing a snapshot replaces this object. */
   /** How many `append` effects it takes until everything that has been journaled so far is durable, including the one in flight. */
   get pendingAppendCount(): number {
     return this.queuedBatches.length + (this.activeBatch === null ? 0 : 1);
   }
 
+  /** The ticket state machine. Installing a snapshot replaces this object. */
   get tickets(): Tickets {
     return this.application;
   }
