@@ -90,18 +90,19 @@ export class Driver {
   request(command: Command, timeoutMs: number): Promise<Outcome> {
     const response = this.submit(command, timeoutMs);
     if (!mayStartEpoch(command)) return response;
-    return response.then(async (outcome) => {
-      if (outcome.kind !== 'applied' || !outcome.result.ok) return outcome;
-      const isSaved = await withTimeout(this.saveCommitIndex(), timeoutMs, 'saving the commit index').catch(() => false);
-      return isSaved ? outcome : { kind: 'timeout' };
-    });
+    return response.then(async (outcome) =>
+      outcome.kind === 'applied' && outcome.result.ok && !(await this.saveCommitIndex(timeoutMs)) ? { kind: 'timeout' } : outcome,
+    );
   }
 
-  /** Resolves to true once the commit index is durable, and to false if the engine stops first. */
-  private async saveCommitIndex(): Promise<boolean> {
+  /** Resolves to true once the commit index is durable, and to false if the engine stops or the time is up first. Never rejects. */
+  saveCommitIndex(timeoutMs: number): Promise<boolean> {
     this.dispatch({ type: 'save-commit-index', slot: this.engine.tickets.applied });
-    for (let count = this.engine.pendingAppendCount; count > 0; count -= 1) await this.journalWrite;
-    return !this.stopped;
+    const flushJournal = async () => {
+      for (let count = this.engine.pendingAppendCount; count > 0; count -= 1) await this.journalWrite;
+      return !this.stopped;
+    };
+    return withTimeout(flushJournal(), timeoutMs, 'saving the commit index').catch(() => false);
   }
 
   private submit(command: Command, timeoutMs: number): Promise<Outcome> {

@@ -69,14 +69,19 @@ describe('a kiosk that was off while a retired one was added again', () => {
   });
 });
 
-it('says so if a theft could not be saved, and saves it once the disk allows', async () => {
-  const site = await LiveSite.create();
-  await site.start(1);
+it.for([
+  ['change remove 3', [1, 2], { retired: [3] }],
+  ['stolen 3', [1, 2], { stolen: [3] }],
+  ['stolen 3', [1], { stolen: [3] }],
+] as const)('%s with kiosks %j says if the keyring was not saved, and saves it once the disk allows', async ([line, running, saved]) => {
+  const site = await LiveSite.open({ kiosks: 3 });
+  await site.killKiosks([2, 3].slice(running.length - 1));
   const obstacle = path.join(keysFolder(site.siteFolder, 1), 'keyring.json');
+  await rm(obstacle, { force: true });
   await mkdir(obstacle);
-  expect(await site.ask(1, { op: 'stolen', kiosks: [3] })).toMatchObject({ said: { code: 'stolen_not_saved' } });
+  await expect.poll(() => site.runJsonCommand(1, line)).toMatchObject({ said: { code: 'lockout_not_saved' } });
   await rm(obstacle, { recursive: true });
-  await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1)).stolen).toEqual([3]);
+  await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1))).toMatchObject(saved);
 });
 
 describe('kiosks that are missing from the site file', () => {

@@ -6,6 +6,7 @@ import { type MessageFields, messageFields, toMessageFields } from '../../../sha
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
+import { saveLockout } from './roster';
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -47,7 +48,8 @@ export class MembershipHandler {
     if (!this.deps.engine.tickets.findKnownResult(command)?.ok) return this.send('change', command, onProgress);
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
-    if (!this.deps.driver.view().areMembersEffective) return refuse('timeout', messageFields('unknown_yet', requestId));
+    if (!this.deps.driver.view().areMembersEffective || !(await this.deps.driver.saveCommitIndex(CHANGE_TIMEOUT_MS)))
+      return refuse('timeout', messageFields('unknown_yet', requestId));
     return this.confirm('change', command, null);
   }
 
@@ -82,9 +84,11 @@ export class MembershipHandler {
     return this.confirm(op, command, outcome.slot);
   }
 
-  private confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): ChangeResponse {
+  private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<Response> {
     const { kiosk } = change;
     const { members, membersEffectiveFrom } = this.deps.driver.view();
+    const refusal = change.kind === 'remove' ? await saveLockout({ op, requestId }, [kiosk], this.deps) : null;
+    if (refusal !== null) return refusal;
     return {
       ok: true,
       op,

@@ -284,8 +284,8 @@ export const errors: Catalogue['errors'] = {
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
     `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
-  stolen_not_saved: (kiosks) =>
-    `Kiosk ${kiosks} ist nur bis zum Neustart dieses Kiosks ausgesperrt, weil sich das nicht speichern lässt; die Festplatte prüfen und den Diebstahl auch an den anderen eintragen`,
+  lockout_not_saved: (kiosks) =>
+    `Kiosk ${kiosks} ist hier ausgesperrt, aber dieser Kiosk kann das nicht speichern und könnte es vergessen; seine Festplatte prüfen und sicherstellen, dass die anderen Kioske es wissen`,
   stolen_not_logged: (kiosks) =>
     `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt, weil dieser kein Mitglied ist; auch an einem Kiosk, der verkauft, als gestohlen eintragen`,
   clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',
