@@ -6,7 +6,6 @@ import type { RequestId } from '../../shared/domain/ids';
 import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
 import { type Effect, type Engine, type EngineView, type Event, type Outcome, TICK_MS } from '../engine';
 import type { History } from '../history/history';
-import { mayStartEpoch } from '../log/epochs';
 import type { Message } from '../log/messages';
 import { type Store, writeFences } from '../storage';
 import { withTimeout } from '../timeout';
@@ -84,12 +83,13 @@ export class Driver {
   }
 
   /**
-   * Gives a client's command to the engine, and resolves with its outcome. Never rejects. A command that changes who is believed succeeds
-   * only once the commit index is durable here, because after a power cut this kiosk would otherwise believe a barred one again.
+   * Gives a client's command to the engine, and resolves with its outcome. Never rejects. A theft or a removal succeeds only once the commit
+   * index is durable here, because after a power cut this kiosk would otherwise believe the barred one again.
    */
   request(command: Command, timeoutMs: number): Promise<Outcome> {
     const response = this.submit(command, timeoutMs);
-    if (!mayStartEpoch(command)) return response;
+    const barsKiosk = command.op === 'stolen' || (command.op === 'change' && command.change.kind === 'remove');
+    if (!barsKiosk) return response;
     return response.then(async (outcome) =>
       outcome.kind === 'applied' && outcome.result.ok && !(await this.saveCommitIndex(timeoutMs)) ? { kind: 'timeout' } : outcome,
     );
@@ -99,6 +99,7 @@ export class Driver {
   saveCommitIndex(timeoutMs: number): Promise<boolean> {
     this.dispatch({ type: 'save-commit-index', slot: this.engine.tickets.applied });
     const flushJournal = async () => {
+      // Each write starts the next one before it resolves.
       for (let count = this.engine.pendingAppendCount; count > 0; count -= 1) await this.journalWrite;
       return !this.stopped;
     };

@@ -41,6 +41,7 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
   if (tickets.findKnownResult(command) !== null) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ node: kiosk }) => kiosk === change.kiosk);
+  // The state machine withdraws a joining kiosk whatever the outcome is, so that stays possible too.
   const isAlwaysAllowed = change.kind === 'leader' || (change.kind === 'remove' && member !== undefined);
   if (isOutOfEpochs(tickets) && !isAlwaysAllowed) return withOutcome('not_allowed');
   switch (change.kind) {
@@ -93,8 +94,8 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
 }
 
 /**
- * Plans the removal of a kiosk that is not a member, which withdraws all earlier requests to add it. For a retired kiosk that always
- * succeeds, because a kiosk that is off may hold such a request.
+ * Plans the removal of a kiosk that is not a member, which withdraws all earlier requests to add it. For a retired kiosk it succeeds even
+ * if no request is queued, because a kiosk that is off may hold such a request.
  */
 function planWithdrawal({ now, tickets }: ChangeDeps, { queued, leadsSince }: LeaderState, command: ChangeCommand): Plan | null {
   const { kiosk } = command.change;

@@ -428,12 +428,13 @@ class Kiosk implements DriverListener {
   }
 
   /**
-   * Saves the PINs' back-off and the incidents, sends this kiosk's status report if it has changed, starts a backup if one is due, reloads
-   * any changed site files, and closes links that are no longer allowed.
+   * Saves the PINs' back-off, the incidents and the keyring, sends this kiosk's status report if it has changed, starts a backup if one is
+   * due, reloads any changed site files, and closes links that are no longer allowed.
    */
   private async runPeriodicTasks(): Promise<void> {
     this.pins.tick();
     this.incidents.tick();
+    void this.files.flushKeyring();
     this.status.announce();
     if (this.hasFailed) return;
     this.backups.tick();
@@ -475,7 +476,7 @@ class Kiosk implements DriverListener {
     await this.metrics?.close();
     await this.links.close();
     await this.history.flush();
-    await Promise.all([driver.flushFences(), this.pins.flush(), this.incidents.flush()]);
+    await Promise.all([driver.flushFences(), this.files.flushKeyring(), this.pins.flush(), this.incidents.flush()]);
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
 }

@@ -1,7 +1,9 @@
 import { lstat, mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { LiveSite } from '../../e2e/harness/liveSite';
+import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
+import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
+import type { ChangeResponse } from '../../shared/commands/change';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
@@ -70,18 +72,31 @@ describe('a kiosk that was off while a retired one was added again', () => {
 });
 
 it.for([
-  ['change remove 3', [1, 2], { retired: [3] }],
-  ['stolen 3', [1, 2], { stolen: [3] }],
-  ['stolen 3', [1], { stolen: [3] }],
-] as const)('%s with kiosks %j says if the keyring was not saved, and saves it once the disk allows', async ([line, running, saved]) => {
+  { line: 'change remove 3', off: [3], response: { ok: true }, saved: { retired: [3] } },
+  { line: 'stolen 3', off: [2, 3], response: { said: { code: 'stolen_not_saved' } }, saved: { stolen: [3] } },
+])('$line warns while the keyring is not saved, and saves it once the disk allows', async ({ line, off, response, saved }) => {
   const site = await LiveSite.open({ kiosks: 3 });
-  await site.killKiosks([2, 3].slice(running.length - 1));
+  await site.killKiosks(off);
   const obstacle = path.join(keysFolder(site.siteFolder, 1), 'keyring.json');
   await rm(obstacle, { force: true });
   await mkdir(obstacle);
-  await expect.poll(() => site.runJsonCommand(1, line)).toMatchObject({ said: { code: 'lockout_not_saved' } });
+  await expect.poll(() => site.runJsonCommand(1, line)).toMatchObject(response);
+  await site.expectStatus(1, { warnings: expect.arrayContaining([expect.stringContaining("can't save which kiosks")]) });
   await rm(obstacle, { recursive: true });
   await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1))).toMatchObject(saved);
+});
+
+it('`change remove` is answered only once the journal and the keyring have it, even on a slow disk', async (context) => {
+  valueOrSkip(context, await whyNoStrace());
+  const site = await LiveSite.create({ kiosks: 4, members: 4 });
+  await Promise.all([site.start(1, withSlowFile(path.join(site.dataFolder(1), 'journal-000001.db'), 400)), site.startAll([2, 3, 4])]);
+  await site.sellWithRetry(1);
+  await site.askUntilOk(2, { op: 'change', change: 'leader', kiosk: 2, id: 'lead' });
+  const { inForce } = await site.askUntilOk<ChangeResponse>(1, { op: 'change', change: 'remove', kiosk: 4, id: 'retire' });
+  await site.killKiosks([1, 2, 3, 4]);
+  expect(unwrap(readKeyring(site.siteFolder, 1)).retired).toEqual([4]);
+  await site.start(1);
+  expect((await site.status(1)).applied).toBeGreaterThanOrEqual(inForce!);
 });
 
 describe('kiosks that are missing from the site file', () => {

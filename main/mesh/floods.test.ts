@@ -64,7 +64,7 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
   });
 });
 
-it('the largest hello that a retired kiosk can have is read, so that it can be added again', async () => {
+it('the largest hello that a retired kiosk can have is read', async () => {
   vi.spyOn(Keyring.prototype, 'isRetired').mockReturnValue(true);
   const epochs = Array.from({ length: EPOCHS_MAX }, (_, index) => ({ slot: 100_000_000 + index, hash: 'f'.repeat(32) }));
   const one = await network.startMesh(1, keys[0]);

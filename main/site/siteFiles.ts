@@ -68,7 +68,7 @@ export class SiteFiles {
 
   /**
    * Changes the keyring at once, and resolves when it is saved. A failed write is not thrown, because the change must take effect even
-   * so. It is logged, and repeated by `tick`.
+   * so. It is logged, and repeated by `flushKeyring`.
    */
   updateKeyring(change: (keyring: Keyring) => void): Promise<void> {
     const { keyring } = this;
@@ -79,7 +79,12 @@ export class SiteFiles {
     return this.saveKeyring();
   }
 
-  /** Reloads the site file if it has changed, and saves the keyring if that has failed. It is called periodically. */
+  /** Resolves when the keyring is saved, or has failed to be saved once more. */
+  flushKeyring(): Promise<void> {
+    return this.isKeyringSaved ? this.pendingKeyringWrite : this.saveKeyring();
+  }
+
+  /** Reloads the site file if it has changed. It is called periodically. */
   async tick(): Promise<void> {
     // Run one check at a time. If the disk hangs, overlapping checks would use up the I/O threads that the journal needs.
     if (this.isChecking) return;
@@ -89,7 +94,6 @@ export class SiteFiles {
       const fileState = stats === null ? '' : `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
       if (fileState !== this.lastFileState) await this.readSite();
       this.lastFileState = fileState;
-      if (!this.isKeyringSaved) await this.saveKeyring();
     } finally {
       this.isChecking = false;
     }

@@ -232,6 +232,7 @@ export class Status {
       ...this.listLinkWarnings(),
       lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
+      files.isKeyringSaved ? null : localized('keyring_not_saved'),
       this.requests.outbox.warning,
       this.findClockWarning(),
       findLostHoldsWarning(engine.tickets),

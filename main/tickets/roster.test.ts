@@ -26,16 +26,18 @@ it('a snapshot has no roster until a kiosk is enrolled or stolen', () => {
 it('starts no epoch at a command that only repeats what the log has, because every hello carries all epochs', () => {
   const { office, enrol, steal } = openSite();
   const addMember = () => office.execute({ op: 'change', kiosk: 2, change: { kind: 'add', kiosk: 1 }, outcome: 'already' });
-  const run = () => [enrol(4), steal([3]), addMember()];
+  const run = () => [enrol(4), enrol(5), steal([3]), addMember()];
   const before = office.tickets.epochs.length;
   expect([...run(), ...run()].filter((result) => !result?.ok)).toEqual([]);
-  expect([office.tickets.epochs.length - before, office.tickets.matchesEpochs]).toEqual([2, true]);
+  expect([office.tickets.epochs.length - before, office.tickets.matchesEpochs]).toEqual([3, true]);
 });
 
 it('keeps the last epochs for barring kiosks', () => {
   const { office, enrol, steal } = openSite();
   office.tickets.epochs = new Array(FREE_EPOCHS - 1).fill(office.tickets.epochs.at(-1));
   expect([enrol(4), enrol(5), steal([3])]).toMatchObject([{ ok: true }, refusal('too_many_changes'), { ok: true }]);
+  const withdrawal = office.execute({ op: 'change', kiosk: 2, change: { kind: 'remove', kiosk: 4 }, outcome: 'not_allowed' });
+  expect([withdrawal, findSignerStanding(office.tickets, 4)]).toMatchObject([{ ok: true }, 'retired']);
 });
 
 describe('a recovery', () => {

@@ -64,6 +64,7 @@ export class Roster {
   /** Allows a kiosk to join. If it is already enrolled, its original record is kept. */
   add(record: EnrolledKiosk): void {
     const { kiosk } = record.enrolment;
+    if (this.isJoining(kiosk)) return;
     if (this.get(kiosk) === undefined) this.current.enrolled.push(record);
     this.welcome(kiosk);
     this.current.joining.push(kiosk);

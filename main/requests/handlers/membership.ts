@@ -6,7 +6,7 @@ import { type MessageFields, messageFields, toMessageFields } from '../../../sha
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
-import { saveLockout } from './roster';
+import { syncKeyringWithLog } from './roster';
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -84,11 +84,11 @@ export class MembershipHandler {
     return this.confirm(op, command, outcome.slot);
   }
 
-  private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<Response> {
+  private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<ChangeResponse> {
     const { kiosk } = change;
     const { members, membersEffectiveFrom } = this.deps.driver.view();
-    const refusal = change.kind === 'remove' ? await saveLockout({ op, requestId }, [kiosk], this.deps) : null;
-    if (refusal !== null) return refusal;
+    // An audit, a restore and a rejoin go by the keyring, so it must have the removal too.
+    if (change.kind === 'remove') await syncKeyringWithLog(this.deps);
     return {
       ok: true,
       op,

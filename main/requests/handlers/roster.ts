@@ -91,20 +91,6 @@ export function syncKeyringWithLog({ self, files, engine }: Pick<HandlerDeps, 's
   );
 }
 
-/**
- * Resolves once the keyring on the disk has a removal or a theft, because an audit, a restore and a rejoin go by it. Returns a refusal if
- * it can't be saved.
- */
-export async function saveLockout(
-  { op, requestId }: { readonly op: 'add_kiosk' | 'change' | 'stolen'; readonly requestId: string },
-  kiosks: readonly KioskId[],
-  deps: HandlerDeps,
-): Promise<Refusal | null> {
-  await syncKeyringWithLog(deps);
-  if (deps.files.isKeyringSaved) return null;
-  return refusalFactory(op, requestId)('not_allowed', messageFields('lockout_not_saved', kiosks.join(', ')));
-}
-
 /** Locks out the kiosks that are reported as stolen, at this kiosk. Returns the command that records the theft in the log. */
 export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): Promise<StolenCommand | Refusal> {
   const { op, requestId, kiosks } = command;
@@ -118,7 +104,7 @@ export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): 
   await files.updateKeyring((keyring) => keyring.reportStolen(kiosks));
   // The lockout must not depend on the log, which the thief may have emptied or forged.
   if (checkTheftReport(engine.tickets, self.id, kiosks) === null) return command;
-  return (await saveLockout(command, kiosks, deps)) ?? refuse('not_allowed', messageFields('stolen_not_logged', kiosks.join(', ')));
+  return refuse('not_allowed', messageFields(files.isKeyringSaved ? 'stolen_not_logged' : 'stolen_not_saved', kiosks.join(', ')));
 }
 
 /** Records a theft in the log. If that fails, the reconciler retries it later. */
@@ -127,9 +113,8 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
   const { self, files, links } = deps;
   const refuse = refusalFactory(op, requestId);
   const outcome = await submitter.sendForOutcome(command, timeoutMs);
-  const refusal = await saveLockout(command, kiosks, deps);
-  if (refusal !== null) return refusal;
-  const refuseLockedOut = (reason: Refusal['reason']) => refuse(reason, messageFields('stolen_only_here', kiosks.join(', ')));
+  const refuseLockedOut = (reason: Refusal['reason']) =>
+    refuse(reason, messageFields(files.isKeyringSaved ? 'stolen_only_here' : 'stolen_not_saved', kiosks.join(', ')));
   if ('ok' in outcome) return outcome.reason === 'no_majority' ? refuseLockedOut(outcome.reason) : outcome;
   const { result } = outcome;
   if (!result.ok && result.reason !== 'id_reused') return refuse(result.reason, result);

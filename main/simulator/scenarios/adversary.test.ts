@@ -368,7 +368,7 @@ it('a kiosk remembers a retirement over a power cut, even if that was the last t
   expect(site.kiosk(2).engine!.peers.standing(3)).toBe('retired');
 });
 
-describe.each([3, 6])('the kiosk that has answered `change remove %i` remembers it over a power cut', (kiosk) => {
+describe.each([3, 6])('a kiosk goes by its keyring if a power cut has taken `change remove %i` from its log', (kiosk) => {
   it.each([1, 2].flatMap((at) => [0, 30, 300].map((diskMs) => [at, diskMs] as const)))(
     'at kiosk %i, whose journal takes %i ms',
     (at, diskMs) => {

@@ -284,8 +284,8 @@ export const errors: Catalogue['errors'] = {
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
     `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
-  lockout_not_saved: (kiosks) =>
-    `Kiosk ${kiosks} ist hier ausgesperrt, aber dieser Kiosk kann das nicht speichern und könnte es vergessen; seine Festplatte prüfen und sicherstellen, dass die anderen Kioske es wissen`,
+  stolen_not_saved: (kiosks) =>
+    `Kiosk ${kiosks} ist nur bis zum Neustart dieses Kiosks ausgesperrt, weil sich das nicht speichern lässt; die Festplatte prüfen und den Diebstahl auch an den anderen eintragen`,
   stolen_not_logged: (kiosks) =>
     `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt, weil dieser kein Mitglied ist; auch an einem Kiosk, der verkauft, als gestohlen eintragen`,
   clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',
@@ -477,6 +477,8 @@ export const errors: Catalogue['errors'] = {
     `der Standort wurde nicht wiederhergestellt: prüfen, ob auf diesem Gerät Platz ist, und erneut versuchen; ${systemMessage(detail)}`,
   file_failed: (work, file, code) =>
     `${FILE_OPERATIONS[work](file)} (${code}); ${REMEDIES[code] ?? 'die Festplatte prüfen und diesen Kiosk neu starten'}`,
+  keyring_not_saved: () =>
+    'dieser Kiosk kann nicht speichern, welche Kioske außer Betrieb oder gestohlen sind, und könnte es vergessen; vor einem Neustart seine Festplatte prüfen',
   write_stalled: (file) =>
     `die Festplatte antwortet nicht, Verkauf oder Druck können hängen; einen anderen Kiosk benutzen und die Festplatte mit ${file} prüfen`,
   disk_silent: (folder) =>

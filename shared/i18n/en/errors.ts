@@ -288,8 +288,8 @@ export const errors = {
   stolen_self: (kiosk: number) => `kiosk ${kiosk} can't mark itself as stolen; do this at another kiosk`,
   stolen_only_here: (kiosks: string) =>
     `kiosk ${kiosks} is locked out at this kiosk, and the others will follow once there is a majority; switch them on or, if they are lost too, recover the site`,
-  lockout_not_saved: (kiosks: string) =>
-    `kiosk ${kiosks} is locked out here, but this kiosk can't save that, and may forget it; check its disk, and make sure that the other kiosks know`,
+  stolen_not_saved: (kiosks: string) =>
+    `kiosk ${kiosks} is locked out only until this kiosk restarts, because that can't be saved; check this kiosk's disk, and mark the theft at the others too`,
   stolen_not_logged: (kiosks: string) =>
     `kiosk ${kiosks} is locked out at this kiosk only, because this one is not a member; mark it as stolen at a kiosk that sells too`,
   clerks_exist: () => 'this site already has clerks; sign in as one of them',
@@ -479,6 +479,8 @@ export const errors = {
   // Failures that stop a kiosk.
   file_failed: (work: FileOperation, file: string, code: string) =>
     `could not ${FILE_OPERATIONS[work]} ${file} (${code}); ${REMEDIES[code] ?? 'check the disk, then restart this kiosk'}`,
+  keyring_not_saved: () =>
+    "this kiosk can't save which kiosks are retired or stolen, and may forget it; check its disk before you restart it",
   write_stalled: (file: string) =>
     `the disk does not answer, so sales or printing may be stuck; use another kiosk, and check the disk with ${file}`,
   disk_silent: (folder: string) =>
