@@ -303,8 +303,8 @@ describe('a prompt', () => {
     const result = await client.finish();
     expect(result.status).toBe(4);
     const ids = service.requests.map((request) => ('id' in request ? request.id! : ''));
-    const [clientId] = ids[0]!.split(':');
-    expect(ids).toEqual([`${clientId}:1`, `${clientId}:2`, `${clientId}:3`]);
+    expect(ids.map((id) => id.split(':')[1])).toEqual(['1', '2', '3']);
+    expect(new Set(ids.map((id) => id.split(':')[0])).size, 'no id can be guessed from the one before').toBe(3);
     expect(result.stdout.split('\n')).toHaveLength(4);
   });
 

@@ -18,7 +18,7 @@ import { Connection, createClientRefusal } from './connection';
 import { formatProgress, formatResponse, LogTable } from './format';
 import { collectShowResponse, startShow } from './show';
 
-const CLIENT_ID_BYTES = 6;
+const ID_BYTES = 6;
 const WATCH_INTERVAL_MS = 500;
 const TRACE_INTERVAL_MS = 200;
 
@@ -42,7 +42,6 @@ export class Client {
   private idCounter = 0;
   private pendingOpen: Promise<Result<Connection>> | null = null;
   private currency: Promise<string> | null = null;
-  private readonly clientId = `c-${randomBytes(CLIENT_ID_BYTES).toString('hex')}`;
 
   constructor(private readonly options: ClientOptions) {}
 
@@ -151,9 +150,10 @@ export class Client {
     return isMutating(request) && request.id === undefined ? { ...request, id: this.newId() } : request;
   }
 
+  /** Each id is random, or whoever reads the log could use the next one first, and so choose the response. */
   private newId(): string {
     this.idCounter += 1;
-    return `${this.clientId}:${this.idCounter}`;
+    return `c-${randomBytes(ID_BYTES).toString('hex')}:${this.idCounter}`;
   }
 
   /**

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
@@ -52,6 +53,7 @@ async function bootstrapDriver() {
       venueSettings: VENUE_SETTINGS,
       events: [{ id: 'demo', name: 'Demo', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
       firstRound: 1,
+      createId: randomUUID,
       random: () => 0.5,
       clock: () => 0,
       mayBootstrap: true,

@@ -16,9 +16,9 @@ export function isAutomatic(command: Command): boolean {
   return (command.requestId.startsWith(AUTO_ID_PREFIX) && command.clerk === SYSTEM_CLERK) || 'offline' in command;
 }
 
-/** Returns a command that this kiosk issues by itself. `name` becomes part of its id, and must be unique within this run. */
-export function createAutomaticCommand({ config, tickets, replica }: EngineDeps, body: CommandBody, name: string): Command {
+/** Returns a command that this kiosk issues by itself. */
+export function createAutomaticCommand({ config, tickets, replica }: EngineDeps, body: CommandBody): Command {
   const { node: kiosk } = config.self;
-  const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.firstRound.toString(36)}:${name}`;
+  const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.createId()}`;
   return { ...body, requestId, kiosk, clerk: SYSTEM_CLERK, issued: tickets().applied, at: replica.clusterTime };
 }

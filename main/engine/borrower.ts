@@ -23,7 +23,6 @@ export class Borrower {
   private inFlight: { readonly command: Command; readonly shares: string } | null = null;
   /** The last reserve borrowed since startup, and this kiosk's fair shares (target reserve sizes) at the time of the request. */
   private lastLoan: { readonly reserve: string | null; readonly shares: string } | null = null;
-  private commandCount = 0;
   private readonly ledger: Ledger;
 
   constructor(
@@ -78,8 +77,7 @@ export class Borrower {
     const shares = this.fairShares;
     const body = this.nextCommand(shares);
     if (body === null) return;
-    this.commandCount += 1;
-    const command = createAutomaticCommand(this.deps, body, String(this.commandCount));
+    const command = createAutomaticCommand(this.deps, body);
     this.inFlight = { command, shares: [...shares].join() };
     enqueueInput({ type: 'propose', command });
   }

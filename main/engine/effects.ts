@@ -25,6 +25,8 @@ export interface EngineConfig
   readonly events: readonly EventSpec[];
   readonly venueSettings: VenueSettings;
   readonly manager?: FirstManager | undefined;
+  /** Returns a new id for each command that the kiosk issues by itself. A thief who could guess it could use it first. */
+  readonly createId: () => string;
   /** The number of slots after which a snapshot is taken. This limits how much a restart has to replay. */
   readonly snapshotIntervalSlots: number;
   /** The number of commands after which a snapshot is taken, even if `snapshotIntervalSlots` has not been reached. */

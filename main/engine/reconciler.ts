@@ -26,7 +26,6 @@ interface Attempt {
 export class Reconciler {
   /** The latest attempt at each outstanding step. The key is the step's command body as JSON. */
   private readonly attempts = new Map<string, Attempt>();
-  private commandCount = 0;
 
   constructor(private readonly deps: EngineDeps) {}
 
@@ -69,8 +68,7 @@ export class Reconciler {
 
   private propose(body: CommandBody, { command: previous, retryMs }: Attempt): Attempt {
     const { forwarder, enqueueInput, now } = this.deps;
-    this.commandCount += 1;
-    const fresh = createAutomaticCommand(this.deps, body, `r${this.commandCount}`);
+    const fresh = createAutomaticCommand(this.deps, body);
     // If the previous attempt is still being sent, it may be queued at the leader. Reuse its request id, so that the leader does not queue
     // a second copy.
     const command = previous !== null && forwarder.isSending(previous.requestId) ? { ...fresh, requestId: previous.requestId } : fresh;

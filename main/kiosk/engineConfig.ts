@@ -1,4 +1,4 @@
-import { randomInt } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import { type KioskSpec, pickVenueSettings } from '../../shared/domain/site';
 import type { EngineConfig } from '../engine';
@@ -35,6 +35,7 @@ export function createEngineConfig(
     // exists, even if this kiosk has lost its data folder.
     mayBootstrap: !isRejoining && enrolments.length + inherited.length === 0,
     random: Math.random,
+    createId: () => randomBytes(8).toString('hex'),
     clock: Date.now,
     supports: COMMANDS_VERSION,
     bootstrapVersion: COMMANDS_VERSION,

@@ -95,8 +95,18 @@ it('`change remove` is answered only once the journal and the keyring have it, e
   const { inForce } = await site.askUntilOk<ChangeResponse>(1, { op: 'change', change: 'remove', kiosk: 4, id: 'retire' });
   await site.killKiosks([1, 2, 3, 4]);
   expect(unwrap(readKeyring(site.siteFolder, 1)).retired).toEqual([4]);
+  // The archive is not synced, so a power cut may take it.
+  await rm(path.join(site.dataFolder(1), 'archive'), { recursive: true });
   await site.start(1);
   expect((await site.status(1)).applied).toBeGreaterThanOrEqual(inForce!);
+});
+
+it('`change remove` is not answered with the success of an earlier request while the kiosk is a member', async () => {
+  const site = await LiveSite.open({ kiosks: 3 });
+  const request = { op: 'change', change: 'remove', kiosk: 3, id: 'retire' } as const;
+  await site.askUntilOk(1, request);
+  expect(await site.changeMembership(1, 'add', 3)).toMatchObject({ ok: true });
+  expect(await site.ask(1, request)).toMatchObject({ reason: 'id_reused' });
 });
 
 describe('kiosks that are missing from the site file', () => {

@@ -21,7 +21,7 @@ import { commandFingerprint } from '../tickets';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handlers/handler';
 
 export const RETRY_MS = 500;
-const RUN_ID_BYTES = 6;
+const ID_BYTES = 6;
 /** The polling interval for a request that arrives during startup and waits for the kiosk to read its log. */
 const STARTUP_POLL_MS = 100;
 
@@ -246,14 +246,14 @@ export class Outbox extends EventEmitter<{ change: [] }> {
 
 /** Submits the commands of this kiosk's clients to the engine, and turns their outcomes into responses. */
 export class Submitter {
-  private readonly runId = randomBytes(RUN_ID_BYTES).toString('hex');
   private requestCount = 0;
 
   constructor(private readonly deps: HandlerDeps) {}
 
+  /** Returns an id that can't be guessed from earlier ones. */
   newRequestId(): string {
     this.requestCount += 1;
-    return `k${this.deps.self.id}-${this.runId}:${this.requestCount}`;
+    return `k${this.deps.self.id}-${randomBytes(ID_BYTES).toString('hex')}:${this.requestCount}`;
   }
 
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */

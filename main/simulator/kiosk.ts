@@ -87,13 +87,14 @@ const FENCE_WRITE_MS = 10;
 /** Every record that a kiosk writes is validated, so the schema is compiled for speed. */
 const compiledRecordSchema = z.compile(journalRecordSchema);
 
-export type SimulatedConfig = Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'keyring'>;
+export type SimulatedConfig = Omit<EngineConfig, 'self' | 'firstRound' | 'createId' | 'random' | 'clock' | 'mayBootstrap' | 'keyring'>;
 
 /** A simulated kiosk. It runs the production engine on a simulated disk, which may lose unsynced writes in a crash. */
 export class SimulatedKiosk {
   engine: Engine | null = null;
   readonly keyring = new SimulatedKeyring();
   disk: Disk = { ...EMPTY_DISK, records: [] };
+  private idCount = 0;
   /** The high-water mark: the number of journal records, as stored outside the data folder. */
   private highWaterMark = 0;
   /** The number of ledger records, as stored durably outside the data folder, or null if that counter is missing. */
@@ -200,6 +201,7 @@ export class SimulatedKiosk {
         keyring: this.keyring,
         mayBootstrap: this.mayBootstrap,
         firstRound: this.epoch * 1_000_000,
+        createId: () => String(++this.idCount),
         random: () => this.random.next(),
         clock: () => this.wallClock(),
       },

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { type Command, commandSchema } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { LedgerRecord } from '../../log/ledger';
@@ -39,6 +40,7 @@ export class EscrowRig {
     uid: 'uid00000',
     events: [],
     firstRound: 0,
+    createId: randomUUID,
     clock: () => 0,
   };
   readonly guard = { maySellOffline: true };

@@ -84,9 +84,12 @@ export class MembershipHandler {
     return this.confirm(op, command, outcome.slot);
   }
 
-  private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<ChangeResponse> {
+  private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<Response> {
     const { kiosk } = change;
     const { members, membersEffectiveFrom } = this.deps.driver.view();
+    // The result is that of an earlier request with this id, and the kiosk has been added since.
+    if (change.kind === 'remove' && members.some(({ node }) => node === kiosk))
+      return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
     // An audit, a restore and a rejoin go by the keyring, so it must have the removal too.
     if (change.kind === 'remove') await syncKeyringWithLog(this.deps);
     return {
