@@ -89,7 +89,9 @@ it.for([
 it('`change remove` is answered only once the journal and the keyring have it, even on a slow disk', async (context) => {
   valueOrSkip(context, await whyNoStrace());
   const site = await LiveSite.create({ kiosks: 4, members: 4 });
-  await Promise.all([site.start(1, withSlowFile(path.join(site.dataFolder(1), 'journal-000001.db'), 400)), site.startAll([2, 3, 4])]);
+  // With the single disk thread of `withSlowFile`, the keyring would wait for the journal anyway.
+  const slowJournal = { ...withSlowFile(path.join(site.dataFolder(1), 'journal-000001.db'), 400), env: {} };
+  await Promise.all([site.start(1, slowJournal), site.startAll([2, 3, 4])]);
   await site.sellWithRetry(1);
   await site.askUntilOk(2, { op: 'change', change: 'leader', kiosk: 2, id: 'lead' });
   const { inForce } = await site.askUntilOk<ChangeResponse>(1, { op: 'change', change: 'remove', kiosk: 4, id: 'retire' });
