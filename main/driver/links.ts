@@ -230,7 +230,7 @@ export class Links {
     // for a majority.
     if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
     if ((kind !== 'add' && kind !== 'address') || change.host === undefined || change.port === undefined) return;
-    this.addresses.learn([{ kiosk, name: this.addresses.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host: change.host, port: change.port }]);
+    this.addresses.learnFromRequest({ kiosk, host: change.host, port: change.port });
   }
 
   /** Stops listening to the peers, and closes the links once this kiosk's last report has had time to arrive. */

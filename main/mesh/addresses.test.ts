@@ -29,6 +29,18 @@ it('a kiosk is dialled at its newest addresses, and shown with the newest one', 
   expect(listHosts()).toEqual(['10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
 });
 
+it('no sequence of uncommitted commands pushes out an address from the site file or a link', () => {
+  const hosts = ['10.0.0.2', '10.0.1.2', '10.6.6.1', '10.6.6.2', '10.6.6.3'];
+  for (let sequence = 0; sequence < hosts.length ** 5; sequence += 1) {
+    const addresses = new AddressBook(site('10.0.0.1', '10.0.0.2'), 1);
+    addresses.learnFromRequest(member(2, '10.0.1.2'));
+    addresses.learn([member(2, '10.0.1.2')]);
+    const requested = [...sequence.toString(hosts.length)].map((digit) => hosts[Number(digit)]!);
+    for (const host of requested) addresses.learnFromRequest(member(2, host));
+    expect(addresses.peers().map(({ host }) => host)).toEqual(expect.arrayContaining(['10.0.0.2', '10.0.1.2', requested.at(-1)]));
+  }
+});
+
 it('an address heard on the network is dialled, but not shown', () => {
   const { addresses, onChange } = createBook();
   for (let count = 0; count < 2; count += 1) addresses.learnFromNetwork([{ kiosk: 3, host: '10.0.0.9', port: 1 }]);

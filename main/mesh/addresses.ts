@@ -9,6 +9,8 @@ import type { Address, PeerAddress } from './options';
 
 interface NamedAddress extends PeerAddress {
   readonly name: string;
+  /** Set if only an uncommitted command has named the address. */
+  readonly isRequested?: boolean;
 }
 
 const ADDRESSES_PER_KIOSK = 4;
@@ -47,15 +49,32 @@ export class AddressBook {
   /** Learns addresses from a trusted source, such as the log or a kiosk's own hello. Each becomes the newest address of its kiosk. */
   learn(addresses: readonly NamedAddress[]): void {
     let hasChanged = false;
-    for (const { kiosk, name, host, port } of addresses) {
+    for (const { kiosk, name, host, port, isRequested } of addresses) {
       const previous = this.trustedAddresses.get(kiosk) ?? [];
       const [newest] = previous;
-      if (newest?.host === host && newest.port === port && newest.name === name) continue;
+      if (newest?.host === host && newest.port === port && newest.name === name && !newest.isRequested) continue;
       const others = previous.filter((other) => other.host !== host || other.port !== port);
-      this.trustedAddresses.set(kiosk, [{ kiosk, name, host, port }, ...others].slice(0, ADDRESSES_PER_KIOSK));
+      this.trustedAddresses.set(
+        kiosk,
+        [{ kiosk, name, host, port, ...(isRequested && { isRequested }) }, ...others].slice(0, ADDRESSES_PER_KIOSK),
+      );
       hasChanged = true;
     }
     if (hasChanged) this.onChange();
+  }
+
+  /**
+   * Learns the address in an uncommitted command. It replaces that of the previous one, because a thief could otherwise push out the true
+   * addresses, and keep the kiosks apart long after he is locked out.
+   */
+  learnFromRequest(address: PeerAddress): void {
+    const { kiosk } = address;
+    const previous = this.trustedAddresses.get(kiosk) ?? [];
+    if (previous[0] !== undefined && isSameAddress(previous[0], address)) return;
+    const confirmed = previous.filter(({ isRequested }) => !isRequested);
+    this.trustedAddresses.set(kiosk, confirmed);
+    const isRequested = !confirmed.some((other) => isSameAddress(other, address));
+    this.learn([{ ...address, name: previous[0]?.name ?? `Kiosk ${kiosk}`, isRequested }]);
   }
 
   /** Learns the addresses that have changed since the previous site file. */
