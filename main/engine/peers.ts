@@ -161,6 +161,11 @@ export class Peers {
     return isPinned(sender) && (isNeverBarred(sender) || (!epochs.at(-1)!.barred.includes(sender) && [...this.links].some(isWitness)));
   }
 
+  /** Reports whether a kiosk is joining, or this one knows of a request to add it that is still in flight. */
+  isBeingAdded(kiosk: KioskId): boolean {
+    return this.deps.tickets().roster.isJoining(kiosk) || this.isToBeAdded(kiosk);
+  }
+
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
   onRequest(command: Command): void {
     if (command.op === 'change' && command.change.kind === 'add' && this.deps.progress.isCutOff)

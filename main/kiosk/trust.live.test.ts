@@ -103,11 +103,15 @@ it('`change remove` is answered only once the journal and the keyring have it, e
   expect((await site.status(1)).applied).toBeGreaterThanOrEqual(inForce!);
 });
 
-it('`change remove` is not answered with the success of an earlier request while the kiosk is a member', async () => {
+it('`change remove` is not answered with the success of an earlier request while the kiosk is being added, or is a member', async () => {
   const site = await LiveSite.open({ kiosks: 3 });
   const request = { op: 'change', change: 'remove', kiosk: 3, id: 'retire' } as const;
   await site.askUntilOk(1, request);
-  expect(await site.changeMembership(1, 'add', 3)).toMatchObject({ ok: true });
+  await site.kill(3);
+  const addition = site.changeMembership(1, 'add', 3);
+  await expect.poll(() => site.runJsonCommand(1, 'change remove 3 --id retire')).toMatchObject({ reason: 'id_reused' });
+  await site.start(3);
+  expect(await addition).toMatchObject({ ok: true });
   expect(await site.ask(1, request)).toMatchObject({ reason: 'id_reused' });
 });
 

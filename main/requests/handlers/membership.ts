@@ -87,11 +87,13 @@ export class MembershipHandler {
   private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<Response> {
     const { kiosk } = change;
     const { members, membersEffectiveFrom } = this.deps.driver.view();
-    // The result is that of an earlier request with this id, and the kiosk has been added since.
-    if (change.kind === 'remove' && members.some(({ node }) => node === kiosk))
-      return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
-    // An audit, a restore and a rejoin go by the keyring, so it must have the removal too.
-    if (change.kind === 'remove') await syncKeyringWithLog(this.deps);
+    if (change.kind === 'remove') {
+      // The result may be that of an earlier request with this id.
+      if (this.deps.engine.peers.isBeingAdded(kiosk) || members.some(({ node }) => node === kiosk))
+        return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
+      // An audit, a restore and a rejoin go by the keyring, so it must have the removal too.
+      await syncKeyringWithLog(this.deps);
+    }
     return {
       ok: true,
       op,
