@@ -27,6 +27,10 @@ it('a kiosk is dialled at its newest addresses, and shown with the newest one', 
   expect([addresses.get(2)?.host, listHosts()[0]]).toEqual(['10.0.2.2', '10.0.2.2']);
   addresses.learn([3, 4, 5].map((subnet) => member(2, `10.0.${subnet}.2`)));
   expect(listHosts()).toEqual(['10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
+  addresses.learn([member(2, '10.0.6.2')]);
+  expect(listHosts(), "the site file's address stays").toEqual(['10.0.6.2', '10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
+  addresses.learnFromRequest(member(2, 'thief.example'));
+  expect(addresses.peers()[0]).toMatchObject({ host: 'thief.example', isUnverified: true });
 });
 
 it('no sequence of uncommitted commands pushes out an address from the site file or a link', () => {

@@ -139,13 +139,18 @@ export class AddressBook {
     return [...this.all(), ...this.callers.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk))].sort((a, b) => a.kiosk - b.kiosk);
   }
 
-  /** Returns all addresses at which the other kiosks should be dialled. */
+  /**
+   * Returns all addresses at which the other kiosks should be dialled. That of the site file is always among them. A requested one is
+   * unverified, or its hosts could use up that kiosk's budget at the listener.
+   */
   peers(): readonly PeerAddress[] {
-    const trustedAddresses = [...this.trustedAddresses.values()].flat();
-    const unverifiedAddresses = this.unverifiedAddresses.filter(
-      (address) => !trustedAddresses.some((other) => isSameAddress(other, address)),
-    );
-    return [...trustedAddresses.filter(({ kiosk }) => kiosk !== this.self), ...unverifiedAddresses];
+    const learned = [...this.trustedAddresses.values()]
+      .flat()
+      .map((address) => (address.isRequested ? { ...address, isUnverified: true } : address));
+    const isMissingFrom = (list: readonly PeerAddress[]) => (address: PeerAddress) => !list.some((other) => isSameAddress(other, address));
+    const listed = this.siteKiosks.map(({ id: kiosk, host, port }) => ({ kiosk, host, port }));
+    const known = [...learned, ...listed.filter(isMissingFrom(learned))];
+    return [...known.filter(({ kiosk }) => kiosk !== this.self), ...this.unverifiedAddresses.filter(isMissingFrom(known))];
   }
 }
 
