@@ -169,7 +169,7 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
       report: reports.get(kiosk),
       fault: faults.find((fault) => fault.kiosk === kiosk)?.kind ?? null,
       enrolment: by === null ? null : { by, clerk, at },
-      enrolledKiosks: listEnrolledBy([kiosk], keyring, addresses, self.id),
+      enrolledKiosks: listEnrolledBy([kiosk], keyring, addresses, self.id, roster.joiningKiosks),
       isJoining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',
       stolen: roster.isStolen(kiosk) ? 'logged' : isMarkedHere ? 'here' : null,
     };
@@ -178,14 +178,23 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
 
 /**
  * Returns the kiosks that `signers` have enrolled, directly or through other kiosks. A thief can hide behind a key that nobody has pinned,
- * so for him it also returns those whose signers are unknown. It leaves out `self`, the signers, and kiosks that are no longer trusted.
+ * or let a withdrawn machine join again, so for him it also returns those whose signers are unknown, and those that are `joining`. It leaves
+ * out `self`, the signers, and kiosks that are no longer trusted.
  */
-export function listEnrolledBy(signers: readonly KioskId[], keyring: Keyring, addresses: AddressBook, self: KioskId): readonly KioskId[] {
+export function listEnrolledBy(
+  signers: readonly KioskId[],
+  keyring: Keyring,
+  addresses: AddressBook,
+  self: KioskId,
+  joining: readonly KioskId[],
+): readonly KioskId[] {
   const kiosks = addresses.allWithCallers().map(({ kiosk }) => kiosk);
   const isTheft = signers.some((signer) => keyring.trustLevel(signer) === 'stolen');
   const isSuspect = (kiosk: KioskId) => {
     const chain = keyring.chain(kiosk);
-    return chain.some(({ by }) => by !== null && signers.includes(by)) || (isTheft && chain.at(-1)?.by != null);
+    return (
+      chain.some(({ by }) => by !== null && signers.includes(by)) || (isTheft && (chain.at(-1)?.by != null || joining.includes(kiosk)))
+    );
   };
   const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trustLevel(kiosk));
   return kiosks.filter((kiosk) => isSuspect(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));

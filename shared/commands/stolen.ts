@@ -19,7 +19,7 @@ export interface StolenResult extends AppliedResult<'stolen'> {
 
 export interface StolenResponse extends ResponseTo<StolenResult> {
   readonly kiosks: readonly KioskId[];
-  /** Kiosks that joined the site through a stolen kiosk, directly or indirectly. They are still trusted, but may belong to the thief. */
+  /** Kiosks that have joined through a stolen kiosk, or are still joining. They are trusted, but may belong to the thief. */
   readonly enrolled: readonly KioskId[];
 }
 
@@ -42,7 +42,7 @@ export const stolen = {
   },
   formatResponse: ({ kiosks, reserves, enrolled, requestId }: StolenResponse) =>
     `kiosk ${kiosks.join(', ')}: ${formatOutcome({ reserves })} (${requestId})` +
-    (enrolled.length === 0 ? '' : `\nit enrolled kiosk ${enrolled.join(', ')}; mark any that is not yours as stolen too`),
+    (enrolled.length === 0 ? '' : `\nit may have let in kiosk ${enrolled.join(', ')}; mark any that is not yours as stolen too`),
   logView: defineLogView({
     command: ({ kiosks }: StolenCommand) => ({ kiosks }),
     result: ({ reserves }: StolenResult) => ({ reserves }),

@@ -132,6 +132,13 @@ describe('entering a theft', () => {
     expect(await steal(2, 3)).toMatchObject({ ok: true, enrolled: [4] });
   });
 
+  it('lists a machine that is still joining, because he may have undone its withdrawal', async () => {
+    const { office, deps, enrol, steal } = openKiosk();
+    expect(await enrol()).toMatchObject(number(5));
+    deps.links.addresses.learnFromEnrolled(office.tickets.roster.enrolledKiosks);
+    expect(await steal(3)).toMatchObject({ ok: true, enrolled: [4, 5] });
+  });
+
   it('locks the kiosk out here even without a majority', async () => {
     const { network, keyring, steal } = openKiosk();
     network.respond = () => ({ kind: 'no_majority' });

@@ -110,7 +110,7 @@ export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): 
 /** Records a theft in the log. If that fails, the reconciler retries it later. */
 export async function sendStolen(command: StolenCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
   const { op, requestId, kiosks } = command;
-  const { self, files, links } = deps;
+  const { self, files, engine, links } = deps;
   const refuse = refusalFactory(op, requestId);
   const outcome = await submitter.sendForOutcome(command, timeoutMs);
   const refuseLockedOut = (reason: Refusal['reason']) =>
@@ -120,7 +120,8 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
   if (!result.ok && result.reason !== 'id_reused') return refuse(result.reason, result);
   if (!result.ok || result.op !== op) return refuseLockedOut('id_reused');
   const { reserves, slot } = result;
-  return { ok: true, op, requestId, kiosks, reserves, slot, enrolled: listEnrolledBy(kiosks, files.keyring, links.addresses, self.id) };
+  const enrolled = listEnrolledBy(kiosks, files.keyring, links.addresses, self.id, engine.tickets.roster.joiningKiosks);
+  return { ok: true, op, requestId, kiosks, reserves, slot, enrolled };
 }
 
 /** Returns the numbers that the kiosks of this site have ever had, as far as this kiosk knows. */

@@ -127,7 +127,7 @@ export const flows: Catalogue['flows'] = {
     irreversible:
       'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er den Standort verlassen und als neuer Kiosk beitreten.',
     enrolled:
-      'Diese Kioske sind über ihn beigetreten, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
+      'Diese Kioske sind über ihn beigetreten oder treten gerade bei, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
     retired: (kiosk) => `${kiosk} (stillgelegt)`,
     addedAt: (kiosk, time) => `${kiosk}, aufgenommen ${time}`,
     confirm: 'Als gestohlen eintragen',

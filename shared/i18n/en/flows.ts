@@ -122,7 +122,7 @@ export const flows = {
       `${kiosk} will be locked out and removed. Its reserve will stay out of sale, and the gates will refuse tickets that it has not reported. Its other tickets stay valid.`,
     irreversible: 'This can’t be undone. If the machine turns up, it has to leave the site and join as a new kiosk.',
     enrolled:
-      'These kiosks joined through it, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
+      'These kiosks joined through it or are still joining, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
     retired: (kiosk: string) => `${kiosk} (retired)`,
     addedAt: (kiosk: string, time: string) => `${kiosk}, added ${time}`,
     confirm: 'Mark as stolen',
