@@ -30,7 +30,7 @@ it('a kiosk is dialled at its newest addresses, and shown with the newest one', 
   addresses.learn([member(2, '10.0.6.2')]);
   expect(listHosts(), "the site file's address stays").toEqual(['10.0.6.2', '10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
   addresses.learnFromRequest(member(2, 'thief.example'));
-  expect(addresses.peers()[0]).toMatchObject({ host: 'thief.example', isUnverified: true });
+  expect(addresses.peers().flatMap(({ host, isUnverified }) => (isUnverified ? [] : [host]))).toEqual(['10.0.6.2', '10.0.2.2']);
 });
 
 it('no sequence of uncommitted commands pushes out an address from the site file or a link', () => {

@@ -140,15 +140,18 @@ export class AddressBook {
   }
 
   /**
-   * Returns all addresses at which the other kiosks should be dialled. That of the site file is always among them. A requested one is
-   * unverified, or its hosts could use up that kiosk's budget at the listener.
+   * Returns all addresses at which the other kiosks should be dialled. That of the site file is always among them. Requested and
+   * superseded ones are unverified, because a thief may have planted them to use up that kiosk's budget at the listener.
    */
   peers(): readonly PeerAddress[] {
-    const learned = [...this.trustedAddresses.values()]
-      .flat()
-      .map((address) => (address.isRequested ? { ...address, isUnverified: true } : address));
     const isMissingFrom = (list: readonly PeerAddress[]) => (address: PeerAddress) => !list.some((other) => isSameAddress(other, address));
     const listed = this.siteKiosks.map(({ id: kiosk, host, port }) => ({ kiosk, host, port }));
+    const learned = [...this.trustedAddresses.values()].flatMap((addresses) => {
+      const newest = addresses.find(({ isRequested }) => !isRequested);
+      return addresses.map((address) =>
+        address !== newest && isMissingFrom(listed)(address) ? { ...address, isUnverified: true } : address,
+      );
+    });
     const known = [...learned, ...listed.filter(isMissingFrom(learned))];
     return [...known.filter(({ kiosk }) => kiosk !== this.self), ...this.unverifiedAddresses.filter(isMissingFrom(known))];
   }

@@ -145,6 +145,19 @@ describe('the connection limiter', () => {
     expect([connect('10.3.0.1').destroyed, kiosk.speak(), kiosk.destroyed]).toEqual([true, true, false]);
   });
 
+  it.each(['kiosk 2', 'kiosk 3', 'unverified', 'link 2'] as const)("keeps a linked kiosk's address apart from a thief's in %s", (group) => {
+    const { limiter, connect } = createLimiter();
+    const thief = [1, 2, 3, 4].map((index) => `10.6.6.${index}`);
+    for (const address of thief) limiter.setGroup(address, group);
+    limiter.setGroup('10.0.0.2', 'link 2');
+    limiter.setGroup('10.0.0.2', group);
+    for (let index = 0; index < 1_000; index += 1) {
+      const socket = connect(thief[index % thief.length]);
+      if (socket.speak()) socket.work(1);
+    }
+    expect([connect(thief[0]).destroyed, connect('10.0.0.2').speak()]).toEqual([true, true]);
+  });
+
   it('lets an authenticated kiosk call again at once, any number of times, and work without limit', () => {
     const { connect, authenticate } = createLimiter();
     for (let attempt = 0; attempt < 10; attempt += 1) {

@@ -35,10 +35,16 @@ export class ConnectionLimiter {
     return this.connections.size;
   }
 
-  /** Takes an address out of the group that all unknown addresses share. A kiosk's address never becomes `unverified`. */
+  /**
+   * Takes an address out of the group that all unknown addresses share. It never moves to a group with weaker proof, because a thief can
+   * name any address, and would then flood that group.
+   */
   setGroup(address: string, group: AddressGroup): void {
     const normalized = normalizeAddress(address);
-    setNewest(this.groups, normalized, group === 'unverified' ? (this.groups.get(normalized) ?? group) : group);
+    // Only the last link counts, because earlier ones may have run through a stranger's relay.
+    if (group.startsWith('link')) for (const [other, otherGroup] of this.groups) if (otherGroup === group) this.groups.delete(other);
+    const previous = this.groups.get(normalized) ?? group;
+    setNewest(this.groups, normalized, rankProof(group) < rankProof(previous) ? previous : group);
   }
 
   /**
@@ -109,4 +115,8 @@ export function peerAddress({ remoteAddress }: Socket): string {
 /** Removes the prefix that dual-stack sockets add to an IPv4 address, as in ::ffff:10.0.0.1. */
 function normalizeAddress(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '');
+}
+
+function rankProof(group: AddressGroup): number {
+  return ['unverified', 'kiosk', 'link'].findIndex((kind) => group.startsWith(kind));
 }

@@ -49,7 +49,8 @@ export class Dialer {
   private hangUpCount = 0;
 
   constructor(
-    private readonly peer: PeerAddress,
+    /** The mesh replaces it if the same address becomes verified or unverified. */
+    public peer: PeerAddress,
     private readonly options: MeshOptions,
     private readonly callbacks: LinkCallbacks,
     private readonly resolver: HostResolver,
@@ -60,7 +61,8 @@ export class Dialer {
   ) {}
 
   private get group(): AddressGroup {
-    return this.peer.isUnverified === true ? 'unverified' : `kiosk ${this.peer.kiosk}`;
+    const { kiosk, isUnverified } = this.peer;
+    return isUnverified === true || !this.options.keyring.isInGoodStanding(kiosk) ? 'unverified' : `kiosk ${kiosk}`;
   }
 
   /** An error message if the peer's host name can't be resolved, and otherwise null. */

@@ -238,7 +238,6 @@ export class Listener {
       const isPeerThrottled = () => isThrottled(this.options, hello.kiosk);
       guardConnection(socket, socket.conn, tlsSocket, isPeerThrottled);
       this.limiter.markAuthenticated(tcpSocket, isPeerThrottled);
-      this.limiter.setGroup(peerAddress(tlsSocket), `kiosk ${hello.kiosk}`);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };
     if (isDecider) link();

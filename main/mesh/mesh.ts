@@ -111,6 +111,7 @@ export class Mesh {
       const addresses = peers.filter((peer) => peer.kiosk === kiosk);
       const oldDialers = this.findDialers(kiosk);
       const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.hasAddress(address)));
+      for (const dialer of keptDialers) dialer.peer = addresses.find((address) => dialer.hasAddress(address))!;
       const newDialers = addresses
         .filter((address) => !oldDialers.some((dialer) => dialer.hasAddress(address)))
         .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, this.dialBudget, this.probes));
@@ -210,6 +211,7 @@ export class Mesh {
     this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
+    this.listener.setAddressGroup(address, `link ${hello.kiosk}`);
     const isVouched = (kiosk: KioskId) => this.options.keyring.trustLevel(kiosk) === 'vouched';
     if (isVouched(hello.kiosk)) this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
     this.options.onConnected(hello, address);

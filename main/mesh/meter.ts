@@ -16,10 +16,10 @@ import {
 const THROTTLED = 'throttled';
 
 /**
- * The addresses that share a budget: those of one kiosk, according to the site file, the log or a link; all that were only heard of, as by
- * mDNS; and all others. A flood in one group leaves the other groups alone.
+ * The addresses that share a budget: that of a kiosk's last link; those at which it is said to be now; all that were only heard of,
+ * as by mDNS; and all others. A flood in one group leaves the other groups alone.
  */
-export type AddressGroup = `kiosk ${number}` | 'unverified' | 'unknown';
+export type AddressGroup = `${'link' | 'kiosk'} ${number}` | 'unverified' | 'unknown';
 
 /** Processor time for `Meter`, in milliseconds. */
 export interface WorkBudget {
