@@ -211,7 +211,8 @@ export class Mesh {
     this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
-    this.listener.setAddressGroup(address, `link ${hello.kiosk}`);
+    // One key can vouch for hundreds of others, and each would get a budget for a later flood.
+    if (this.options.keyring.isInGoodStanding(hello.kiosk)) this.listener.setAddressGroup(address, `link ${hello.kiosk}`);
     const isVouched = (kiosk: KioskId) => this.options.keyring.trustLevel(kiosk) === 'vouched';
     if (isVouched(hello.kiosk)) this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
     this.options.onConnected(hello, address);
