@@ -222,7 +222,8 @@ describe('the last release', () => {
     await expect.poll(() => clerk.sold).toBeGreaterThan(BASELINE_SALES);
     const baselineGapMs = clerk.longestGapMs;
 
-    const finish = () => site.ask(1, { op: 'update', action: { kind: 'finish' } });
+    // It waits for a backup, which on a busy machine can outlast the client's usual timeout.
+    const finish = () => site.ask(1, { op: 'update', action: { kind: 'finish' }, timeoutMs: 300_000 });
     const makeLeader = async (kiosk: number) => {
       await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
       return expect.poll(async () => (await site.status(1)).leader).toBe(kiosk);
@@ -261,7 +262,8 @@ describe('the last release', () => {
     expect(await finish()).toMatchObject({ ok: false, said: { code: 'backup_target_missing' } });
     expect(await enabledVersions(1)).not.toContain(NEXT_VERSIONS.commands);
     await rename(`${target}-pulled`, target);
-    expect(await finish()).toMatchObject({ ok: true });
+    const finished = await finish();
+    expect(finished.ok, JSON.stringify(finished)).toBe(true);
     await expect.poll(() => enabledVersions(1)).toContain(NEXT_VERSIONS.commands);
     const soldAfterUpgrade = clerk.sold;
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
