@@ -45,15 +45,13 @@ class Buckets {
   }
 
   spend(amount: number, key: string): void {
-    setNewest(this.buckets, key, { tokens: this.balance(key) - amount, at: performance.now() });
+    const { buckets } = this;
+    const tokens = this.balance(key) - amount;
+    // Deleting makes the bucket the newest of the map.
+    buckets.delete(key);
+    buckets.set(key, { tokens, at: performance.now() });
+    if (buckets.size > SOURCES_MAX) buckets.delete(buckets.keys().next().value!);
   }
-}
-
-/** Makes an entry the newest of a map, and drops the oldest if there are more than `SOURCES_MAX`. */
-export function setNewest<T>(map: Map<string, T>, key: string, value: T): void {
-  map.delete(key);
-  map.set(key, value);
-  if (map.size > SOURCES_MAX) map.delete(map.keys().next().value!);
 }
 
 /**

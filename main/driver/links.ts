@@ -78,7 +78,7 @@ export class Links {
 
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, onChange, log } = deps;
-    this.addresses = new AddressBook(files.site, self.id, () => this.mesh?.setPeers(this.addresses.peers()));
+    this.addresses = new AddressBook(files.site, self.id, () => this.mesh?.setPeers(this.listPeers()));
     this.reports = new KioskReports({
       self: self.id,
       linkedKiosks: () => this.mesh?.linkedKiosks() ?? [],
@@ -131,7 +131,7 @@ export class Links {
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
       keys: files.keys,
       keyring: files.keyring,
-      peers: this.addresses.peers(),
+      peers: this.listPeers(),
       onConnected: (hello, address) => this.onConnected(hello, address),
       onDisconnected: (kiosk) => slowMotion.receive(kiosk, () => this.onDisconnected(kiosk)),
       onMessage: (from, message) => slowMotion.receive(from.kiosk, () => this.onMessage(toIdentity(from), message)),
@@ -185,11 +185,12 @@ export class Links {
     this.mesh?.relink();
   }
 
-  /** Closes the links that are no longer allowed. Called regularly, and whenever the keyring changes. */
+  /** Ends the links and the dialling that are no longer allowed. Called regularly, and whenever the keyring changes. */
   tick(): void {
     const { files, self } = this.deps;
     if (this.closePromise === null && files.keyring.trustLevel(self.id) === 'stolen') this.onReportedStolen();
     this.mesh?.closeDisallowedLinks();
+    this.mesh?.setPeers(this.listPeers());
   }
 
   onRefusedMessage(kiosk: KioskId): void {
@@ -207,30 +208,45 @@ export class Links {
 
   /** Learns the membership and the addresses from a log entry that was just applied. */
   onApplied(value: Value): void {
-    if (value.kind === 'bootstrap' || value.kind === 'configuration') this.addresses.learn(value.members.map(toAddress));
+    if (value.kind === 'bootstrap' || value.kind === 'configuration') this.addresses.learn('log', value.members.map(toAddress));
   }
 
   /** Learns the members' addresses from the application's state. This is needed because `onApplied` never sees entries in a snapshot. */
   learnMemberAddresses(): void {
-    this.addresses.learn(this.deps.engine.tickets.memberships.flatMap(({ members }) => members.map(toAddress)));
+    this.addresses.learn(
+      'log',
+      this.deps.engine.tickets.memberships.flatMap(({ members }) => members.map(toAddress)),
+    );
   }
 
   learnEnrolledAddresses(): void {
-    this.addresses.learnFromEnrolled(this.deps.engine.tickets.roster.enrolledKiosks);
+    const addresses = this.deps.engine.tickets.roster.enrolledKiosks.map((record) => ({ ...record, kiosk: record.enrolment.kiosk }));
+    this.addresses.learn('enrolment', addresses);
   }
 
-  /**
-   * Learns a kiosk's address from a command that adds the kiosk or changes its address, without waiting for the command to be committed.
-   */
+  /** Learns the address in a command that was entered at this kiosk, without waiting for the command to be committed. */
   learnAddress(command: Command): void {
-    if (command.op !== 'change') return;
+    const address = this.findAddress(command);
+    if (address === null) return;
+    const name = this.addresses.get(address.kiosk)?.name ?? `Kiosk ${address.kiosk}`;
+    this.addresses.learn('operator', [{ ...address, name }]);
+  }
+
+  /** Returns the address to dial for a command that adds a kiosk or changes its address, or null. */
+  private findAddress(command: Command): PeerAddress | null {
+    if (command.op !== 'change') return null;
     const { change } = command;
     const { kind, kiosk } = change;
     // Ignore an address change while the kiosk is still linked. Otherwise use the new address at once, because the site may need that kiosk
     // for a majority.
-    if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return;
-    if ((kind !== 'add' && kind !== 'address') || change.host === undefined || change.port === undefined) return;
-    this.addresses.learnFromRequest({ kiosk, host: change.host, port: change.port });
+    if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return null;
+    if ((kind !== 'add' && kind !== 'address') || change.host === undefined || change.port === undefined) return null;
+    return { kiosk, host: change.host, port: change.port };
+  }
+
+  private listPeers(): readonly PeerAddress[] {
+    const { keyring } = this.deps.files;
+    return this.addresses.peers((kiosk) => keyring.isRetired(kiosk) || keyring.trustLevel(kiosk) === 'stolen');
   }
 
   /** Stops listening to the peers, and closes the links once this kiosk's last report has had time to arrive. */
@@ -256,7 +272,10 @@ export class Links {
     if (this.hasFailed) return;
     this.trace.onReceived(from.node, message);
     // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
-    if (message.t === 'forward') for (const command of engine.peers.listProvedCommands(from.node, message)) this.learnAddress(command);
+    for (const command of message.t === 'forward' ? engine.peers.listProvedCommands(from.node, message) : []) {
+      const address = this.findAddress(command);
+      if (address !== null) this.addresses.addUnverified(address);
+    }
     if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
     else if (!this.reports.onMessage(from.node, message) && !this.historyExchange.onMessage(from.node, message))
       driver.dispatch({ type: 'message', from, message });
@@ -359,7 +378,10 @@ export class Links {
     this.trace.onConnected(hello.kiosk);
     // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
     if (engine.peers.standing(hello.kiosk, hello) === 'vouched') this.addresses.noteCaller(hello);
-    else this.addresses.learn([hello]);
+    else {
+      this.addresses.learn('link', [{ ...hello, host: address }]);
+      this.addresses.learn('hello', [hello]);
+    }
     driver.dispatch({ type: 'handshake', from: toIdentity(hello), status: hello, linked: true });
     const observedVote = hello.remembers.find((vote) => vote.node === self.id && vote.incarnation === incarnation) ?? null;
     driver.dispatch({
@@ -398,7 +420,7 @@ export class Links {
     this.discovery = new Discovery({
       uid: files.site.uid,
       self,
-      onFound: (address) => this.addresses.learnFromNetwork([address]),
+      onFound: (address) => this.addresses.learnFromNetwork(address),
       log,
     });
   }

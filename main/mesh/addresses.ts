@@ -4,17 +4,21 @@ import os from 'node:os';
 import type { KioskId } from '../../shared/ballot';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { Budget } from '../budget';
-import type { EnrolledKiosk } from '../log/snapshot';
 import type { Address, PeerAddress } from './options';
+
+/**
+ * Where a kiosk's address comes from: its last link, the site file, its enrolment, a command entered at this kiosk, its own hello, or the
+ * log's members. The order is that of proof. The log is last, because a thief can write any address there before he is locked out.
+ */
+const SOURCES = ['link', 'site', 'enrolment', 'operator', 'hello', 'log'] as const;
+type Source = (typeof SOURCES)[number];
 
 interface NamedAddress extends PeerAddress {
   readonly name: string;
-  /** Set if only an uncommitted command has named the address. */
-  readonly isRequested?: boolean;
 }
 
-const ADDRESSES_PER_KIOSK = 4;
-/** How many unverified addresses are dialled in all. */
+/** How many unverified addresses are dialled, for one kiosk and in all. */
+const UNVERIFIED_PER_KIOSK_MAX = 4;
 const UNVERIFIED_ADDRESSES_MAX = 32;
 /** How many kiosks that ask to be added are shown. One key can vouch for hundreds of others. */
 const CALLERS_MAX = 4;
@@ -23,21 +27,20 @@ const ANNOUNCEMENTS_PER_SECOND = 0.2;
 const ANNOUNCEMENTS_BURST = 16;
 
 /**
- * The known addresses of the kiosks. They come from the site file, the log, the operator and the kiosks themselves. Any of them may be out
- * of date, so the newest few addresses of each kiosk are all dialled. For example, if all kiosks get new IP addresses, the log can't be
- * corrected until a majority has reconnected.
+ * The known addresses of the kiosks. Any of them may be out of date or false, so a kiosk has one for each source, and all are dialled. No
+ * source can push out the address of another. For example, if all kiosks get new IP addresses, the log can't be corrected until a majority
+ * has reconnected.
  */
 export class AddressBook {
-  /** The trusted addresses of each kiosk, newest first. */
-  private readonly trustedAddresses = new Map<KioskId, readonly NamedAddress[]>();
-  /** The unverified addresses of all kiosks, newest first. */
+  /** The addresses of each kiosk, newest first. */
+  private readonly addresses = new Map<KioskId, readonly (NamedAddress & { readonly source: Source })[]>();
+  /** What mDNS and other kiosks say about all kiosks, newest first. */
   private unverifiedAddresses: readonly PeerAddress[] = [];
   /** The vouched kiosks that have called this one, newest first. They are shown to the operator, but never dialled. */
   private callers: readonly NamedAddress[] = [];
   private readonly announcements = new Budget(ANNOUNCEMENTS_PER_SECOND, ANNOUNCEMENTS_BURST);
-  private siteKiosks: readonly KioskSpec[] = [];
 
-  /** @param onChange called when an address is added, or when a known address becomes a kiosk's newest */
+  /** @param onChange called when the result of `peers` may have changed */
   constructor(
     site: SiteFile,
     private readonly self: KioskId,
@@ -46,76 +49,45 @@ export class AddressBook {
     this.learnFromSite(site);
   }
 
-  /** Learns addresses from a trusted source, such as the log or a kiosk's own hello. Each becomes the newest address of its kiosk. */
-  learn(addresses: readonly NamedAddress[]): void {
-    let hasChanged = false;
-    for (const { kiosk, name, host, port, isRequested } of addresses) {
-      const previous = this.trustedAddresses.get(kiosk) ?? [];
-      const [newest] = previous;
-      if (newest?.host === host && newest.port === port && newest.name === name && !newest.isRequested) continue;
-      const others = previous.filter((other) => other.host !== host || other.port !== port);
-      this.trustedAddresses.set(
-        kiosk,
-        [{ kiosk, name, host, port, ...(isRequested && { isRequested }) }, ...others].slice(0, ADDRESSES_PER_KIOSK),
-      );
-      hasChanged = true;
+  /** Makes each address the newest of its kiosk, in place of the one that this source gave before. */
+  learn(source: Source, addresses: readonly NamedAddress[]): void {
+    for (const { kiosk, name, host, port } of addresses) {
+      const others = (this.addresses.get(kiosk) ?? []).filter((other) => other.source !== source);
+      const address = { kiosk, name, host, port, source };
+      // An enrolment is older than whatever else is known.
+      this.addresses.set(kiosk, source === 'enrolment' ? [...others, address] : [address, ...others]);
     }
-    if (hasChanged) this.onChange();
-  }
-
-  /**
-   * Learns the address in an uncommitted command. It replaces that of the previous one, because a thief could otherwise push out the true
-   * addresses, and keep the kiosks apart long after he is locked out.
-   */
-  learnFromRequest(address: PeerAddress): void {
-    const { kiosk } = address;
-    const previous = this.trustedAddresses.get(kiosk) ?? [];
-    if (previous[0] !== undefined && isSameAddress(previous[0], address)) return;
-    const confirmed = previous.filter(({ isRequested }) => !isRequested);
-    this.trustedAddresses.set(kiosk, confirmed);
-    const isRequested = !confirmed.some((other) => isSameAddress(other, address));
-    this.learn([{ ...address, name: previous[0]?.name ?? `Kiosk ${kiosk}`, isRequested }]);
+    this.onChange();
   }
 
   /** Learns the addresses that have changed since the previous site file. */
   learnFromSite({ kiosks }: SiteFile): void {
-    const changed = kiosks.filter(
-      ({ id, host, port }) => !this.siteKiosks.some((old) => old.id === id && old.host === host && old.port === port),
+    const isKnown = (address: PeerAddress) =>
+      this.addresses.get(address.kiosk)?.some((old) => old.source === 'site' && isSameAddress(old, address));
+    const listed = kiosks.map((spec) => ({ ...spec, kiosk: spec.id }));
+    this.learn(
+      'site',
+      listed.filter((address) => !isKnown(address)),
     );
-    this.siteKiosks = kiosks;
-    this.learn(changed.map((spec) => ({ ...spec, kiosk: spec.id })));
   }
 
-  /** Learns the addresses recorded at enrolment. Kiosks that already have an address are skipped, because the existing one is newer. */
-  learnFromEnrolled(kiosks: readonly EnrolledKiosk[]): void {
-    const addresses = kiosks.map(({ enrolment, ...address }) => ({ kiosk: enrolment.kiosk, ...address }));
-    this.learn(addresses.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk)));
-  }
-
-  /** Learns addresses from mDNS. They are unverified until the TLS handshake succeeds. */
-  learnFromNetwork(addresses: readonly PeerAddress[]): void {
-    for (const address of addresses)
-      if (this.announcements.balance(address.host) >= 1 && this.addUnverified(address)) this.announcements.spend(1, address.host);
+  /** Learns an address from mDNS. */
+  learnFromNetwork(address: PeerAddress): void {
+    if (this.announcements.balance(address.host) >= 1 && this.addUnverified(address)) this.announcements.spend(1, address.host);
   }
 
   /**
    * Learns addresses that a peer has shared. It ignores unknown kiosks, whose addresses would otherwise be probed until the next restart.
    */
   learnFromPeer(addresses: readonly PeerAddress[]): void {
-    for (const address of addresses)
-      if (address.kiosk !== this.self && this.trustedAddresses.has(address.kiosk)) this.addUnverified(address);
+    for (const address of addresses) if (address.kiosk !== this.self && this.addresses.has(address.kiosk)) this.addUnverified(address);
   }
 
-  /** Notes a vouched kiosk that has called, so that the operator can add it. */
-  noteCaller({ kiosk, name, host, port }: NamedAddress): void {
-    this.callers = [{ kiosk, name, host, port }, ...this.callers.filter((other) => other.kiosk !== kiosk)].slice(0, CALLERS_MAX);
-  }
-
-  /** Returns false if the address is known already. */
-  private addUnverified({ kiosk, host, port }: PeerAddress): boolean {
+  /** Adds an address that is dialled, but not shown. Returns false if it is known already. */
+  addUnverified({ kiosk, host, port }: PeerAddress): boolean {
     const address = { kiosk, host, port, isUnverified: true };
     if (this.unverifiedAddresses.some((other) => isSameAddress(other, address))) return false;
-    const replaced = this.unverifiedAddresses.filter((other) => other.kiosk === kiosk)[ADDRESSES_PER_KIOSK - 1];
+    const replaced = this.unverifiedAddresses.filter((other) => other.kiosk === kiosk)[UNVERIFIED_PER_KIOSK_MAX - 1];
     this.unverifiedAddresses = [address, ...this.unverifiedAddresses.filter((other) => other !== replaced)].slice(
       0,
       UNVERIFIED_ADDRESSES_MAX,
@@ -124,36 +96,37 @@ export class AddressBook {
     return true;
   }
 
-  /** Returns a kiosk's newest trusted address. */
+  /** Notes a vouched kiosk that has called, so that the operator can add it. */
+  noteCaller({ kiosk, name, host, port }: NamedAddress): void {
+    this.callers = [{ kiosk, name, host, port }, ...this.callers.filter((other) => other.kiosk !== kiosk)].slice(0, CALLERS_MAX);
+  }
+
+  /** Returns a kiosk's newest address. */
   get(kiosk: KioskId): NamedAddress | undefined {
-    return this.trustedAddresses.get(kiosk)?.[0];
+    return this.addresses.get(kiosk)?.[0];
   }
 
   /** Returns the newest address of each kiosk, ordered by id. */
   all(): readonly NamedAddress[] {
-    return [...this.trustedAddresses.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
+    return [...this.addresses.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
   }
 
   /** Returns `all()` and the other kiosks that have called, ordered by id. */
   allWithCallers(): readonly NamedAddress[] {
-    return [...this.all(), ...this.callers.filter(({ kiosk }) => !this.trustedAddresses.has(kiosk))].sort((a, b) => a.kiosk - b.kiosk);
+    return [...this.all(), ...this.callers.filter(({ kiosk }) => !this.addresses.has(kiosk))].sort((a, b) => a.kiosk - b.kiosk);
   }
 
   /**
-   * Returns all addresses at which the other kiosks should be dialled. That of the site file is always among them. Requested and
-   * superseded ones are unverified, because a thief may have planted them to use up that kiosk's budget at the listener.
+   * Returns the addresses at which the other kiosks should be dialled, best proof first. An address may occur more than once.
+   * @param isBarred reports whether a kiosk is retired or stolen. A thief can leave hundreds of those behind, each with a name to look up,
+   * so they are dialled only where the site file or the operator says
    */
-  peers(): readonly PeerAddress[] {
-    const isMissingFrom = (list: readonly PeerAddress[]) => (address: PeerAddress) => !list.some((other) => isSameAddress(other, address));
-    const listed = this.siteKiosks.map(({ id: kiosk, host, port }) => ({ kiosk, host, port }));
-    const learned = [...this.trustedAddresses.values()].flatMap((addresses) => {
-      const newest = addresses.find(({ isRequested }) => !isRequested);
-      return addresses.map((address) =>
-        address !== newest && isMissingFrom(listed)(address) ? { ...address, isUnverified: true } : address,
-      );
-    });
-    const known = [...learned, ...listed.filter(isMissingFrom(learned))];
-    return [...known.filter(({ kiosk }) => kiosk !== this.self), ...this.unverifiedAddresses.filter(isMissingFrom(known))];
+  peers(isBarred: (kiosk: KioskId) => boolean): readonly PeerAddress[] {
+    const known = [...this.addresses.values()]
+      .flat()
+      .filter(({ kiosk, source }) => kiosk !== this.self && (source === 'site' || source === 'operator' || !isBarred(kiosk)))
+      .sort((a, b) => SOURCES.indexOf(a.source) - SOURCES.indexOf(b.source));
+    return [...known, ...this.unverifiedAddresses];
   }
 }
 

@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net';
-import { setNewest } from '../budget';
 import { type AddressGroup, createWorkBudget, Meter } from './meter';
 import { CONNECT_TIMEOUT_MS, FIRST_BYTE_TIMEOUT_MS, UNAUTHENTICATED_MAX, UNAUTHENTICATED_PER_ADDRESS_MAX } from './settings';
 
@@ -26,25 +25,14 @@ export class ConnectionLimiter {
   private readonly remoteBudget = createWorkBudget();
   /** All kiosks on this machine have one address, and those that are refused must not use up the share of the others. */
   private readonly localBudget = createWorkBudget(LOCAL_KIOSKS_MAX);
-  /** The group of each IP address that is not `unknown`. */
-  private readonly groups = new Map<string, AddressGroup>();
 
-  constructor(private readonly onFlood: (address: string) => void) {}
+  constructor(
+    private readonly onFlood: (address: string) => void,
+    private readonly findGroup: (address: string) => AddressGroup = () => 'unknown',
+  ) {}
 
   get size(): number {
     return this.connections.size;
-  }
-
-  /**
-   * Takes an address out of the group that all unknown addresses share. It never moves to a group with weaker proof, because a thief can
-   * name any address, and would then flood that group.
-   */
-  setGroup(address: string, group: AddressGroup): void {
-    const normalized = normalizeAddress(address);
-    // Only the last link counts, because earlier ones may have run through a stranger's relay.
-    if (group.startsWith('link')) for (const [other, otherGroup] of this.groups) if (otherGroup === group) this.groups.delete(other);
-    const previous = this.groups.get(normalized) ?? group;
-    setNewest(this.groups, normalized, rankProof(group) < rankProof(previous) ? previous : group);
   }
 
   /**
@@ -53,7 +41,7 @@ export class ConnectionLimiter {
    */
   admit(socket: Socket, serve: (meter: Meter) => void): void {
     const address = peerAddress(socket);
-    const group = this.groups.get(address) ?? 'unknown';
+    const group = this.findGroup(address);
     const meter = new Meter(address === '127.0.0.1' || address === '::1' ? this.localBudget : this.remoteBudget, address, group);
     // Most connections of a flood end here, before anything is read.
     if (meter.isExhausted) {
@@ -109,14 +97,6 @@ export class ConnectionLimiter {
 
 /** Returns the IP address of a connection's other end, or `unknown` if the connection was closed too early to tell. */
 export function peerAddress({ remoteAddress }: Socket): string {
-  return normalizeAddress(remoteAddress ?? 'unknown');
-}
-
-/** Removes the prefix that dual-stack sockets add to an IPv4 address, as in ::ffff:10.0.0.1. */
-function normalizeAddress(address: string): string {
-  return address.replace(/^::ffff:(?=\d+\.)/i, '');
-}
-
-function rankProof(group: AddressGroup): number {
-  return ['unverified', 'kiosk', 'link'].findIndex((kind) => group.startsWith(kind));
+  // A dual-stack socket reports an IPv4 address with a prefix, as in ::ffff:10.0.0.1.
+  return remoteAddress?.replace(/^::ffff:(?=\d+\.)/i, '') ?? 'unknown';
 }

@@ -4,9 +4,12 @@ import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
 import { type ConnectionFlood, connectFlood, createTlsFloods, forgeCostlyKeys, PLAIN_FLOODS } from '../../e2e/harness/floods';
 import { poseAsKiosk } from '../../e2e/harness/kioskServer';
+import type { SiteFile } from '../../shared/domain/site';
 import { EPOCHS_MAX } from '../log/epochs';
 import { Keyring } from '../site/keyring';
+import { AddressBook } from './addresses';
 import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
+import { HostResolver } from './hostResolver';
 import { createWorkBudget, Meter } from './meter';
 import { PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS, UNTRUSTED_BYTES_MAX } from './settings';
 import { connectTls, tlsOptions } from './tls';
@@ -42,6 +45,16 @@ async function flood(node: TestMesh, kind: ConnectionFlood, count: number): Prom
   return answers;
 }
 
+/** Uses up the budget of the flood's addresses, and reports whether a handshake from this address is still answered. */
+async function isServedAfterFlood(node: TestMesh, localAddress: string): Promise<boolean> {
+  fixCosts(STEP_MS);
+  vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
+  await flood(node, link['handshakes with forged enrolments'], 40);
+  const socket = connectFlood(link['handshakes with forged enrolments'], { host: '127.0.0.1', port: node.mesh.port, localAddress });
+  await closed(socket);
+  return socket.bytesRead > 0;
+}
+
 describe.runIf(process.platform === 'linux')('a flood at the link port from many addresses', () => {
   it.each(Object.entries({ ...plain, ...link, ...pairing }))('%s: few answers, a short log, and kiosks still link', async (_name, kind) => {
     // The kiosk has moved, and its address is known only from mDNS.
@@ -55,6 +68,33 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     fixCosts(0);
     const two = await network.startMesh(2, keys[1], { peers: [at(1, one)] });
     await two.waitForLinks('+1');
+  });
+
+  it.each([
+    ['kiosk 2', 2],
+    ['another kiosk', 3],
+  ])("from a name that a thief has logged for %s leaves kiosk 2's own address alone", async (_name, kiosk) => {
+    // His name also resolves to that address.
+    vi.spyOn(HostResolver.prototype, 'matches').mockImplementation((host, address) => host === address || host === 'thief.invalid');
+    vi.spyOn(HostResolver.prototype, 'find').mockImplementation((host) => (host === 'thief.invalid' ? [] : [host]));
+    const book = new AddressBook({ kiosks: [] } as unknown as SiteFile, 1);
+    book.learn('log', [{ kiosk, name: '', host: 'thief.invalid', port: 1 }]);
+    book.learn('enrolment', [{ kiosk: 2, name: '', host: '127.0.0.2', port: 1 }]);
+    const one = await network.startMesh(1, keys[0], { peers: book.peers(() => false) });
+    expect(await isServedAfterFlood(one, '127.44.1.1')).toBe(false);
+    expect(await isServedAfterFlood(one, '127.0.0.2')).toBe(true);
+  });
+
+  it('shuts out the address of a kiosk that is no longer in good standing, or never was', async () => {
+    const keyring = new Keyring(UID, keys[0].pins);
+    const peers = [2, 3, 10].map((kiosk) => ({ kiosk, host: `127.0.0.${kiosk}`, port: 1 }));
+    const heard = Array.from({ length: 40 }, (_, index) => ({ kiosk: 2, host: `127.44.0.${1 + index}`, port: 1, isUnverified: true }));
+    const one = await network.startMesh(1, keys[0], { keyring, peers: [...peers, ...heard] });
+    expect(await isServedAfterFlood(one, '127.0.0.3')).toBe(true);
+    keyring.reportStolen([3]);
+    const results: boolean[] = [];
+    for (const { host } of peers) results.push(await isServedAfterFlood(one, host));
+    expect(results).toEqual([true, false, false]);
   });
 
   it('cannot choose a costly key exchange', async () => {
@@ -164,4 +204,12 @@ it('a kiosk stops shaking hands with forged addresses, and still dials the true 
   fixCosts(0);
   one.mesh.setPeers([forged, at(2, await network.startMesh(2, keys[1]))]);
   await one.waitForLinks('+2');
+});
+
+it('false addresses that all lead to one kiosk give one link with it', async () => {
+  const two = await network.startMesh(2, keys[1]);
+  const one = await network.startMesh(1, keys[0], { peers: Array.from({ length: 8 }, (_, index) => at(10 + index, two)) });
+  await one.waitForRefusal(/kiosk 2 answers there/);
+  await two.waitForLinks('+1');
+  expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
 });

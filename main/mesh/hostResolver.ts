@@ -15,6 +15,11 @@ export class HostResolver {
     return this.cache.get(host) ?? [];
   }
 
+  /** Reports whether a host is this IP address, or resolved to it in its last lookup. */
+  matches(host: string, address: string): boolean {
+    return host === address || this.cache.get(host)?.includes(address) === true;
+  }
+
   /** Reports whether a name has been looked up but has never resolved. */
   isUnresolvable(host: string): boolean {
     return this.cache.get(host)?.length === 0;

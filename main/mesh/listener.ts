@@ -7,7 +7,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/m
 import type { Hello } from '../log/messages';
 import { admit, checkKey, findHelloBytesMax, findRefusal, isThrottled } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
-import type { AddressGroup, Meter } from './meter';
+import type { Meter } from './meter';
 import { encodeChainRecord, isFirstByteOfKiosk, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
 import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
 import { describeOversizedMessage, isOversizedMessageError } from './refusals';
@@ -58,10 +58,11 @@ export class Listener {
     private readonly options: MeshOptions,
     private readonly callbacks: LinkCallbacks,
   ) {
-    this.limiter = new ConnectionLimiter((address) => {
+    const onFlood = (address: string) => {
       callbacks.onRefused(`turned away connections from ${address}: too many at once that show no key of this site`, STRANGER);
       callbacks.onIncident({ kind: 'refused-link', reason: 'too-many-connections', address });
-    });
+    };
+    this.limiter = new ConnectionLimiter(onFlood, callbacks.findGroup);
     this.secureContext = tls.createSecureContext({ ...tlsOptions(options.keys), sessionIdContext: PAIRING_PROTOCOL });
     this.chainRecord = encodeChainRecord(options.keys.chain);
     this.http = http.createServer(
@@ -133,10 +134,6 @@ export class Listener {
     await this.socketIoServer.close();
     await tcpClosed;
     clearTimeout(forceCloseTimer);
-  }
-
-  setAddressGroup(address: string, group: AddressGroup): void {
-    this.limiter.setGroup(address, group);
   }
 
   private onConnection(socket: TcpSocket): void {

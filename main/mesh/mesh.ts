@@ -8,7 +8,7 @@ import { findRefusal, isThrottled } from './admission';
 import { Dialer } from './dialer';
 import { HostResolver } from './hostResolver';
 import { Listener } from './listener';
-import { createWorkBudget } from './meter';
+import { type AddressGroup, createWorkBudget } from './meter';
 import type { PeerKey } from './meteredTls';
 import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
 import { createQuickCheck } from './quickCheck';
@@ -33,7 +33,8 @@ interface Link {
  */
 export class Mesh {
   private readonly links = new Map<KioskId, Link>();
-  private readonly dialers = new Map<KioskId, readonly Dialer[]>();
+  /** One for each kiosk and address, best proof first. */
+  private dialers: readonly Dialer[] = [];
   private readonly listener: Listener;
   private readonly refusals = new RefusalLog((message) => {
     if (!this.closed) this.options.onRefused(message);
@@ -43,7 +44,8 @@ export class Mesh {
   private readonly probes = new Set<Socket>();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
-    onResolved: (address, group) => this.listener.setAddressGroup(address, group),
+    needsLink: (kiosk) => this.options.keyring.isInGoodStanding(kiosk) && !this.hasLiveLink(kiosk),
+    findGroup: (address) => this.findGroup(address),
     onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
     onRefused: (message, key) => this.refusals.add(message, key),
@@ -84,8 +86,8 @@ export class Mesh {
   /** The reason why links are missing: the port is in use, or a peer's host name can't be resolved. Null if neither applies. */
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
-    for (const [kiosk, dialers] of this.dialers) {
-      const [firstError = null, ...otherErrors] = dialers.map(({ linkError }) => linkError);
+    for (const kiosk of new Set(this.dialers.map(({ peer }) => peer.kiosk))) {
+      const [firstError = null, ...otherErrors] = this.findDialers(kiosk).map(({ linkError }) => linkError);
       if (firstError !== null && !otherErrors.includes(null) && !this.links.has(kiosk)) return firstError;
     }
     return null;
@@ -104,26 +106,39 @@ export class Mesh {
     return true;
   }
 
-  /** Sets the kiosks to dial, each at one or more addresses. Existing links stay open. */
+  /** Sets the addresses to dial, best proof first. If one is repeated, the first counts. Existing links stay open. */
   setPeers(peers: readonly PeerAddress[]): void {
     if (this.closed) return;
-    for (const kiosk of new Set([...this.dialers.keys(), ...peers.map((peer) => peer.kiosk)])) {
-      const addresses = peers.filter((peer) => peer.kiosk === kiosk);
-      const oldDialers = this.findDialers(kiosk);
-      const keptDialers = oldDialers.filter((dialer) => addresses.some((address) => dialer.hasAddress(address)));
-      for (const dialer of keptDialers) dialer.peer = addresses.find((address) => dialer.hasAddress(address))!;
-      const newDialers = addresses
-        .filter((address) => !oldDialers.some((dialer) => dialer.hasAddress(address)))
-        .map((address) => new Dialer(address, this.options, this.callbacks, this.resolver, this.dialBudget, this.probes));
-      const link = this.links.get(kiosk);
-      for (const dialer of oldDialers) if (!keptDialers.includes(dialer)) dialer.stop();
-      if (link === undefined || link.isSilent) for (const dialer of newDialers) dialer.start();
-      this.dialers.set(kiosk, [...keptDialers, ...newDialers]);
+    const toKey = ({ kiosk, host, port }: PeerAddress) => `${kiosk} ${host} ${port}`;
+    const oldDialers = new Map(this.dialers.map((dialer) => [toKey(dialer.peer), dialer]));
+    const dialers = new Map<string, Dialer>();
+    for (const peer of peers) {
+      const key = toKey(peer);
+      if (dialers.has(key)) continue;
+      const dialer = oldDialers.get(key) ?? new Dialer(peer, this.options, this.callbacks, this.resolver, this.dialBudget, this.probes);
+      dialer.peer = peer;
+      dialers.set(key, dialer);
+      if (!oldDialers.delete(key) && !this.hasLiveLink(peer.kiosk)) dialer.start();
     }
+    for (const dialer of oldDialers.values()) dialer.stop();
+    this.dialers = [...dialers.values()];
   }
 
   private findDialers(kiosk: KioskId): readonly Dialer[] {
-    return this.dialers.get(kiosk) ?? [];
+    return this.dialers.filter(({ peer }) => peer.kiosk === kiosk);
+  }
+
+  private hasLiveLink(kiosk: KioskId): boolean {
+    return this.links.get(kiosk)?.isSilent === false;
+  }
+
+  /**
+   * The best proof decides, because a thief can give a name both his own addresses and that of a kiosk, and then flood that name's group.
+   * Nothing is remembered, so a group ends with its address or its kiosk's standing.
+   */
+  private findGroup(address: string): AddressGroup {
+    const groups = this.dialers.filter(({ peer }) => this.resolver.matches(peer.host, address)).map(({ group }) => group);
+    return groups.find((group) => group !== 'unverified') ?? groups[0] ?? 'unknown';
   }
 
   /**
@@ -183,8 +198,8 @@ export class Mesh {
   }
 
   private shutDown(): Promise<void> {
-    for (const dialer of [...this.dialers.values()].flat()) dialer.stop();
-    this.dialers.clear();
+    for (const dialer of this.dialers) dialer.stop();
+    this.dialers = [];
     for (const { socket } of this.links.values()) socket.disconnect(true);
     this.links.clear();
     return this.listener.close();
@@ -210,9 +225,7 @@ export class Mesh {
     }
     this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
-    for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
-    // One key can vouch for hundreds of others, and each would get a budget for a later flood.
-    if (this.options.keyring.isInGoodStanding(hello.kiosk)) this.listener.setAddressGroup(address, `link ${hello.kiosk}`);
+    for (const dialer of this.dialers) dialer.onLinked(hello.kiosk, socket);
     const isVouched = (kiosk: KioskId) => this.options.keyring.trustLevel(kiosk) === 'vouched';
     if (isVouched(hello.kiosk)) this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
     this.options.onConnected(hello, address);

@@ -16,10 +16,10 @@ import {
 const THROTTLED = 'throttled';
 
 /**
- * The addresses that share a budget: that of a kiosk's last link; those at which it is said to be now; all that were only heard of,
- * as by mDNS; and all others. A flood in one group leaves the other groups alone.
+ * The IP addresses that share a budget: those of one host and port in the address book; all that are unverified, or belong to a kiosk that
+ * is not in good standing; and all others. A flood in one group leaves the other groups alone.
  */
-export type AddressGroup = `${'link' | 'kiosk'} ${number}` | 'unverified' | 'unknown';
+export type AddressGroup = `${string}:${number}` | 'unverified' | 'unknown';
 
 /** Processor time for `Meter`, in milliseconds. */
 export interface WorkBudget {

@@ -17,7 +17,7 @@ export interface Address {
 /** An address at which a kiosk listens. A kiosk is identified by its id, because its address may change. */
 export interface PeerAddress extends Address {
   readonly kiosk: KioskId;
-  /** True if the address comes from an unauthenticated source, such as mDNS. */
+  /** True if the address is only hearsay, as from mDNS or another kiosk. */
   readonly isUnverified?: boolean;
 }
 
@@ -67,7 +67,7 @@ export interface MeshOptions {
   readonly listen: { readonly host: string | undefined; readonly port: number };
   readonly keys: LinkKeys;
   readonly keyring: Keyring;
-  /** The kiosks to dial, each at one or more addresses. A kiosk that is not listed can still connect to this one. */
+  /** The addresses to dial, best proof first. A kiosk that is not listed can still connect to this one. */
   readonly peers: readonly PeerAddress[];
   /** Called when a link comes up. `address` is the peer's IP address. */
   onConnected(peer: Hello, address: string): void;
@@ -92,8 +92,10 @@ export interface LinkSocket {
 export interface LinkCallbacks {
   /** Reports whether this connection should become the link. Only the kiosk with the lower id decides that. */
   shouldAccept(hello: Hello): boolean;
-  /** Called with each IP address that a peer's host name resolves to. */
-  onResolved(address: string, group: AddressGroup): void;
+  /** Reports whether a kiosk in good standing has no link, or a silent one. */
+  needsLink(kiosk: KioskId): boolean;
+  /** Returns the group whose budget pays for the connections from an IP address. */
+  readonly findGroup: (address: string) => AddressGroup;
   onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
   onUnlink(kiosk: KioskId, socket: LinkSocket): void;
   /** Messages with the same `key` are logged once a minute. By default the key is the message. */

@@ -10,7 +10,6 @@ import * as x509 from '@peculiar/x509';
 import type { Hello } from '../log/messages';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
-import { ConnectionLimiter } from './connectionLimiter';
 import { at, enrol, generateSiteKeys, makeHello, type TestKeys, TestNetwork, UID } from './fixtures';
 import type { PeerKey } from './meteredTls';
 import type { LinkRefusal } from './options';
@@ -98,14 +97,11 @@ describe('a vouched kiosk', () => {
 
   it('loses its link once too many others have come after it', async () => {
     const one = await network.startMesh(1, keys1);
-    const setGroup = vi.spyOn(ConnectionLimiter.prototype, 'setGroup');
     for (let kiosk = 10; kiosk <= 10 + VOUCHED_LINKS_MAX; kiosk += 1) {
       one.mesh.setPeers([at(kiosk, await network.startMesh(kiosk, await enrol(kiosk, keys2)))]);
       await one.until(() => one.links.includes(`+${kiosk}`));
     }
     expect(one.mesh.linkedKiosks()).toEqual(Array.from({ length: VOUCHED_LINKS_MAX }, (_, index) => 11 + index));
-    expect(setGroup, 'no vouched key gets a budget of its own').not.toHaveBeenCalledWith(expect.anything(), 'link 10');
-    expect(setGroup).toHaveBeenCalledWith(expect.anything(), 'link 1');
   });
 
   it('shows at most 16 enrolments, so it links only with a kiosk that pins the signer of one of them', async () => {

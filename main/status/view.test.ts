@@ -162,6 +162,11 @@ describe('the list of kiosks', () => {
     expect(view()).toMatchObject({ reachableMemberCount: 1, memberCount: 3, leader: 2 });
   });
 
+  it("has the log's address for a member, whatever was learned since", () => {
+    const members = [member(1), { ...member(2), host: 'thief.example' }];
+    expect(view({}, { members }).kiosks[1]?.address).toBe('thief.example:7402');
+  });
+
   it('says that this kiosk was removed, not that the site is not open yet', () => {
     const freshReplica = {
       role: 'learner',

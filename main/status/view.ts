@@ -144,7 +144,9 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
   const { replica, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
   const faults = listFaults(replica, reports);
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
-  return addresses.allWithCallers().map(({ kiosk, name, host, port }) => {
+  return addresses.allWithCallers().map(({ kiosk, name, ...newest }) => {
+    // A member is shown with the log's address, so that nothing can hide a false one that a thief has left there.
+    const { host, port } = replica.members.find(({ node }) => node === kiosk) ?? newest;
     const peer = replica.peers.find((other) => other.node === kiosk);
     const reachedPeer = peer?.isReachable ? peer : undefined;
     const isSelf = kiosk === self.id;

@@ -135,7 +135,10 @@ describe('entering a theft', () => {
   it('lists a machine that is still joining, because he may have undone its withdrawal', async () => {
     const { office, deps, enrol, steal } = openKiosk();
     expect(await enrol()).toMatchObject(number(5));
-    deps.links.addresses.learnFromEnrolled(office.tickets.roster.enrolledKiosks);
+    deps.links.addresses.learn(
+      'enrolment',
+      office.tickets.roster.enrolledKiosks.map((record) => ({ ...record, kiosk: record.enrolment.kiosk })),
+    );
     expect(await steal(3)).toMatchObject({ ok: true, enrolled: [4, 5] });
   });
 
