@@ -78,7 +78,7 @@ export class Links {
 
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, onChange, log } = deps;
-    this.addresses = new AddressBook(files.site, self.id, () => this.mesh?.setPeers(this.listPeers()));
+    this.addresses = new AddressBook(files.site, self.id, () => this.mesh?.setPeers(this.addresses.peers(files.keyring)));
     this.reports = new KioskReports({
       self: self.id,
       linkedKiosks: () => this.mesh?.linkedKiosks() ?? [],
@@ -131,7 +131,7 @@ export class Links {
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
       keys: files.keys,
       keyring: files.keyring,
-      peers: this.listPeers(),
+      peers: this.addresses.peers(files.keyring),
       onConnected: (hello, address) => this.onConnected(hello, address),
       onDisconnected: (kiosk) => slowMotion.receive(kiosk, () => this.onDisconnected(kiosk)),
       onMessage: (from, message) => slowMotion.receive(from.kiosk, () => this.onMessage(toIdentity(from), message)),
@@ -190,7 +190,7 @@ export class Links {
     const { files, self } = this.deps;
     if (this.closePromise === null && files.keyring.trustLevel(self.id) === 'stolen') this.onReportedStolen();
     this.mesh?.closeDisallowedLinks();
-    this.mesh?.setPeers(this.listPeers());
+    this.mesh?.setPeers(this.addresses.peers(files.keyring));
   }
 
   onRefusedMessage(kiosk: KioskId): void {
@@ -242,11 +242,6 @@ export class Links {
     if (kind === 'address' && this.mesh?.linkedKiosks().includes(kiosk)) return null;
     if ((kind !== 'add' && kind !== 'address') || change.host === undefined || change.port === undefined) return null;
     return { kiosk, host: change.host, port: change.port };
-  }
-
-  private listPeers(): readonly PeerAddress[] {
-    const { keyring } = this.deps.files;
-    return this.addresses.peers((kiosk) => keyring.isRetired(kiosk) || keyring.trustLevel(kiosk) === 'stolen');
   }
 
   /** Stops listening to the peers, and closes the links once this kiosk's last report has had time to arrive. */
@@ -378,10 +373,7 @@ export class Links {
     this.trace.onConnected(hello.kiosk);
     // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
     if (engine.peers.standing(hello.kiosk, hello) === 'vouched') this.addresses.noteCaller(hello);
-    else {
-      this.addresses.learn('link', [{ ...hello, host: address }]);
-      this.addresses.learn('hello', [hello]);
-    }
+    else this.addresses.learnFromLink(hello, address);
     driver.dispatch({ type: 'handshake', from: toIdentity(hello), status: hello, linked: true });
     const observedVote = hello.remembers.find((vote) => vote.node === self.id && vote.incarnation === incarnation) ?? null;
     driver.dispatch({

@@ -1,13 +1,15 @@
 import { expect, it, vi } from 'vitest';
 import type { SiteFile } from '../../shared/domain/site';
 import { helloSchema } from '../log/messages';
+import { EMPTY_KEYRING, Keyring } from '../site/keyring';
 import { AddressBook, chooseListenHost } from './addresses';
 
 const spec = (id: number, host: string) => ({ id, name: `Gate ${id}`, host, port: 7_400 + id, priority: 0 });
 const site = (...hosts: readonly string[]) => ({ kiosks: hosts.map((host, index) => spec(index + 1, host)) }) as unknown as SiteFile;
 const member = (kiosk: number, host: string) => ({ ...spec(kiosk, host), kiosk, incarnation: 'i' });
 
-const listDialled = (addresses: AddressBook, isBarred = false) => addresses.peers(() => isBarred).map(({ host }) => host);
+const NO_KEYS = new Keyring('uid', []);
+const listDialled = (addresses: AddressBook, keyring = NO_KEYS) => addresses.peers(keyring).map(({ host }) => host);
 
 /** Returns the address book of kiosk 1 in a site of two, and a function that lists the hosts to dial as of the last `onChange`. */
 function createBook() {
@@ -31,19 +33,23 @@ it('a kiosk is shown with its newest address', () => {
 
 it('each source has one address for a kiosk, and all are dialled, best proof first', () => {
   const { addresses, listHosts } = createBook();
-  const sources = ['log', 'hello', 'operator', 'enrolment', 'site', 'link'] as const;
+  const sources = ['log', 'operator', 'enrolment', 'site'] as const;
+  for (const host of ['old', 'link']) addresses.learnFromLink(member(2, 'hello'), host);
   for (const source of sources) for (const host of ['old', source]) addresses.learn(source, [member(2, host)]);
   for (let index = 0; index < 100; index += 1) addresses.addUnverified(member(2, `${index}`));
   addresses.learn('log', [member(2, 'thief')]);
   expect(listHosts()).toEqual(['link', 'site', 'enrolment', 'operator', 'hello', 'thief', '99', '98', '97', '96']);
-  expect(listDialled(addresses, true), 'once it is retired or stolen').toEqual(['site', 'operator', '99', '98', '97', '96']);
+  for (const barred of [{ stolen: [2] }, { retired: [2] }]) {
+    const keyring = new Keyring('uid', [], { ...EMPTY_KEYRING, ...barred });
+    expect(listDialled(addresses, keyring)).toEqual(['link', 'site', 'operator', '99', '98', '97', '96']);
+  }
 });
 
 it('an address heard on the network is dialled, but not shown', () => {
   const { addresses, onChange } = createBook();
   for (let count = 0; count < 2; count += 1) addresses.learnFromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 });
   expect(onChange).toHaveBeenCalledOnce();
-  expect(addresses.peers(() => false).map(({ kiosk, isUnverified }) => [kiosk, isUnverified === true])).toEqual([
+  expect(addresses.peers(NO_KEYS).map(({ kiosk, isUnverified }) => [kiosk, isUnverified === true])).toEqual([
     [2, false],
     [3, true],
   ]);

@@ -4,14 +4,17 @@ import os from 'node:os';
 import type { KioskId } from '../../shared/ballot';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { Budget } from '../budget';
+import type { Keyring } from '../site/keyring';
 import type { Address, PeerAddress } from './options';
 
 /**
  * Where a kiosk's address comes from: its last link, the site file, its enrolment, a command entered at this kiosk, its own hello, or the
- * log's members. The order is that of proof. The log is last, because a thief can write any address there before he is locked out.
+ * log's members. The order is that of proof. A member can change any other member's address, so a thief may have written the last.
  */
 const SOURCES = ['link', 'site', 'enrolment', 'operator', 'hello', 'log'] as const;
 type Source = (typeof SOURCES)[number];
+/** The sources at which a retired or stolen kiosk is still dialled. In the others, a thief can leave hundreds of names to look up. */
+const SOURCES_FOR_BARRED: readonly Source[] = ['link', 'site', 'operator'];
 
 interface NamedAddress extends PeerAddress {
   readonly name: string;
@@ -27,9 +30,9 @@ const ANNOUNCEMENTS_PER_SECOND = 0.2;
 const ANNOUNCEMENTS_BURST = 16;
 
 /**
- * The known addresses of the kiosks. Any of them may be out of date or false, so a kiosk has one for each source, and all are dialled. No
- * source can push out the address of another. For example, if all kiosks get new IP addresses, the log can't be corrected until a majority
- * has reconnected.
+ * The known addresses of the kiosks. Any of them may be out of date or false, so a kiosk has one for each of `SOURCES`, which only that
+ * source can replace, and a few unverified ones. All are dialled. For example, if all kiosks get new IP addresses, the log can't be
+ * corrected until a majority has reconnected.
  */
 export class AddressBook {
   /** The addresses of each kiosk, newest first. */
@@ -58,6 +61,12 @@ export class AddressBook {
       this.addresses.set(kiosk, source === 'enrolment' ? [...others, address] : [address, ...others]);
     }
     this.onChange();
+  }
+
+  /** Learns the IP address of a new link, and the address that the kiosk gives in its hello. */
+  learnFromLink(hello: NamedAddress, ipAddress: string): void {
+    this.learn('link', [{ ...hello, host: ipAddress }]);
+    this.learn('hello', [hello]);
   }
 
   /** Learns the addresses that have changed since the previous site file. */
@@ -116,15 +125,12 @@ export class AddressBook {
     return [...this.all(), ...this.callers.filter(({ kiosk }) => !this.addresses.has(kiosk))].sort((a, b) => a.kiosk - b.kiosk);
   }
 
-  /**
-   * Returns the addresses at which the other kiosks should be dialled, best proof first. An address may occur more than once.
-   * @param isBarred reports whether a kiosk is retired or stolen. A thief can leave hundreds of those behind, each with a name to look up,
-   * so they are dialled only where the site file or the operator says
-   */
-  peers(isBarred: (kiosk: KioskId) => boolean): readonly PeerAddress[] {
+  /** Returns the addresses at which the other kiosks should be dialled, best proof first. An address may occur more than once. */
+  peers(keyring: Keyring): readonly PeerAddress[] {
+    const isBarred = (kiosk: KioskId) => keyring.isRetired(kiosk) || keyring.trustLevel(kiosk) === 'stolen';
     const known = [...this.addresses.values()]
       .flat()
-      .filter(({ kiosk, source }) => kiosk !== this.self && (source === 'site' || source === 'operator' || !isBarred(kiosk)))
+      .filter(({ kiosk, source }) => kiosk !== this.self && (SOURCES_FOR_BARRED.includes(source) || !isBarred(kiosk)))
       .sort((a, b) => SOURCES.indexOf(a.source) - SOURCES.indexOf(b.source));
     return [...known, ...this.unverifiedAddresses];
   }

@@ -126,7 +126,8 @@ export class Dialer {
 
   /** Logs why the attempt failed, and dials again later. `cause` is null if the peer is merely unreachable, which is not logged. */
   private logAndFail(cause: string | null, retryMs?: number): void {
-    const { kiosk, host, port, isUnverified } = this.peer;
+    const { host, port, isUnverified } = this.peer;
+    const kiosk = this.activeKiosk ?? this.peer.kiosk;
     // There may be any number of unverified addresses, so log each cause for only one of them.
     if (cause !== null)
       this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${host}:${port}: ${cause}`, isUnverified ? cause : undefined);
@@ -196,7 +197,7 @@ export class Dialer {
       this.failAfter(CONNECT_TIMEOUT_MS);
       connection.limitBytes(findHelloBytesMax(this.options, check.kiosk));
       this.sendHello(check.kiosk, connection, address);
-    } else this.logAndFail(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
+    } else this.logAndFail(`kiosk ${check.kiosk} answers there, so one of the two has moved or has a wrong address`);
   }
 
   /** Opens a WebSocket over the TLS connection with a kiosk, and sends the hello. */

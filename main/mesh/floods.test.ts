@@ -80,7 +80,7 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     const book = new AddressBook({ kiosks: [] } as unknown as SiteFile, 1);
     book.learn('log', [{ kiosk, name: '', host: 'thief.invalid', port: 1 }]);
     book.learn('enrolment', [{ kiosk: 2, name: '', host: '127.0.0.2', port: 1 }]);
-    const one = await network.startMesh(1, keys[0], { peers: book.peers(() => false) });
+    const one = await network.startMesh(1, keys[0], { peers: book.peers(new Keyring(UID, keys[0].pins)) });
     expect(await isServedAfterFlood(one, '127.44.1.1')).toBe(false);
     expect(await isServedAfterFlood(one, '127.0.0.2')).toBe(true);
   });

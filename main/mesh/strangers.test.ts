@@ -162,7 +162,7 @@ describe('strangers', () => {
     const one = await network.startMesh(1, keys[0], {
       peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: plainPort }],
     });
-    await one.waitForRefusal(/no link with kiosk 2 at .*: kiosk 3 answers there: correct the address of one of them/);
+    await one.waitForRefusal(/no link with kiosk 2 at .*: kiosk 3 answers there, so one of the two has moved or has a wrong address/);
     await one.waitForRefusal(/no link with kiosk 3 at .*: the program that answers there is not a kiosk/);
     one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: webPort }]);
     await one.waitForRefusal(/no link with kiosk 2 at .*: the program that answers there is not a kiosk/);

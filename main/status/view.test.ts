@@ -162,9 +162,12 @@ describe('the list of kiosks', () => {
     expect(view()).toMatchObject({ reachableMemberCount: 1, memberCount: 3, leader: 2 });
   });
 
-  it("has the log's address for a member, whatever was learned since", () => {
+  it("also has a member's address in the log, if a newer one is known", () => {
     const members = [member(1), { ...member(2), host: 'thief.example' }];
-    expect(view({}, { members }).kiosks[1]?.address).toBe('thief.example:7402');
+    expect(view({}, { members }).kiosks.slice(0, 2)).toMatchObject([
+      { address: '10.0.0.1:7401', loggedAddress: null },
+      { address: '10.0.0.1:7402', loggedAddress: 'thief.example:7402' },
+    ]);
   });
 
   it('says that this kiosk was removed, not that the site is not open yet', () => {

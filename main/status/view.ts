@@ -144,9 +144,8 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
   const { replica, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
   const faults = listFaults(replica, reports);
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
-  return addresses.allWithCallers().map(({ kiosk, name, ...newest }) => {
-    // A member is shown with the log's address, so that nothing can hide a false one that a thief has left there.
-    const { host, port } = replica.members.find(({ node }) => node === kiosk) ?? newest;
+  return addresses.allWithCallers().map(({ kiosk, name, host, port }) => {
+    const movedMember = replica.members.find((member) => member.node === kiosk && (member.host !== host || member.port !== port));
     const peer = replica.peers.find((other) => other.node === kiosk);
     const reachedPeer = peer?.isReachable ? peer : undefined;
     const isSelf = kiosk === self.id;
@@ -158,6 +157,7 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
       id: kiosk,
       name,
       address: `${host}:${port}`,
+      loggedAddress: movedMember === undefined ? null : `${movedMember.host}:${movedMember.port}`,
       membership: isSelf && isExcluded(sources) ? 'removed' : classifyMembership(replica, kiosk, isSelf, peer?.incarnation),
       isLeader: replica.leader === kiosk,
       isSelf,

@@ -159,6 +159,7 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
       )}
       <PrinterStatus kiosk={kiosk} />
       <li className="kiosk-card-address">{kiosk.address}</li>
+      {kiosk.loggedAddress !== null && <li className="kiosk-card-address">{messages.kiosks.loggedAddress(kiosk.loggedAddress)}</li>}
       {successor !== null && isMember(kiosk) && <li className="text-warn">{messages.flows.replace.unfinished(successor)}</li>}
     </ul>
   );

@@ -26,7 +26,10 @@ export type { BootstrapWait, NotSelling };
 export interface KioskSummary {
   readonly id: KioskId;
   readonly name: string;
+  /** The newest address that the local kiosk has learned, as `host:port`. */
   readonly address: string;
+  /** A member's address in the log, if that is another one. It is out of date, or a thief has left it there. */
+  readonly loggedAddress: string | null;
   /**
    * The kiosk's membership status.
    * - member: it votes.

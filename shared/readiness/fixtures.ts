@@ -17,6 +17,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       id,
       name: `Gate ${id}`,
       address: '',
+      loggedAddress: null,
       membership: 'member',
       isLeader: id === 1,
       isSelf: id === 1,

@@ -32,7 +32,7 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
         label={texts.field}
         spellCheck={false}
         inputMode="decimal"
-        placeholder={kiosk.address}
+        placeholder={kiosk.loggedAddress ?? kiosk.address}
         value={address}
         onValue={setAddress}
       />

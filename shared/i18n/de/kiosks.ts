@@ -165,6 +165,7 @@ export const kiosks: Catalogue['kiosks'] = {
   leader: 'Hauptkiosk',
   linked: 'Verbunden',
   notLinked: 'Nicht verbunden',
+  loggedAddress: (address) => `Im Protokoll: ${address}`,
   standing: {
     member: 'Mitglied',
     joining: 'Tritt bei',

@@ -150,6 +150,7 @@ export const kiosks = {
   leader: 'Leader',
   linked: 'Connected',
   notLinked: 'Not connected',
+  loggedAddress: (address: string) => `In the log: ${address}`,
   standing: {
     member: 'Member',
     joining: 'Joining',
