@@ -208,7 +208,10 @@ it('a kiosk stops shaking hands with forged addresses, and still dials the true 
 
 it('false addresses that all lead to one kiosk give one link with it', async () => {
   const two = await network.startMesh(2, keys[1]);
-  const one = await network.startMesh(1, keys[0], { peers: Array.from({ length: 8 }, (_, index) => at(10 + index, two)) });
+  // On a slow network, all handshakes end before the first link begins.
+  const proxy = await network.startProxy(two.mesh.port, 100);
+  vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
+  const one = await network.startMesh(1, keys[0], { peers: [10, 11, 12].map((kiosk) => ({ kiosk, host: '127.0.0.1', port: proxy.port })) });
   await one.waitForRefusal(/kiosk 2 answers there/);
   await two.waitForLinks('+1');
   expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
