@@ -389,7 +389,8 @@ export class Links {
   /** Sends each linked kiosk the addresses of the others. Otherwise two kiosks that have both moved might never find each other. */
   private shareAddresses(): void {
     const linkedPeers = [...this.linkedPeers.values()];
-    const addresses = linkedPeers.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
+    const trustedPeers = linkedPeers.filter(({ hello }) => this.deps.files.keyring.isInGoodStanding(hello.kiosk));
+    const addresses = trustedPeers.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
       [...new Set([host, address])].map((candidate) => ({ kiosk, host: candidate, port })),
     );
     for (const { hello } of linkedPeers) this.send(hello.kiosk, { t: 'addresses', addresses });

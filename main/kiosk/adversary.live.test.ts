@@ -197,6 +197,13 @@ describe('an attacker', () => {
     await site.killKiosks([1, 2, 3]);
     await site.start(1);
     await attack(1, true);
+    // His address is not passed on.
+    const stranger = await Attacker.dial(site, vouched, 1, { applied, epochs });
+    const witness = await Attacker.dial(site, listed, 1, NO_EPOCHS);
+    await witness.send();
+    expect(stranger.isLinked).toBe(true);
+    expect(witness.received.findLast(({ t }) => t === 'addresses')).toMatchObject({ addresses: [{ kiosk: LISTED }] });
+    await Promise.all([stranger.leave(), witness.leave()]);
     // A request to add him lets him read nothing, if it is refused.
     for (const kiosk of [RETIRED, 99]) expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ reason: 'no_majority' });
     await attack(1, true, { retired, vouched });

@@ -1,6 +1,5 @@
 import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
-import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress } from './addresses';
 import { admit, checkKey, findHelloBytesMax, isThrottled } from './admission';
@@ -37,8 +36,6 @@ const NOT_A_KIOSK_MESSAGE = 'the program that answers there is not a kiosk: corr
  */
 export class Dialer {
   private activeSocket: Socket | null = null;
-  /** The kiosk at the other end of `activeSocket`. It need not be the one that was dialled. */
-  private activeKiosk: KioskId | null = null;
   /** Aborts the current TLS connection, whether it is still being opened or already carries `activeSocket`. */
   private attempt: AbortController | null = null;
   /** Measures what the current TLS connection costs until it becomes the link. */
@@ -63,16 +60,19 @@ export class Dialer {
     private readonly allProbes: Set<net.Socket>,
   ) {}
 
-  /** The group whose budget pays for the connections to and from this address. */
-  get group(): AddressGroup {
-    const { kiosk, host, port, isUnverified } = this.peer;
-    return isUnverified === true || !this.options.keyring.isInGoodStanding(kiosk) ? 'unverified' : `${host}:${port}`;
+  private get group(): AddressGroup {
+    const { kiosk, isUnverified } = this.peer;
+    return isUnverified === true || !this.options.keyring.isInGoodStanding(kiosk) ? 'unverified' : `kiosk ${kiosk}`;
   }
 
   /** An error message if the peer's host name can't be resolved, and otherwise null. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
     return this.resolver.isUnresolvable(host) ? localized('name_unknown', kiosk, host) : null;
+  }
+
+  hasAddress({ host, port }: PeerAddress): boolean {
+    return host === this.peer.host && port === this.peer.port;
   }
 
   /** Starts dialling. It is called when there is no link, or when the link has fallen silent. */
@@ -82,26 +82,20 @@ export class Dialer {
     this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_ID_DELAY_MS);
   }
 
-  /**
-   * Called for each new link. If it is with this dialer's kiosk, dialling stops. If it uses this dialer's socket, the socket stays open and
-   * the mesh takes it over.
-   */
-  onLinked(kiosk: KioskId, socket: LinkSocket): void {
+  /** Stops dialling once there is a link. If the link uses this dialer's socket, the socket stays open and the mesh takes it over. */
+  onLinked(socket: LinkSocket): void {
     if (this.activeSocket === socket) {
-      this.meter?.onAuthenticated(() => isThrottled(this.options, kiosk));
+      this.meter?.onAuthenticated(() => isThrottled(this.options, this.peer.kiosk));
       this.activeSocket = null;
       this.attempt = null;
     }
-    if (kiosk === this.peer.kiosk) {
-      this.stop();
-      this.wasLinked = true;
-      this.hangUpCount = 0;
-    } else if (kiosk === this.activeKiosk) this.fail();
+    this.stop();
+    this.wasLinked = true;
+    this.hangUpCount = 0;
   }
 
   stop(): void {
     const { activeSocket, attempt } = this;
-    this.activeKiosk = null;
     clearTimeout(this.timer);
     for (const probe of this.probes) probe.destroy();
     this.probes.clear();
@@ -126,8 +120,7 @@ export class Dialer {
 
   /** Logs why the attempt failed, and dials again later. `cause` is null if the peer is merely unreachable, which is not logged. */
   private logAndFail(cause: string | null, retryMs?: number): void {
-    const { host, port, isUnverified } = this.peer;
-    const kiosk = this.activeKiosk ?? this.peer.kiosk;
+    const { kiosk, host, port, isUnverified } = this.peer;
     // There may be any number of unverified addresses, so log each cause for only one of them.
     if (cause !== null)
       this.callbacks.onRefused(`no link with kiosk ${kiosk} at ${host}:${port}: ${cause}`, isUnverified ? cause : undefined);
@@ -147,6 +140,7 @@ export class Dialer {
     if (this.probes.size > 0 && ((isUnverified === true && !this.wasLinked) || this.allProbes.size >= PROBES_MAX)) return;
     const addresses = this.resolver.find(host);
     if (this.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
+    for (const address of addresses) this.callbacks.onResolved(address, this.group);
     // A name may have several addresses, which are tried in turn.
     this.probeCount += 1;
     const address = addresses[this.probeCount % addresses.length];
@@ -186,24 +180,25 @@ export class Dialer {
   }
 
   private onHandshake(connection: TlsConnection, address: string): void {
-    const self = this.options.hello.kiosk;
+    const { kiosk } = this.peer;
     const check = checkKey(this.options, connection.peer);
     if (!check.ok) this.logAndFail(check.message);
     // This kiosk's own number is dialled only to see whether a key from before a restore answers.
-    else if (this.peer.kiosk === self) this.fail(REFUSED_RETRY_MS);
-    // Any kiosk that needs a link is taken. Otherwise false addresses that lead to it would use up the budget that its true one needs.
-    else if (check.kiosk === this.peer.kiosk || (check.kiosk !== self && this.callbacks.needsLink(check.kiosk))) {
-      // A kiosk has answered, so extend the timeout in case the network is slow.
+    else if (kiosk === this.options.hello.kiosk) this.fail(REFUSED_RETRY_MS);
+    else if (check.kiosk !== kiosk) this.logAndFail(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
+    else {
+      // The expected kiosk has answered, so extend the timeout in case the network is slow.
       this.failAfter(CONNECT_TIMEOUT_MS);
-      connection.limitBytes(findHelloBytesMax(this.options, check.kiosk));
-      this.sendHello(check.kiosk, connection, address);
-    } else this.logAndFail(`kiosk ${check.kiosk} answers there, so one of the two has moved or has a wrong address`);
+      connection.limitBytes(findHelloBytesMax(this.options, kiosk));
+      this.sendHello(connection, address);
+    }
   }
 
-  /** Opens a WebSocket over the TLS connection with a kiosk, and sends the hello. */
-  private sendHello(kiosk: KioskId, connection: TlsConnection, address: string): void {
+  /** Opens a WebSocket over the authenticated TLS connection, and sends the hello. */
+  private sendHello(connection: TlsConnection, address: string): void {
     const { socket: tlsSocket, peer: key } = connection;
     const { peer, options } = this;
+    const { kiosk } = peer;
     // engine.io passes `agent`, `perMessageDeflate` and `maxPayload` on to the WebSocket, but its types do not allow these values.
     const settings: Partial<ManagerOptions & SocketOptions> & { readonly maxPayload: number } = {
       transports: [StrictWebSocket],
@@ -217,7 +212,6 @@ export class Dialer {
     };
     const socket = io(`https://${formatAddress({ host: address, port: peer.port })}`, settings);
     this.activeSocket = socket;
-    this.activeKiosk = kiosk;
     socket.on('disconnect', (_reason, details) => {
       if (isOversizedMessageError(details)) this.callbacks.onRefused(describeOversizedMessage(kiosk));
       this.callbacks.onUnlink(kiosk, socket);
@@ -231,26 +225,25 @@ export class Dialer {
       if (checkKey(options, key).ok) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       this.logAndFail(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });
-    socket.on(HELLO_EVENT, (value: unknown) => this.onHello(kiosk, socket, value, connection, address));
+    socket.on(HELLO_EVENT, (value: unknown) => this.onHello(socket, value, connection, address));
     socket.connect();
   }
 
-  private onHello(kiosk: KioskId, socket: Socket, value: unknown, connection: TlsConnection, address: string): void {
+  private onHello(socket: Socket, value: unknown, { socket: tlsSocket, peer: key, limitBytes }: TlsConnection, address: string): void {
     if (this.activeSocket !== socket) return;
-    const { socket: tlsSocket, peer: key, limitBytes } = connection;
     const { options, callbacks } = this;
     const admission = admit(options, value, checkKey(options, key));
     const refusal = admission.ok ? options.findLinkRefusal(admission.hello) : admission;
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);
       callbacks.onRefused(`refused a link: ${refusal?.message}`);
-      if (refusal !== null) callbacks.onIncident({ kind: 'refused-link', reason: refusal.reason, kiosk, address });
+      if (refusal !== null) callbacks.onIncident({ kind: 'refused-link', reason: refusal.reason, kiosk: this.peer.kiosk, address });
       this.fail(REFUSED_RETRY_MS);
       return;
     }
     limitBytes(Number.POSITIVE_INFINITY);
-    guardConnection(socket, socket.io.engine, tlsSocket, () => isThrottled(options, kiosk));
-    if (options.hello.kiosk < kiosk) socket.emit(SELECT_LINK_EVENT);
+    guardConnection(socket, socket.io.engine, tlsSocket, () => isThrottled(options, this.peer.kiosk));
+    if (options.hello.kiosk < this.peer.kiosk) socket.emit(SELECT_LINK_EVENT);
     callbacks.onLink(socket, admission.hello, address, key);
   }
 
