@@ -1,10 +1,11 @@
 import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
+import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress } from './addresses';
 import { admit, checkKey, findHelloBytesMax, isThrottled } from './admission';
-import type { HostResolver } from './hostResolver';
-import { type AddressGroup, Meter, type WorkBudget } from './meter';
+import { HostResolver } from './hostResolver';
+import { type AddressGroup, createWorkBudget, Meter } from './meter';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { describeOversizedMessage, isOversizedMessageError, sanitizeForLog } from './refusals';
 import {
@@ -30,6 +31,19 @@ import { guardConnection, StrictWebSocket } from './transport';
 
 const NOT_A_KIOSK_MESSAGE = 'the program that answers there is not a kiosk: correct the address, or end that program';
 
+/** What all dialers of a mesh have in common. */
+export class SharedByDialers {
+  readonly resolver = new HostResolver();
+  /** The processor time for connections that do not become links. */
+  readonly budget = createWorkBudget();
+  readonly probes = new Set<net.Socket>();
+  /**
+   * The kiosk that has just answered a call for another one, by IP address and port. No other is dialled there meanwhile, because many
+   * false addresses that lead to one kiosk would use up the budgets that its true one needs, at both ends.
+   */
+  readonly recentAnswers = new Map<string, KioskId>();
+}
+
 /**
  * Dials a kiosk at one address until there is a link with it. It first probes the port with plain TCP connections, which are cheap enough
  * to be repeated often, and starts the TLS handshake once a probe succeeds.
@@ -53,26 +67,19 @@ export class Dialer {
     public peer: PeerAddress,
     private readonly options: MeshOptions,
     private readonly callbacks: LinkCallbacks,
-    private readonly resolver: HostResolver,
-    /** The processor time for connections that do not become links. All dialers share it. */
-    private readonly budget: WorkBudget,
-    /** The open probes of all dialers. */
-    private readonly allProbes: Set<net.Socket>,
+    private readonly shared: SharedByDialers,
   ) {}
 
-  private get group(): AddressGroup {
-    const { kiosk, isUnverified } = this.peer;
-    return isUnverified === true || !this.options.keyring.isInGoodStanding(kiosk) ? 'unverified' : `kiosk ${kiosk}`;
+  /** The group whose budget pays for the connections to and from this address. */
+  get group(): AddressGroup {
+    const { kiosk, host, port, isUnverified } = this.peer;
+    return isUnverified === true || !this.options.keyring.isInGoodStanding(kiosk) ? 'unverified' : `${host}:${port}`;
   }
 
   /** An error message if the peer's host name can't be resolved, and otherwise null. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
-    return this.resolver.isUnresolvable(host) ? localized('name_unknown', kiosk, host) : null;
-  }
-
-  hasAddress({ host, port }: PeerAddress): boolean {
-    return host === this.peer.host && port === this.peer.port;
+    return this.shared.resolver.isUnresolvable(host) ? localized('name_unknown', kiosk, host) : null;
   }
 
   /** Starts dialling. It is called when there is no link, or when the link has fallen silent. */
@@ -137,21 +144,20 @@ export class Dialer {
     this.dialAfter(PROBE_INTERVAL_MS);
     // Probe with one socket at a time if the address may be forged, or if there are very many. An attacker could otherwise exhaust our file
     // descriptors.
-    if (this.probes.size > 0 && ((isUnverified === true && !this.wasLinked) || this.allProbes.size >= PROBES_MAX)) return;
-    const addresses = this.resolver.find(host);
-    if (this.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
-    for (const address of addresses) this.callbacks.onResolved(address, this.group);
+    if (this.probes.size > 0 && ((isUnverified === true && !this.wasLinked) || this.shared.probes.size >= PROBES_MAX)) return;
+    const addresses = this.shared.resolver.find(host);
+    if (this.shared.resolver.isUnresolvable(host)) this.callbacks.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
     // A name may have several addresses, which are tried in turn.
     this.probeCount += 1;
     const address = addresses[this.probeCount % addresses.length];
     if (address === undefined) return;
     const probe = net.connect({ host: address, port, timeout: PROBE_TIMEOUT_MS }).unref();
     this.probes.add(probe);
-    this.allProbes.add(probe);
+    this.shared.probes.add(probe);
     probe.on('timeout', () => probe.destroy());
     probe.on('close', () => {
       this.probes.delete(probe);
-      this.allProbes.delete(probe);
+      this.shared.probes.delete(probe);
     });
     probe.on('error', ({ code }: NodeJS.ErrnoException) => {
       // Nothing is listening at this address, and it has never worked before, so back off. If the peer starts later, it will dial us.
@@ -165,8 +171,10 @@ export class Dialer {
   }
 
   private async connect(address: string): Promise<void> {
-    const { port } = this.peer;
-    const meter = new Meter(this.budget, `${address} ${port}`, this.group);
+    const { kiosk, port } = this.peer;
+    const target = `${address} ${port}`;
+    if ((this.shared.recentAnswers.get(target) ?? kiosk) !== kiosk) return this.fail(REFUSED_RETRY_MS);
+    const meter = new Meter(this.shared.budget, target, this.group);
     if (meter.pauseMs > 0) return this.dialAfter(meter.pauseMs);
     if (!meter.open()) return this.fail();
     this.meter = meter;
@@ -176,16 +184,22 @@ export class Dialer {
     const connection = await connectTls({ host: address, port, keys: this.options.keys, signal, meter }).catch((error: Error) => error);
     if (signal.aborted) return;
     if (connection instanceof Error) return this.logAndFail(isNonKioskError(connection) ? NOT_A_KIOSK_MESSAGE : null);
-    if (!meter.run(() => this.onHandshake(connection, address))) this.fail();
+    if (!meter.run(() => this.onHandshake(connection, address, target))) this.fail();
   }
 
-  private onHandshake(connection: TlsConnection, address: string): void {
+  private onHandshake(connection: TlsConnection, address: string, target: string): void {
     const { kiosk } = this.peer;
     const check = checkKey(this.options, connection.peer);
+    if (check.ok && check.kiosk !== kiosk) {
+      this.shared.recentAnswers.set(target, check.kiosk);
+      setTimeout(() => this.shared.recentAnswers.delete(target), REFUSED_RETRY_MS).unref();
+    }
     if (!check.ok) this.logAndFail(check.message);
     // This kiosk's own number is dialled only to see whether a key from before a restore answers.
     else if (kiosk === this.options.hello.kiosk) this.fail(REFUSED_RETRY_MS);
-    else if (check.kiosk !== kiosk) this.logAndFail(`kiosk ${check.kiosk} answers there: correct the address of one of them`);
+    // It gets no link, or a stranger at the address of a kiosk that is off could pass the call on, and then slow that link.
+    else if (check.kiosk !== kiosk)
+      this.logAndFail(`kiosk ${check.kiosk} answers there, so one of the two has moved or has a wrong address`);
     else {
       // The expected kiosk has answered, so extend the timeout in case the network is slow.
       this.failAfter(CONNECT_TIMEOUT_MS);

@@ -206,13 +206,14 @@ it('a kiosk stops shaking hands with forged addresses, and still dials the true 
   await one.waitForLinks('+2');
 });
 
-it('false addresses that all lead to one kiosk give one link with it', async () => {
+it('false addresses that all lead to one kiosk leave the budgets for its true one', async () => {
   const two = await network.startMesh(2, keys[1]);
-  // On a slow network, all handshakes end before the first link begins.
-  const proxy = await network.startProxy(two.mesh.port, 100);
+  fixCosts(STEP_MS / 2);
   vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
-  const one = await network.startMesh(1, keys[0], { peers: [10, 11, 12].map((kiosk) => ({ kiosk, host: '127.0.0.1', port: proxy.port })) });
+  const one = await network.startMesh(1, keys[0], { peers: [at(10, two)] });
   await one.waitForRefusal(/kiosk 2 answers there/);
-  await two.waitForLinks('+1');
-  expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
+  const open = vi.spyOn(Meter.prototype, 'open');
+  one.mesh.setPeers([...Array.from({ length: 20 }, (_, index) => at(11 + index, two)), at(2, two)]);
+  await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+  expect(open, 'one handshake at each end').toHaveBeenCalledTimes(2);
 });

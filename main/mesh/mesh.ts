@@ -1,14 +1,12 @@
-import type { Socket } from 'node:net';
 import type { KioskId } from '../../shared/ballot';
 import { describeIssue } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { type Hello, type Message, messageSchema } from '../log/messages';
 import { findRefusal, isThrottled } from './admission';
-import { Dialer } from './dialer';
-import { HostResolver } from './hostResolver';
+import { Dialer, SharedByDialers } from './dialer';
 import { Listener } from './listener';
-import { type AddressGroup, createWorkBudget } from './meter';
+import type { AddressGroup } from './meter';
 import type { PeerKey } from './meteredTls';
 import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
 import { createQuickCheck } from './quickCheck';
@@ -39,12 +37,9 @@ export class Mesh {
   private readonly refusals = new RefusalLog((message) => {
     if (!this.closed) this.options.onRefused(message);
   });
-  private readonly resolver = new HostResolver();
-  private readonly dialBudget = createWorkBudget();
-  private readonly probes = new Set<Socket>();
+  private readonly sharedByDialers = new SharedByDialers();
   private readonly callbacks: LinkCallbacks = {
     shouldAccept: (hello) => this.shouldAccept(hello),
-    needsLink: (kiosk) => this.options.keyring.isInGoodStanding(kiosk) && !this.hasLiveLink(kiosk),
     findGroup: (address) => this.findGroup(address),
     onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
@@ -115,10 +110,11 @@ export class Mesh {
     for (const peer of peers) {
       const key = toKey(peer);
       if (dialers.has(key)) continue;
-      const dialer = oldDialers.get(key) ?? new Dialer(peer, this.options, this.callbacks, this.resolver, this.dialBudget, this.probes);
+      const dialer = oldDialers.get(key) ?? new Dialer(peer, this.options, this.callbacks, this.sharedByDialers);
       dialer.peer = peer;
       dialers.set(key, dialer);
-      if (!oldDialers.delete(key) && !this.hasLiveLink(peer.kiosk)) dialer.start();
+      const link = this.links.get(peer.kiosk);
+      if (!oldDialers.delete(key) && (link === undefined || link.isSilent)) dialer.start();
     }
     for (const dialer of oldDialers.values()) dialer.stop();
     this.dialers = [...dialers.values()];
@@ -128,16 +124,13 @@ export class Mesh {
     return this.dialers.filter(({ peer }) => peer.kiosk === kiosk);
   }
 
-  private hasLiveLink(kiosk: KioskId): boolean {
-    return this.links.get(kiosk)?.isSilent === false;
-  }
-
   /**
    * The best proof decides, because a thief can give a name both his own addresses and that of a kiosk, and then flood that name's group.
    * Nothing is remembered, so a group ends with its address or its kiosk's standing.
    */
   private findGroup(address: string): AddressGroup {
-    const groups = this.dialers.filter(({ peer }) => this.resolver.matches(peer.host, address)).map(({ group }) => group);
+    const { resolver } = this.sharedByDialers;
+    const groups = this.dialers.filter(({ peer }) => resolver.matches(peer.host, address)).map(({ group }) => group);
     return groups.find((group) => group !== 'unverified') ?? groups[0] ?? 'unknown';
   }
 
@@ -225,7 +218,7 @@ export class Mesh {
     }
     this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
-    for (const dialer of this.dialers) dialer.onLinked(hello.kiosk, socket);
+    for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
     const isVouched = (kiosk: KioskId) => this.options.keyring.trustLevel(kiosk) === 'vouched';
     if (isVouched(hello.kiosk)) this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
     this.options.onConnected(hello, address);

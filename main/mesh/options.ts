@@ -92,8 +92,6 @@ export interface LinkSocket {
 export interface LinkCallbacks {
   /** Reports whether this connection should become the link. Only the kiosk with the lower id decides that. */
   shouldAccept(hello: Hello): boolean;
-  /** Reports whether a kiosk in good standing has no link, or a silent one. */
-  needsLink(kiosk: KioskId): boolean;
   /** Returns the group whose budget pays for the connections from an IP address. */
   readonly findGroup: (address: string) => AddressGroup;
   onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;

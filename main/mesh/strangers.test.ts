@@ -166,7 +166,7 @@ describe('strangers', () => {
     await one.waitForRefusal(/no link with kiosk 3 at .*: the program that answers there is not a kiosk/);
     one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: webPort }]);
     await one.waitForRefusal(/no link with kiosk 2 at .*: the program that answers there is not a kiosk/);
-    expect(one.links, 'whichever kiosk answers is linked, once').toEqual(['+3']);
+    expect(one.links).toEqual([]);
   });
 });
 
