@@ -4,6 +4,7 @@ import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress } from './addresses';
 import { admit, checkKey, findHelloBytesMax, isThrottled } from './admission';
+import { peerAddress } from './connectionLimiter';
 import { HostResolver } from './hostResolver';
 import { type AddressGroup, createWorkBudget, Meter } from './meter';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
@@ -164,15 +165,16 @@ export class Dialer {
       if (code === 'ECONNREFUSED' && !this.wasLinked && addresses.length === 1 && this.probes.has(probe)) this.fail();
     });
     probe.on('connect', () => {
+      // The socket's form of the address is used, because an IPv6 address can be written in many ways.
+      const target = `${peerAddress(probe)} ${port}`;
       this.stop();
       this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failureCount));
-      void this.connect(address);
+      void this.connect(address, target);
     });
   }
 
-  private async connect(address: string): Promise<void> {
+  private async connect(address: string, target: string): Promise<void> {
     const { kiosk, port } = this.peer;
-    const target = `${address} ${port}`;
     if ((this.shared.recentAnswers.get(target) ?? kiosk) !== kiosk) return this.fail(REFUSED_RETRY_MS);
     const meter = new Meter(this.shared.budget, target, this.group);
     if (meter.pauseMs > 0) return this.dialAfter(meter.pauseMs);

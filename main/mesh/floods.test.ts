@@ -213,7 +213,11 @@ it('false addresses that all lead to one kiosk leave the budgets for its true on
   const one = await network.startMesh(1, keys[0], { peers: [at(10, two)] });
   await one.waitForRefusal(/kiosk 2 answers there/);
   const open = vi.spyOn(Meter.prototype, 'open');
-  one.mesh.setPeers([...Array.from({ length: 20 }, (_, index) => at(11 + index, two)), at(2, two)]);
+  const hosts = ['127.0.0.1', '::ffff:127.0.0.1', '0::ffff:7f00:1'];
+  one.mesh.setPeers([
+    ...Array.from({ length: 20 }, (_, index) => ({ ...at(11 + index, two), host: hosts[index % hosts.length]! })),
+    at(2, two),
+  ]);
   await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   expect(open, 'one handshake at each end').toHaveBeenCalledTimes(2);
 });
