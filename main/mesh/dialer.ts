@@ -38,11 +38,23 @@ export class SharedByDialers {
   /** The processor time for connections that do not become links. */
   readonly budget = createWorkBudget();
   readonly probes = new Set<net.Socket>();
+  /** The kiosk that has just answered a call for another one, by IP address and port. */
+  private answers = new Map<string, { readonly kiosk: KioskId; readonly until: number }>();
+
+  noteWrongAnswer(target: string, kiosk: KioskId): void {
+    const now = performance.now();
+    this.answers = new Map([...this.answers].filter(([, { until }]) => now < until));
+    this.answers.set(target, { kiosk, until: now + REFUSED_RETRY_MS });
+  }
+
   /**
-   * The kiosk that has just answered a call for another one, by IP address and port. No other is dialled there meanwhile, because many
-   * false addresses that lead to one kiosk would use up the budgets that its true one needs, at both ends.
+   * Reports whether another kiosk has just answered there. Without this, many false addresses that lead to one kiosk would use up the
+   * budgets that its true one needs, at both ends.
    */
-  readonly recentAnswers = new Map<string, KioskId>();
+  belongsToOther(target: string, kiosk: KioskId): boolean {
+    const answer = this.answers.get(target);
+    return answer !== undefined && answer.kiosk !== kiosk && performance.now() < answer.until;
+  }
 }
 
 /**
@@ -175,7 +187,7 @@ export class Dialer {
 
   private async connect(address: string, target: string): Promise<void> {
     const { kiosk, port } = this.peer;
-    if ((this.shared.recentAnswers.get(target) ?? kiosk) !== kiosk) return this.fail(REFUSED_RETRY_MS);
+    if (this.shared.belongsToOther(target, kiosk)) return this.fail(REFUSED_RETRY_MS);
     const meter = new Meter(this.shared.budget, target, this.group);
     if (meter.pauseMs > 0) return this.dialAfter(meter.pauseMs);
     if (!meter.open()) return this.fail();
@@ -192,10 +204,7 @@ export class Dialer {
   private onHandshake(connection: TlsConnection, address: string, target: string): void {
     const { kiosk } = this.peer;
     const check = checkKey(this.options, connection.peer);
-    if (check.ok && check.kiosk !== kiosk) {
-      this.shared.recentAnswers.set(target, check.kiosk);
-      setTimeout(() => this.shared.recentAnswers.delete(target), REFUSED_RETRY_MS).unref();
-    }
+    if (check.ok && check.kiosk !== kiosk) this.shared.noteWrongAnswer(target, check.kiosk);
     if (!check.ok) this.logAndFail(check.message);
     // This kiosk's own number is dialled only to see whether a key from before a restore answers.
     else if (kiosk === this.options.hello.kiosk) this.fail(REFUSED_RETRY_MS);
