@@ -67,7 +67,7 @@ export class ConnectionLimiter {
       clearTimeout(connection.timer);
       connection.timer = setTimeout(close, CONNECT_TIMEOUT_MS);
       connection.meter = meter;
-      meter.chargeEarlyBytes(socket.readableLength);
+      meter.chargeBytes(socket.readableLength);
       serveInTurn();
     });
     const serveInTurn = () => {

@@ -1,7 +1,7 @@
 import { Budget, measureMs, startStopwatch } from '../budget';
 import {
+  BYTES_PER_MS,
   CONNECTION_COST_MS,
-  EARLY_BYTES_PER_MS,
   PACE_BURST_MS,
   PACE_MS_PER_SECOND,
   PACE_STEP_MAX_MS,
@@ -67,9 +67,9 @@ export class Meter {
     return Math.max(findDebt(total) / UNAUTHENTICATED_MS_PER_SECOND, findDebt(pace) / PACE_MS_PER_SECOND);
   }
 
-  /** Charges for the bytes that were read before the connection's first turn, which it may never get. */
-  chargeEarlyBytes(bytes: number): void {
-    this.spend(Math.floor(bytes / EARLY_BYTES_PER_MS), 0);
+  /** Charges for bytes that were read from the socket, even if they never get a turn. */
+  chargeBytes(bytes: number): void {
+    this.spend(Math.floor(bytes / BYTES_PER_MS), 0);
   }
 
   /** Charges for a new connection, or returns false if the budget is used up. */

@@ -99,6 +99,7 @@ class MeteredStream extends Duplex {
     super();
     socket.allowHalfOpen = true;
     socket.on('data', (chunk) => {
+      meter?.chargeBytes(chunk.length);
       this.received = this.received.length === 0 ? chunk : Buffer.concat([this.received, chunk]);
       if (!this.isDeliveryQueued) this.deliverRecord();
     });

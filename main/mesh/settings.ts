@@ -74,8 +74,8 @@ export const UNAUTHENTICATED_BURST_MS = 100;
 export const UNAUTHENTICATED_OVERDRAFT_MS = 150;
 /** What a connection is charged for the work that can't be measured, such as accepting and closing it. */
 export const CONNECTION_COST_MS = 0.5;
-/** A connection is charged a millisecond for this many bytes that arrive before its turn. The garbage collector does that work later. */
-export const EARLY_BYTES_PER_MS = 8_000;
+/** A connection is charged a millisecond for this many bytes until it is authenticated. The garbage collector does that work later. */
+export const BYTES_PER_MS = 8_000;
 /**
  * How fast an address may use that time: per second, and at once. A step counts with at most `PACE_STEP_MAX_MS`, so that a kiosk's
  * handshake hardly ever has to wait, even on a slow machine.
