@@ -162,7 +162,7 @@ class HistoryReader {
     if (problem !== null) this.problems.push(problem);
     else if (isRetired)
       this.notes.push(
-        `kiosk ${header.kiosk} is retired, so this backup was compared with the log; only its name and date, and sales from its unsettled reserve, rest on its word`,
+        `kiosk ${header.kiosk} is retired, so this backup's commands and results were compared with the log; details such as its name, date and ballots, and sales from its unsettled reserve, rest on its word`,
       );
   }
 }
