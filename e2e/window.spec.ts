@@ -4,6 +4,8 @@ import path from 'node:path';
 import { SLOW_MOTION_FILE } from '../main/driver/slowMotion';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
+import { buildAppCommand } from './harness/launch';
+import { TestProcess } from './harness/process';
 import { call } from './helpers/api';
 import {
   eventTile,
@@ -125,6 +127,18 @@ test(THREADS_TITLE, onlyInElectron('it is about the threads of the main process'
   const exitCode = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
   await runInKioskThread(app, () => setImmediate(() => void Promise.reject(new Error('nobody caught this')))).catch(() => undefined);
   expect(await exitCode).toBe(70);
+});
+
+test('a tool that a signal ends does not report success', onlyInElectron('Electron handles the signal'), async ({ soloSite }) => {
+  await openSoloKiosk(soloSite);
+  const command = buildAppCommand(['--tool', 'client', ...soloSite.kioskArgs(1)]);
+  for (const signal of ['SIGTERM', 'SIGINT'] as const) {
+    const tool = new TestProcess(command, { input: null, env: { ...process.env, QUORUM_HOME: soloSite.folder } });
+    tool.type('status');
+    expect(await tool.waitForLine(/kiosk 1 is /), tool.stderr).not.toBeNull();
+    // Windows has no signals, and kills the process.
+    expect([130, signal]).toContain(await tool.end(signal));
+  }
 });
 
 test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ soloSite }) => {

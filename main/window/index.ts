@@ -21,6 +21,9 @@ installFailStop(exitApp);
 /** The Chromium switches that turn off all or part of the page's sandbox. Setting ELECTRON_DISABLE_SANDBOX implies `no-sandbox`. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
 
+/** The exit status of a tool that a signal has ended. A shell gives the same after Ctrl+C. */
+const INTERRUPTED_STATUS = 130;
+
 /** Returns the app's own arguments. If the app is unpackaged, this skips everything up to and including the app's path. */
 function readAppArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
@@ -66,6 +69,8 @@ function setupApp(): void {
 
 async function runCommandLineTool(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(appHomeFolder(), 'tools'));
+  // Electron quits on a signal, and would then report success.
+  app.on('before-quit', () => exitApp(INTERRUPTED_STATUS));
   const { runTool } = await import('../cli/tool');
   exitApp(await runTool(argv));
 }
