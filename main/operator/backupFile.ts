@@ -8,6 +8,7 @@ import { kioskIdSchema } from '../../shared/ballot';
 import { DATA_FORMAT } from '../../shared/constants';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { LineReader } from '../client/protocol';
 import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { exportedKeyringSchema } from '../site/keyring';
@@ -35,6 +36,9 @@ export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
  * ticket.
  */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
+
+/** Far more than the largest entry with its results. A file of 16 KB can unpack to this much. */
+const LINE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** The fields by which a backup of any version is recognized. */
 const labelSchema = z.object({ export: z.literal('quorum-kiosk'), format: z.int() });
@@ -197,17 +201,21 @@ export function isBackupSignedBy(uid: string, { signature, ...unsignedTrailer }:
   return signature !== null && isSignedBy(key, buildSignedMessage(uid, unsignedTrailer), Buffer.from(signature, 'base64'));
 }
 
-/** Yields the lines of a gzipped stream. I/O and zlib errors are thrown. */
+/** Yields the lines of a gzipped stream. It throws on I/O and zlib errors, and on a line that is too long. */
 async function* readLines(compressed: Readable): AsyncGenerator<string> {
   const gunzip = createGunzip();
   // Pipeline errors are thrown by the loop below.
   void pipeline(compressed, gunzip).catch(() => undefined);
-  gunzip.setEncoding('utf8');
-  let partialLine = '';
+  const lines: string[] = [];
+  const reader = new LineReader(LINE_BYTES_MAX, {
+    onLine: (line) => lines.push(line),
+    onTooLong: () => gunzip.destroy(new Error('a line is too long')),
+  });
   for await (const chunk of gunzip) {
-    const pieces = (partialLine + String(chunk)).split('\n');
-    partialLine = pieces.pop() ?? '';
-    yield* pieces;
+    reader.add(chunk);
+    yield* lines.splice(0);
   }
-  if (partialLine !== '') yield partialLine;
+  // The last line may lack its newline.
+  reader.add(Buffer.from('\n'));
+  yield* lines.filter((line) => line !== '');
 }
