@@ -160,6 +160,29 @@ it('does not verify a backup whose signer a member has only vouched for, even wi
     });
 });
 
+it.each([
+  ['was refused', { requestId: 'sale' }, () => invent({}, 50)],
+  ['repeated a request', { requestId: 'first' }, () => ({ ...offlineSale, items: invent({}, 50).items })],
+  ['repeated a sale', { requestId: 'second' }, () => ({ ...offlineSale, items: invent({}, 50).items })],
+])('does not take a sale for recorded if its import %s', async (_what, fields, createSale) => {
+  office.execute({ op: 'import', kiosk: 1, requestId: 'first', sale: offlineSale });
+  office.execute({ op: 'import', kiosk: 1, ...fields, sale: createSale() });
+  await save();
+  expect(await audit('earlier')).toMatchObject({ status: 0 });
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ offline }) => offline.splice(0, 1, createSale()));
+  expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('is neither recorded nor from') });
+});
+
+it.each([0, 1, -2])('stops reading a backup whose line %i is endless', async (index) => {
+  const lines = gunzipSync(await readFile(tempPath('earlier')))
+    .toString()
+    .split('\n');
+  lines.splice(index, 1, ' '.repeat(17 * 1024 * 1024) + lines.at(index));
+  await writeFile(tempPath('padded'), gzipSync(lines.join('\n')));
+  const { status, stdout, stderr } = await audit('padded');
+  expect([status, stdout + stderr]).toEqual([index === 0 ? 2 : 1, expect.stringContaining('a line is too long')]);
+});
+
 it('lets no offline sale in the backup of a retired kiosk cancel a sale of the log', async () => {
   await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ offline }) => {
     offline.push(invent({ requestId: 'sale', gaveUp: true }, 2));

@@ -50,8 +50,8 @@ interface OwnLog {
   /** The hash at the backup's last slot, or null if the log ends before that. */
   readonly hash: string | null;
   readonly tickets: Tickets;
-  /** The offline sales that were reported or imported, as `describeSale` returns them. */
-  readonly reported: ReadonlySet<string>;
+  /** The offline sales that the log has taken from a report or an import: `describeSale` by `toKey`. */
+  readonly reported: ReadonlyMap<string, string>;
 }
 
 /**
@@ -59,7 +59,7 @@ interface OwnLog {
  * @param needsSales if false, only the hash is looked up, which is much faster
  */
 async function readLog(folder: string, slot: number, needsSales: boolean): Promise<OwnLog | null> {
-  const log = { hash: null as string | null, tickets: new Tickets(), reported: new Set<string>() };
+  const log = { hash: null as string | null, tickets: new Tickets(), reported: new Map<string, string>() };
   const archive = readArchive(folder);
   let next = await archive.next();
   if (next.done) return null;
@@ -68,10 +68,14 @@ async function readLog(folder: string, slot: number, needsSales: boolean): Promi
     if (entry.slot === slot) log.hash = entry.hash;
     if (!needsSales && log.hash !== null) return log;
     if (!needsSales) continue;
-    log.tickets.apply(entry.slot, entry.value);
-    for (const command of commandsIn(entry.value))
+    const results = log.tickets.apply(entry.slot, entry.value);
+    for (const [index, command] of commandsIn(entry.value).entries()) {
+      const result = results[index]!;
+      if (!result.ok || result.duplicate) continue;
+      // The log records only the first report of a sale, whatever a later one says.
       for (const sale of command.op === 'settle' ? command.sales : command.op === 'import' ? [command.sale] : [])
-        log.reported.add(describeSale(sale));
+        if (!log.reported.has(toKey(sale))) log.reported.set(toKey(sale), describeSale(sale));
+    }
   }
   return next.value.kind === 'end' ? log : null;
 }
@@ -89,8 +93,12 @@ function findInventedSale({ tickets, reported }: OwnLog, kiosk: KioskId, offline
         return isNew && checkSigner(tickets, { sale, event, number, secret }, kiosk, 'retired') === null;
       }),
     );
-  const invented = offline.find((sale) => !reported.has(describeSale(sale)) && !isFromReserve(sale));
+  const invented = offline.find((sale) => reported.get(toKey(sale)) !== describeSale(sale) && !isFromReserve(sale));
   return invented === undefined ? null : `its offline sale ${invented.sale} is neither recorded nor from its unsettled reserve`;
+}
+
+function toKey({ sale, secret }: ReserveSale): string {
+  return `${sale} ${secret}`;
 }
 
 /** Returns the contents of an offline sale as text, without the fields that are filled in later. */
