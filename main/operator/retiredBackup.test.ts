@@ -15,6 +15,7 @@ import { loadSite } from '../site/load';
 import { signTicketCode } from '../site/ticketCode';
 import { readArchive } from '../storage';
 import { batch, buy } from '../tickets/fixtures';
+import { formatSaleId } from '../tickets/sales';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackupFile } from './backupFile';
 import { noteDataFolder } from './localKiosks';
@@ -160,16 +161,29 @@ it('does not verify a backup whose signer a member has only vouched for, even wi
     });
 });
 
-it.each([
-  ['was refused', { requestId: 'sale' }, () => invent({}, 50)],
-  ['repeated a request', { requestId: 'first' }, () => ({ ...offlineSale, items: invent({}, 50).items })],
-  ['repeated a sale', { requestId: 'second' }, () => ({ ...offlineSale, items: invent({}, 50).items })],
-])('does not take a sale for recorded if its import %s', async (_what, fields, createSale) => {
-  office.execute({ op: 'import', kiosk: 1, requestId: 'first', sale: offlineSale });
-  office.execute({ op: 'import', kiosk: 1, ...fields, sale: createSale() });
+const withOtherTickets = () => ({ ...offlineSale, items: invent({}, 50).items });
+const withOtherEvent = () => ({ ...offlineSale, items: [{ ...offlineSale.items[0]!, event: 'final' }] });
+const withOnlineId = () => invent({ sale: formatSaleId(office.tickets.sales.findByRequest('sale')!), secret: 7 }, 50);
+const importSale = (requestId: string, sale: ReserveSale) => office.execute({ op: 'import', kiosk: 1, requestId, sale });
+const settle = (...sales: ReserveSale[]) =>
+  office.execute({ op: 'settle', kiosk: 1, reserve: '3.1', incarnation: '0123456789abcdef', last: false, sales });
+
+it.each<[string, () => ReserveSale, (sale: ReserveSale) => unknown]>([
+  ['was refused', () => invent({}, 50), (sale) => importSale('sale', sale)],
+  ['repeated a request', withOtherTickets, (sale) => [importSale('a', offlineSale), importSale('a', sale)]],
+  ['repeated a sale', withOtherTickets, (sale) => [importSale('a', offlineSale), importSale('b', sale)]],
+  ['repeated a sale in one command', withOtherTickets, (sale) => settle(offlineSale, sale)],
+  ['named an unknown event', withOtherEvent, (sale) => importSale('a', sale)],
+  ['named an unknown event before the true sale', withOtherEvent, (sale) => settle(sale, offlineSale)],
+  ['had the id of an online sale', withOnlineId, (sale) => [importSale('a', sale), settle(sale)]],
+])('does not take a sale for recorded if its report %s', async (_what, createSale, report) => {
+  report(createSale());
   await save();
   expect(await audit('earlier')).toMatchObject({ status: 0 });
-  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ offline }) => offline.splice(0, 1, createSale()));
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ values, offline }) => {
+    values.splice(1);
+    offline.splice(0, 1, createSale());
+  });
   expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('is neither recorded nor from') });
 });
 

@@ -1,4 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
+import type { CommandResult } from '../../shared/commands/results';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { canonicalJson } from '../hash';
 import { commandsIn } from '../log/values';
@@ -50,8 +52,8 @@ interface OwnLog {
   /** The hash at the backup's last slot, or null if the log ends before that. */
   readonly hash: string | null;
   readonly tickets: Tickets;
-  /** The offline sales that the log has taken from a report or an import: `describeSale` by `toKey`. */
-  readonly reported: ReadonlyMap<string, string>;
+  /** The offline sales that the log has recorded, by their ids there, as `describeSale` returns them. */
+  readonly reported: Map<string, string>;
 }
 
 /**
@@ -69,15 +71,23 @@ async function readLog(folder: string, slot: number, needsSales: boolean): Promi
     if (!needsSales && log.hash !== null) return log;
     if (!needsSales) continue;
     const results = log.tickets.apply(entry.slot, entry.value);
-    for (const [index, command] of commandsIn(entry.value).entries()) {
-      const result = results[index]!;
-      if (!result.ok || result.duplicate) continue;
-      // The log records only the first report of a sale, whatever a later one says.
-      for (const sale of command.op === 'settle' ? command.sales : command.op === 'import' ? [command.sale] : [])
-        if (!log.reported.has(toKey(sale))) log.reported.set(toKey(sale), describeSale(sale));
-    }
+    for (const [index, command] of commandsIn(entry.value).entries()) noteRecordedSales(log, command, results[index]!);
   }
   return next.value.kind === 'end' ? log : null;
+}
+
+/**
+ * Notes the offline sales that a command has recorded. Even one that succeeds skips a sale whose event is unknown or whose id is taken, so
+ * only its result counts.
+ */
+function noteRecordedSales({ tickets, reported }: OwnLog, command: Command, result: CommandResult): void {
+  if (!result.ok || result.duplicate || (result.op !== 'settle' && result.op !== 'import')) return;
+  const listEvents = (items: readonly { readonly event: string }[]) => items.map(({ event }) => event).join(' ');
+  for (const sale of command.op === 'settle' ? command.sales : command.op === 'import' ? [command.sale] : []) {
+    const id = tickets.sales.deriveRecordedId(sale);
+    const isRecorded = result.sales.some((other) => other.sale === id && listEvents(other.items) === listEvents(sale.items));
+    if (isRecorded && !reported.has(id)) reported.set(id, describeSale(sale));
+  }
 }
 
 /** Names the first offline sale that the log neither has nor leaves open, or returns null. */
@@ -93,12 +103,10 @@ function findInventedSale({ tickets, reported }: OwnLog, kiosk: KioskId, offline
         return isNew && checkSigner(tickets, { sale, event, number, secret }, kiosk, 'retired') === null;
       }),
     );
-  const invented = offline.find((sale) => reported.get(toKey(sale)) !== describeSale(sale) && !isFromReserve(sale));
+  const invented = offline.find(
+    (sale) => reported.get(tickets.sales.deriveRecordedId(sale)) !== describeSale(sale) && !isFromReserve(sale),
+  );
   return invented === undefined ? null : `its offline sale ${invented.sale} is neither recorded nor from its unsettled reserve`;
-}
-
-function toKey({ sale, secret }: ReserveSale): string {
-  return `${sale} ${secret}`;
 }
 
 /** Returns the contents of an offline sale as text, without the fields that are filled in later. */
