@@ -187,6 +187,20 @@ it.each<[string, () => ReserveSale, (sale: ReserveSale) => unknown]>([
   expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('is neither recorded nor from') });
 });
 
+it.each([2, 3])('goes by the longest log, although kiosk %i has one in which the reserve is unsettled', async (staleKiosk) => {
+  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
+  await saveKeyring({ retired: [1] }, 3);
+  await writeDataFolder(tempPath('stale'), office.entries);
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ offline }) => offline.push(invent({}, 2)));
+  expect(await audit('forged')).toMatchObject({ status: 0 });
+  importSale('a', offlineSale);
+  office.writeOff(0);
+  await save();
+  for (const kiosk of [2, 3]) await noteDataFolder(siteFolder(), kiosk, tempPath(kiosk === staleKiosk ? 'stale' : 'data'));
+  expect(await audit('earlier')).toMatchObject({ status: 0 });
+  expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('is neither recorded nor from') });
+});
+
 it.each([0, 1, -2])('stops reading a backup whose line %i is endless', async (index) => {
   const lines = gunzipSync(await readFile(tempPath('earlier')))
     .toString()

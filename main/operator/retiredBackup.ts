@@ -37,18 +37,21 @@ export async function checkRetiredBackup(
   const isIn = ({ enrolments }: SavedKeyring, signer: KioskId) => enrolments.some((enrolment) => enrolment.kiosk === signer);
   const missing = signers.find((signer) => isIn(anchor.keyring, signer) && !isIn(keyring, signer));
   if (missing !== undefined) return fail(`it lacks the keys of kiosk ${missing}`);
-  let problem: string | null = null;
+  const logs: OwnLog[] = [];
   for (const folder of anchor.dataFolders) {
     const log = await readLog(folder, trailer.slots, offline.length > 0).catch(() => null);
-    if (log === null) continue;
-    const difference = log.hash === trailer.hash ? findInventedSale(log, kiosk, offline) : `its slots 1 to ${trailer.slots} are not those`;
-    if (difference === null) return null;
-    problem ??= fail(`${difference} in the log in ${folder}`);
+    if (log !== null) logs.push(log);
   }
-  return problem ?? fail('this machine has no whole log to compare it with');
+  if (logs[0] === undefined) return fail('this machine has no whole log to compare it with');
+  // The longest log decides, because a kiosk that was off does not know that the reserve has been settled.
+  const [longest] = logs.filter(({ hash }) => hash === trailer.hash).sort((a, b) => b.tickets.applied - a.tickets.applied);
+  if (longest === undefined) return fail(`its slots 1 to ${trailer.slots} are not those in the log in ${logs[0].folder}`);
+  const invented = findInventedSale(longest, kiosk, offline);
+  return invented === null ? null : fail(`${invented} in the log in ${longest.folder}`);
 }
 
 interface OwnLog {
+  readonly folder: string;
   /** The hash at the backup's last slot, or null if the log ends before that. */
   readonly hash: string | null;
   readonly tickets: Tickets;
@@ -61,7 +64,7 @@ interface OwnLog {
  * @param needsSales if false, only the hash is looked up, which is much faster
  */
 async function readLog(folder: string, slot: number, needsSales: boolean): Promise<OwnLog | null> {
-  const log = { hash: null as string | null, tickets: new Tickets(), reported: new Map<string, string>() };
+  const log = { folder, hash: null as string | null, tickets: new Tickets(), reported: new Map<string, string>() };
   const archive = readArchive(folder);
   let next = await archive.next();
   if (next.done) return null;
