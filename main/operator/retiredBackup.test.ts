@@ -187,18 +187,28 @@ it.each<[string, () => ReserveSale, (sale: ReserveSale) => unknown]>([
   expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('is neither recorded nor from') });
 });
 
-it.each([2, 3])('goes by the longest log, although kiosk %i has one in which the reserve is unsettled', async (staleKiosk) => {
+it.each([2, 3])('is not fooled by a longer, false log at kiosk %i of the same machine', async (deceivedKiosk) => {
   expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
   await saveKeyring({ retired: [1] }, 3);
-  await writeDataFolder(tempPath('stale'), office.entries);
-  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ offline }) => offline.push(invent({}, 2)));
-  expect(await audit('forged')).toMatchObject({ status: 0 });
+  const falseLog = new TestBoxOffice();
+  falseLog.setMembers(1, 2);
+  falseLog.execute({ ...buy('sale', '1 match'), secret: 7 });
+  falseLog.sellOffline('offline', '1 match');
+  for (let count = 0; count < 50; count += 1) falseLog.execute(buy(`false${count}`, '1 match'));
+  await writeDataFolder(tempPath('false'), falseLog.entries);
   importSale('a', offlineSale);
   office.writeOff(0);
   await save();
-  for (const kiosk of [2, 3]) await noteDataFolder(siteFolder(), kiosk, tempPath(kiosk === staleKiosk ? 'stale' : 'data'));
+  for (const kiosk of [2, 3]) await noteDataFolder(siteFolder(), kiosk, tempPath(kiosk === deceivedKiosk ? 'false' : 'data'));
   expect(await audit('earlier')).toMatchObject({ status: 0 });
-  expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('is neither recorded nor from') });
+  const forgeries: readonly ((backup: BackupContents) => unknown)[] = [
+    ({ offline }) => offline.push(invent({}, 2)),
+    (backup) => Object.assign(backup, { values: falseLog.entries.map(({ value }) => value) }),
+  ];
+  for (const change of forgeries) {
+    await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), change);
+    expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining(`in the log in ${tempPath('data')}`) });
+  }
 });
 
 it.each([0, 1, -2])('stops reading a backup whose line %i is endless', async (index) => {

@@ -37,21 +37,19 @@ export async function checkRetiredBackup(
   const isIn = ({ enrolments }: SavedKeyring, signer: KioskId) => enrolments.some((enrolment) => enrolment.kiosk === signer);
   const missing = signers.find((signer) => isIn(anchor.keyring, signer) && !isIn(keyring, signer));
   if (missing !== undefined) return fail(`it lacks the keys of kiosk ${missing}`);
-  const logs: OwnLog[] = [];
+  let hasLog = false;
+  // Every log must agree, because any one of them may be out of date, from before a restore, or false.
   for (const folder of anchor.dataFolders) {
     const log = await readLog(folder, trailer.slots, offline.length > 0).catch(() => null);
-    if (log !== null) logs.push(log);
+    if (log === null) continue;
+    const difference = log.hash === trailer.hash ? findInventedSale(log, kiosk, offline) : `its slots 1 to ${trailer.slots} are not those`;
+    if (difference !== null) return fail(`${difference} in the log in ${folder}`);
+    hasLog = true;
   }
-  if (logs[0] === undefined) return fail('this machine has no whole log to compare it with');
-  // The longest log decides, because a kiosk that was off does not know that the reserve has been settled.
-  const [longest] = logs.filter(({ hash }) => hash === trailer.hash).sort((a, b) => b.tickets.applied - a.tickets.applied);
-  if (longest === undefined) return fail(`its slots 1 to ${trailer.slots} are not those in the log in ${logs[0].folder}`);
-  const invented = findInventedSale(longest, kiosk, offline);
-  return invented === null ? null : fail(`${invented} in the log in ${longest.folder}`);
+  return hasLog ? null : fail('this machine has no whole log to compare it with');
 }
 
 interface OwnLog {
-  readonly folder: string;
   /** The hash at the backup's last slot, or null if the log ends before that. */
   readonly hash: string | null;
   readonly tickets: Tickets;
@@ -64,7 +62,7 @@ interface OwnLog {
  * @param needsSales if false, only the hash is looked up, which is much faster
  */
 async function readLog(folder: string, slot: number, needsSales: boolean): Promise<OwnLog | null> {
-  const log = { folder, hash: null as string | null, tickets: new Tickets(), reported: new Map<string, string>() };
+  const log = { hash: null as string | null, tickets: new Tickets(), reported: new Map<string, string>() };
   const archive = readArchive(folder);
   let next = await archive.next();
   if (next.done) return null;

@@ -17,7 +17,7 @@ export interface TrustAnchor {
   /** The keys that came from the log, without those from before a restore with new keys. */
   readonly enrolled: readonly Enrolment[];
   /**
-   * The kiosks whose signature is enough. Anybody else's backup must agree with the log in one of `dataFolders`. It is null on a machine
+   * The kiosks whose signature is enough. Anybody else's backup must agree with the log in each of `dataFolders`. It is null on a machine
    * that has no kiosk, and therefore can't know who belongs to the site now.
    */
   readonly believed: readonly KioskId[] | null;
