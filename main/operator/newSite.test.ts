@@ -12,10 +12,11 @@ import { formatFingerprint } from '../site/keys';
 import { loadSite, locateKiosk, siteFilePath } from '../site/load';
 import { signTicketCode, verifyCode } from '../site/ticketCode';
 import { quarantine } from '../storage/quarantine';
+import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackup } from './backup';
 import { findBackups } from './findBackups';
 import { inspectBackup, restoreAsNewSite } from './newSite';
-import { createSoldSite, UID, useCheapKeyDerivation } from './testing/sold';
+import { createSoldSite, UID, useCheapKeyDerivation, writeDataFolder } from './testing/sold';
 
 const SELF = { host: 'new-machine', port: 7401 };
 const NOTHING_SINCE = new Map<string, number>();
@@ -111,6 +112,16 @@ describe('a site whose keys are lost', () => {
     const aside = await quarantine(tempPath('old/one/kiosk-1'));
     expect(await findBackups(tempPath('old'), [])).toMatchObject([{ path: aside, name: path.join('one', 'kiosk-1', 'aside', '1') }]);
     expect(await restoreIn('a', aside, null)).toMatchObject({ site: { site: 'one' }, keyring: { lost: [1, 2] } });
+  });
+
+  it('counts every member in the log as lost, even if a data folder comes without their keys', async () => {
+    const office = new TestBoxOffice();
+    office.setMembers(1, 2, 3);
+    await writeDataFolder(tempPath('copy/data'), office.entries);
+    expect(await restoreIn('a', tempPath('copy/data'), null)).toMatchObject({ kiosk: 4, keyring: { inherited: [], lost: [1, 2, 3] } });
+    const inspected = unwrap(await inspectBackup(tempPath('copy/data'), null));
+    const options = { self: { ...SELF, id: 3 }, soldUpTo: NOTHING_SINCE, home: tempPath('b') };
+    expect(await restoreAsNewSite(inspected, options)).toMatchObject({ message: expect.stringContaining('restore as kiosk 4') });
   });
 
   it('is restored from the command line only with its fingerprint, and under an unused number', async () => {

@@ -112,10 +112,12 @@ export async function restoreAsNewSite(
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen } = keyring.export();
-  const oldKiosks = enrolments.map(({ kiosk }) => kiosk).sort((a, b) => a - b);
+  // A data folder comes without a keyring, but its log has keys that the new kiosk will pin. So every number in it is lost too.
+  const loggedKiosks = [...metadata.members.map(({ node }) => node), ...metadata.retired];
+  const oldKiosks = [...new Set([...enrolments.map(({ kiosk }) => kiosk), ...loggedKiosks])].sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
   const retired = [...metadata.retired, ...(ownKeyring.retired ?? [])];
-  const used = [...oldKiosks, ...stolen, ...retired, ...metadata.members.map(({ node }) => node)];
+  const used = [...oldKiosks, ...stolen, ...retired];
   const nextKiosk = chooseKioskNumber(used);
   let kiosk = self.id ?? nextKiosk;
   while (kiosk !== null && self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) {
@@ -123,7 +125,7 @@ export async function restoreAsNewSite(
     kiosk = chooseKioskNumber(used);
   }
   if (kiosk === null || nextKiosk === null) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
-  if (keyring.trustLevel(kiosk) !== 'unknown' || retired.includes(kiosk))
+  if (keyring.trustLevel(kiosk) !== 'unknown' || retired.includes(kiosk) || oldKiosks.includes(kiosk))
     return toFailure(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
