@@ -28,8 +28,7 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
   const folder = path.dirname(siteFile);
-  const kiosks = new Set([...site.kiosks.map(({ id }) => id), ...listLocalKiosks(folder)]);
-  const keyring = buildKeyring(site, ...[...kiosks].map((kiosk) => unwrap(readKeyring(folder, kiosk), USAGE_STATUS)));
+  const keyring = buildKeyring(site, ...listLocalKiosks(folder).map((kiosk) => unwrap(readKeyring(folder, kiosk), USAGE_STATUS)));
   const verification = verifyCode(code, keyring);
   const result = (verification.ok && findSignerRefusal(verification.signer, keyring)) || verification;
   if (!result.ok) {

@@ -211,6 +211,23 @@ it.each([2, 3])('is not fooled by a longer, false log at kiosk %i of the same ma
   }
 });
 
+it.each<[string, Partial<SavedKeyring>]>([
+  ['has missed the retirement', {}],
+  ['is from before a recovery', { recoveredAt: 1, epochs: [EPOCH, EPOCH] }],
+])('takes neither keys nor a log from a kiosk of the same machine that %s', async (_what, outdated) => {
+  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
+  const stranger = signEnrolment(UID, { kiosk: 99, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
+  await saveKeyring({ ...outdated, enrolments: [stranger] }, 3);
+  await writeDataFolder(tempPath('short'), office.entries.slice(0, 1));
+  await noteDataFolder(siteFolder(), 3, tempPath('short'));
+  await saveKeyring({ retired: [1], recoveredAt: outdated.recoveredAt === undefined ? 0 : 2, epochs: [EPOCH] });
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), strangerKeys.signing, (backup) => {
+    backup.header.keyring.enrolments.push(stranger);
+    backup.header.kiosk = 99;
+  });
+  expect([(await audit('earlier')).status, (await audit('forged')).status]).toEqual([0, 1]);
+});
+
 it.each([0, 1, -2])('stops reading a backup whose line %i is endless', async (index) => {
   const lines = gunzipSync(await readFile(tempPath('earlier')))
     .toString()

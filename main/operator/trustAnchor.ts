@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { SiteFile } from '../../shared/domain/site';
 import { readKeyring, readKeys } from '../site/keyFiles';
-import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
+import { buildKeyring, EMPTY_KEYRING, isOutdated, Keyring, type SavedKeyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
 import { findDataFolder, listLocalKiosks } from './localKiosks';
@@ -21,7 +21,7 @@ export interface TrustAnchor {
    * that has no kiosk, and therefore can't know who belongs to the site now.
    */
   readonly believed: readonly KioskId[] | null;
-  /** The data folders of those believed kiosks that have run on this machine. */
+  /** The data folders of those believed kiosks that have run on this machine, and whose keyrings are not outdated. */
   readonly dataFolders: readonly string[];
   /** The site's fingerprint as printed on its recovery sheet, or null if the operator has not entered it. */
   readonly fingerprint: string | null;
@@ -41,9 +41,11 @@ export const NO_TRUST_ANCHOR: TrustAnchor = {
 
 /** Builds an anchor from a site file and from the kiosks' key folders beside it. If a keyring can't be read, nobody is believed. */
 export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor {
-  const saved = listLocalKiosks(siteFolder).map((kiosk) => readKeyring(siteFolder, kiosk));
-  const keyring = buildKeyring(site, ...saved.flatMap((result) => (result.ok ? [result.value] : [])));
-  const pinned = saved.every(({ ok }) => ok) ? keyring.listPinned() : [];
+  const local = listLocalKiosks(siteFolder).map((kiosk) => ({ kiosk, ...readKeyring(siteFolder, kiosk) }));
+  const saved = local.flatMap((result) => (result.ok ? [result.value] : []));
+  const newest = local.filter((result) => result.ok && !isOutdated(result.value, saved)).map(({ kiosk }) => kiosk);
+  const keyring = buildKeyring(site, ...saved);
+  const pinned = saved.length === local.length ? keyring.listPinned() : [];
   const believed = pinned.map(({ kiosk }) => kiosk).filter((kiosk) => keyring.isInGoodStanding(kiosk));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
   const { enrolments, lost } = keyring.serialize();
@@ -51,8 +53,8 @@ export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor
     uid: site.uid,
     keyring: keyring.export(),
     enrolled: enrolments.filter(({ kiosk }) => !lost.includes(kiosk)),
-    believed: saved.length === 0 ? null : believed,
-    dataFolders: believed.flatMap((kiosk) => findDataFolder(siteFolder, kiosk) ?? []),
+    believed: local.length === 0 ? null : believed,
+    dataFolders: newest.filter((kiosk) => believed.includes(kiosk)).flatMap((kiosk) => findDataFolder(siteFolder, kiosk) ?? []),
     fingerprint: null,
     backupCode: keys?.ok ? keys.value.backupCode : null,
   };

@@ -335,20 +335,25 @@ export class Keyring {
   }
 }
 
-/** Returns a keyring with the keys that a site file pins, and with everything in the keyrings of one machine's kiosks. */
+/** Reports whether one of `others` has copied a log with a later recovery, or with the same recovery and more epochs. */
+export function isOutdated({ recoveredAt = 0, epochs = [] }: SavedKeyring, others: readonly SavedKeyring[]): boolean {
+  return others.some((other) => ((other.recoveredAt ?? 0) - recoveredAt || (other.epochs?.length ?? 0) - epochs.length) > 0);
+}
+
+/**
+ * Returns a keyring with the keys that a site file pins, and with what one machine's kiosks know. Only those that are not outdated say who
+ * belongs to the site, because a kiosk can be added again, and a recovery can end an enrolment.
+ */
 export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
-  // A kiosk can be added again, so only the newest keyrings say who has left.
-  const isNewer = (a: SavedKeyring, b: SavedKeyring) =>
-    ((a.recoveredAt ?? 0) - (b.recoveredAt ?? 0) || (a.epochs?.length ?? 0) - (b.epochs?.length ?? 0)) > 0;
-  const newest = saved.filter((keyring) => !saved.some((other) => isNewer(other, keyring)));
+  const newest = saved.filter((keyring) => !isOutdated(keyring, saved));
   return new Keyring(site.uid, listPinnedEnrolments(site), {
-    enrolments: saved.flatMap(({ enrolments }) => enrolments),
+    enrolments: newest.flatMap(({ enrolments }) => enrolments),
     inherited: [...indexByKiosk(saved.flatMap(({ inherited = [] }) => inherited)).values()],
     stolen: saved.flatMap(({ stolen }) => stolen),
     lost: saved.flatMap(({ lost }) => lost),
     reported: [...indexByKiosk(saved.flatMap(({ reported = [] }) => reported)).values()],
-    retired: newest.flatMap(({ retired = [] }) => retired),
-    dropped: newest.flatMap(({ dropped = [] }) => dropped),
+    retired: [...new Set(newest.flatMap(({ retired = [] }) => retired))],
+    dropped: [...new Set(newest.flatMap(({ dropped = [] }) => dropped))],
     recoveredAt: newest[0]?.recoveredAt,
     epochs: newest[0]?.epochs,
   });
