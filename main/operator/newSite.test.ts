@@ -6,7 +6,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { writeKioskFiles } from '../site/create';
-import { readKeys } from '../site/keyFiles';
+import { loadKeys, readKeys } from '../site/keyFiles';
 import { buildKeyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
 import { loadSite, locateKiosk, siteFilePath } from '../site/load';
@@ -77,6 +77,16 @@ describe('a site whose keys are lost', () => {
     const ticket = { event: 'match', number: 1, sale: '2.1', secret: 1 };
     const verdicts = [1, kiosk].map((signer) => verifyCode(signTicketCode(ticket, { uid: UID, kiosk: signer, key: signing }), keyring));
     expect(verdicts).toMatchObject([{ reason: 'forged' }, { reason: 'unknown_signer' }]);
+  });
+
+  it('passes on the old keys, as lost, to a kiosk from `site add`, before that has any log', async () => {
+    const { folder, keyring: restored } = await restoreIn('a', sheet.file, sheet.code);
+    expect(await cli('site', 'add', folder, '--kiosk', '9')).toMatchObject({ status: 0 });
+    const { keyring } = unwrap(loadKeys(folder, unwrap(await loadSite(siteFilePath(folder))), 9));
+    expect(restored.inherited!.map(({ link }) => keyring.identify(link, []))).toMatchObject([
+      { kiosk: 1, isFormer: true },
+      { kiosk: 2, isFormer: true },
+    ]);
   });
 
   it('shows no signer for a data folder, which anybody could have written', async () => {

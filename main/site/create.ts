@@ -7,8 +7,8 @@ import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { generateBackupCode } from './backupCode';
-import { type KioskKeys, keysFolder, loadKeys, writeKeyring, writeKeys } from './keyFiles';
-import { buildKeyring, EMPTY_KEYRING, type SavedKeyring } from './keyring';
+import { type KioskFiles, keysFolder, loadKeys, writeKeys } from './keyFiles';
+import { buildKeyring, EMPTY_KEYRING } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
 import { loadSite, type Result, siteFilePath, toFailure } from './load';
 
@@ -66,7 +66,7 @@ export async function generateSiteKeys(folder: string, draft: SiteFile): Promise
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
   const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
   let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root.keys));
-  await writeKeys(folder, rootId, root.keys, buildKeyring(site));
+  await writeKeys(folder, { ...root, site });
   for (const id of otherIds) site = await createKioskKeys(folder, site, id, root);
   return site;
 }
@@ -76,29 +76,22 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
   return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
 }
 
-/** Generates and writes a new kiosk's keys, and has `signer` sign its enrolment. Returns a copy of the site file that pins these keys. */
+/**
+ * Generates and writes a new kiosk's keys, has `signer` sign its enrolment, and gives it the signer's keyring. Returns a copy of the site
+ * file that pins these keys.
+ */
 async function createKioskKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
   const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
   const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
-  await writeKeys(folder, kiosk, keys, buildKeyring(pinnedSite, signer.keyring));
+  await writeKeys(folder, { site: pinnedSite, kiosk, keys, keyring: signer.keyring });
   return pinnedSite;
 }
 
-/** The files that a machine needs in order to run as a kiosk. Creating, joining or restoring a site produces them. */
-export interface KioskFiles {
-  /** The site file. It lists this kiosk and pins its keys. */
-  readonly site: SiteFile;
-  readonly kiosk: KioskId;
-  readonly keys: Omit<KioskKeys, 'certificate' | 'chain'>;
-  readonly keyring: SavedKeyring;
-}
-
 /** Writes a kiosk's keys, its keyring and, last, the site file into a site's folder. @throws the system's error */
-export async function writeKioskFiles(folder: string, { site, kiosk, keys, keyring }: KioskFiles): Promise<void> {
+export async function writeKioskFiles(folder: string, files: KioskFiles): Promise<void> {
   await makeSiteFolder(folder, FOLDER_MODE);
-  await writeKeys(folder, kiosk, keys, buildKeyring(site, keyring));
-  await writeKeyring(folder, kiosk, keyring);
-  await writeSite(siteFilePath(folder), site);
+  await writeKeys(folder, files);
+  await writeSite(siteFilePath(folder), files.site);
 }
 
 export interface AddOptions {
@@ -112,7 +105,7 @@ export interface AddOptions {
 
 /**
  * Adds a kiosk to the site file and generates its keys. The enrolment is signed by an existing kiosk that has its keys in the folder and is
- * not marked as stolen.
+ * in good standing.
  */
 export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;
@@ -126,7 +119,8 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   });
   if (site.kiosks.some(({ id }) => id === kiosk) || localKiosks.some(({ keyring }) => keyring.trustLevel(kiosk) !== 'unknown'))
     return toFailure(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
-  const signer = localKiosks.find((candidate) => localKiosks.every(({ keyring }) => keyring.trustLevel(candidate.kiosk) === 'pinned'));
+  const known = buildKeyring(site, ...localKiosks.map(({ keyring }) => keyring.serialize()));
+  const signer = localKiosks.find((candidate) => known.isInGoodStanding(candidate.kiosk));
   if (signer === undefined)
     return toFailure(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);
   const address = findFreeAddress(site, options);
@@ -135,7 +129,7 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   const kiosks = [...site.kiosks, spec].sort((a, b) => a.id - b.id);
   const parsed = parseSite(JSON.stringify({ ...site, kiosks }));
   if (!parsed.ok) return toFailure(`kiosk ${kiosk} can't be added: ${parsed.message}`);
-  await writeSite(file, await createKioskKeys(folder, parsed.site, kiosk, { ...signer, keyring: signer.keyring.serialize() }));
+  await writeSite(file, await createKioskKeys(folder, parsed.site, kiosk, { ...signer, keyring: known.serialize() }));
   return { ok: true, value: spec };
 }
 

@@ -4,10 +4,10 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
-import { type KioskFiles, pinKeys, writeKioskFiles } from './create';
+import { pinKeys, writeKioskFiles } from './create';
 import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
 import { finishLeaving, install, leaveSite, readInstallation, writeInstallation } from './installation';
-import { readKeys } from './keyFiles';
+import { type KioskFiles, readKeys } from './keyFiles';
 import { EMPTY_KEYRING } from './keyring';
 import { enrolRoot, generateKeys } from './keys';
 

@@ -9,9 +9,9 @@ import { AppError, localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { checkFormat } from '../storage/errors';
 import { exists, FOLDER_MODE, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
-import { type KioskFiles, writeKioskFiles } from './create';
+import { writeKioskFiles } from './create';
 import { appHomeFolder, formerSitesFolder, installationFile, installedSiteFile } from './folders';
-import { deleteAllKeys, deleteKeys } from './keyFiles';
+import { deleteAllKeys, deleteKeys, type KioskFiles } from './keyFiles';
 import { type Result, toFailure, unreadableFileFailure } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */

@@ -44,22 +44,28 @@ export function keysFile(siteFolder: string, kiosk: KioskId): string {
   return path.join(keysFolder(siteFolder, kiosk), KEYS_FILE);
 }
 
+/** The files that a machine needs in order to run as a kiosk. Creating, joining or restoring a site produces them. */
+export interface KioskFiles {
+  /** The site file. It lists this kiosk and pins its keys. */
+  readonly site: SiteFile;
+  readonly kiosk: KioskId;
+  readonly keys: Omit<KioskKeys, 'certificate' | 'chain'>;
+  /** What the kiosk knows before it has a log. No log can tell it which keys are lost. */
+  readonly keyring: SavedKeyring;
+}
+
 /**
- * Writes a kiosk's keys, with a new certificate and the kiosk's chain of enrolments, taken from `keyring`.
+ * Writes a new kiosk's keyring, and its keys with a new certificate and its chain of enrolments.
  * @throws the system's error
  */
-export async function writeKeys(
-  siteFolder: string,
-  kiosk: KioskId,
-  keys: Omit<KioskKeys, 'certificate' | 'chain'>,
-  keyring: Keyring,
-): Promise<void> {
+export async function writeKeys(siteFolder: string, { site, kiosk, keys, keyring }: KioskFiles): Promise<void> {
   // Import the certificate library lazily, because it is large and a running kiosk does not need it.
   const { createCertificate } = await import('./certificate');
-  const credentials = { certificate: await createCertificate(keys.link), chain: keyring.chain(kiosk) };
+  const credentials = { certificate: await createCertificate(keys.link), chain: buildKeyring(site, keyring).chain(kiosk) };
   const folder = keysFolder(siteFolder, kiosk);
   await makeFolder(folder, FOLDER_MODE);
   await ignoreInGit(folder, ['*']);
+  await writeKeyring(siteFolder, kiosk, keyring);
   await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), ...credentials, backupCode: keys.backupCode }));
 }
 
@@ -95,7 +101,7 @@ export async function writeKeyring(siteFolder: string, kiosk: KioskId, keyring: 
 }
 
 /**
- * Reads a kiosk's saved keyring, which is empty if it has never saved one. A damaged file is an error, because ignoring it could make this
+ * Reads a kiosk's saved keyring, which is empty if there is no file. A damaged file is an error, because ignoring it could make this
  * kiosk trust a stolen one again.
  */
 export function readKeyring(siteFolder: string, kiosk: KioskId): Result<SavedKeyring> {

@@ -6,7 +6,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
-import { keysFile, keysFolder, loadKeys, writeKeyring } from './keyFiles';
+import { keysFile, keysFolder, loadKeys, readKeyring, writeKeyring } from './keyFiles';
 import { EMPTY_KEYRING } from './keyring';
 import { findKiosk, loadSite, siteFilePath } from './load';
 import { readSiteFiles } from './siteFiles';
@@ -217,17 +217,21 @@ describe('add', () => {
     for (const kiosk of ['2', '7']) expect(await run('add', folder, '--kiosk', kiosk)).toMatchObject(failure('never used twice'));
   });
 
-  it('enrols with any key in the folder that no keyring there lists as stolen', async () => {
-    await rm(keysFolder(folder, 1), { recursive: true });
-    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2] });
-    expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
-    const site = await readSite(folder);
-    expect(listPinnedEnrolments(site).at(-1)).toMatchObject({ kiosk: 4, by: 3 });
-    const [signer, added] = [3, 4].map((kiosk) => unwrap(loadKeys(folder, site, kiosk)).keys.backupCode);
-    expect(added).toBe(signer);
-    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2, 3, 4] });
-    expect(await run('add', folder, '--kiosk', '5')).toMatchObject(failure('no keys of a kiosk that may enrol'));
-  });
+  it.each(['stolen', 'retired', 'dropped', 'lost'])(
+    'does not enrol with a key that a keyring there lists as %s, and passes that on',
+    async (list) => {
+      await rm(keysFolder(folder, 1), { recursive: true });
+      await writeKeyring(folder, 3, { ...EMPTY_KEYRING, [list]: [2] });
+      expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
+      const site = await readSite(folder);
+      expect(listPinnedEnrolments(site).at(-1)).toMatchObject({ kiosk: 4, by: 3 });
+      const [signer, added] = [3, 4].map((kiosk) => unwrap(loadKeys(folder, site, kiosk)).keys.backupCode);
+      expect(added).toBe(signer);
+      expect(unwrap(readKeyring(folder, 4))).toMatchObject({ [list]: [2] });
+      await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2, 3, 4] });
+      expect(await run('add', folder, '--kiosk', '5')).toMatchObject(failure('no keys of a kiosk that may enrol'));
+    },
+  );
 
   it('refuses a used address, missing keys and a missing site', async () => {
     expect(await run('add', folder, '--kiosk', '4', '--port', '7402')).toMatchObject(failure('address 127.0.0.1:7402 appears twice'));

@@ -4,7 +4,8 @@ import { listLocalIpAddresses } from '../../mesh/addresses';
 import { findFreePorts } from '../../pairing/joiner';
 import { hashPin } from '../../requests/pins';
 import { generateBackupCode, hashResetCode } from '../../site/backupCode';
-import { generateUid, type KioskFiles, pinKeys } from '../../site/create';
+import { generateUid, pinKeys } from '../../site/create';
+import type { KioskFiles } from '../../site/keyFiles';
 import { EMPTY_KEYRING } from '../../site/keyring';
 import { enrolRoot, generateKeys } from '../../site/keys';
 
