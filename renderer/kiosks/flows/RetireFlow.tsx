@@ -32,9 +32,17 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
   const change = useMembershipChange(true);
   const [isInPossession, setIsInPossession] = useState(false);
   const name = describeKiosk(kiosk);
+  const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
   if (change.state.kind === 'working')
     return (
       <FlowDialog isDone>
+        <ChangeStatus change={change} />
+      </FlowDialog>
+    );
+  // The machine may keep its power although it is no longer listed, for example while somebody is adding it again.
+  if (!isMember(kiosk) && change.state.kind === 'refused')
+    return (
+      <FlowDialog action={{ label: retire.open, run, danger: true }}>
         <ChangeStatus change={change} />
       </FlowDialog>
     );
@@ -69,7 +77,6 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
   const failureRisk = describeFailureRisk(view.memberCount - 1);
   const holdsReserve = view.reserves.some(({ kiosk: holder, state }) => holder === kiosk.id && state === 'open');
   const away = holdsReserve ? retire.unreachableWithReserve : retire.unreachable;
-  const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
   const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInPossession);
   return (
     <FlowDialog action={{ label: retire.open, run, disabled, danger: true }}>
