@@ -8,10 +8,11 @@ import type { SiteFile } from '../../shared/domain/site';
 import { EPOCHS_MAX } from '../log/epochs';
 import { Keyring } from '../site/keyring';
 import { AddressBook } from './addresses';
+import { SharedByDialers } from './dialer';
 import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
 import { HostResolver } from './hostResolver';
 import { createWorkBudget, Meter } from './meter';
-import { PROBE_TIMEOUT_MS, PROBES_MAX, UNAUTHENTICATED_BURST_MS, UNTRUSTED_BYTES_MAX } from './settings';
+import { PROBE_TIMEOUT_MS, PROBES_MAX, REFUSED_RETRY_MS, UNAUTHENTICATED_BURST_MS, UNTRUSTED_BYTES_MAX } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
@@ -220,4 +221,13 @@ it('false addresses that all lead to one kiosk leave the budgets for its true on
   ]);
   await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   expect(open, 'one handshake at each end').toHaveBeenCalledTimes(2);
+});
+
+it('an address at which another kiosk has answered is dialled again later', () => {
+  vi.useFakeTimers();
+  const shared = new SharedByDialers();
+  shared.noteWrongAnswer('10.0.0.1:7401', 2);
+  expect([2, 3].map((kiosk) => shared.belongsToOther('10.0.0.1:7401', kiosk))).toEqual([false, true]);
+  vi.advanceTimersByTime(REFUSED_RETRY_MS);
+  expect(shared.belongsToOther('10.0.0.1:7401', 3)).toBe(false);
 });

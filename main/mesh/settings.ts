@@ -74,7 +74,7 @@ export const UNAUTHENTICATED_BURST_MS = 100;
 export const UNAUTHENTICATED_OVERDRAFT_MS = 150;
 /** What a connection is charged for the work that can't be measured, such as accepting and closing it. */
 export const CONNECTION_COST_MS = 0.5;
-/** A connection is charged a millisecond for this many bytes until it is authenticated. The garbage collector does that work later. */
+/** Until a connection is authenticated, each full multiple of this in one read costs a millisecond, for the garbage collector's work. */
 export const BYTES_PER_MS = 8_000;
 /**
  * How fast an address may use that time: per second, and at once. A step counts with at most `PACE_STEP_MAX_MS`, so that a kiosk's
