@@ -2,11 +2,10 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { messageFields } from '../../shared/i18n/messages';
-import { listLocalKiosks } from '../operator/localKiosks';
 import { demoSiteFile } from '../site/folders';
-import { readKeyring } from '../site/keyFiles';
 import { buildKeyring, type Keyring } from '../site/keyring';
 import { loadSite } from '../site/load';
+import { readLocalKiosks } from '../site/localKiosks';
 import { verifyCode } from '../site/ticketCode';
 import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
 import { createSiteOption } from './options';
@@ -27,8 +26,9 @@ export function defineSubcommand(command: Command, installedSite?: string): void
 async function verify(code: string, options: { readonly site?: string; readonly json?: true }): Promise<void> {
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
-  const folder = path.dirname(siteFile);
-  const keyring = buildKeyring(site, ...listLocalKiosks(folder).map((kiosk) => unwrap(readKeyring(folder, kiosk), USAGE_STATUS)));
+  const { kiosks, failure } = readLocalKiosks(path.dirname(siteFile));
+  if (failure !== null) unwrap(failure, USAGE_STATUS);
+  const keyring = buildKeyring(site, ...kiosks.map((local) => local.keyring));
   const verification = verifyCode(code, keyring);
   const result = (verification.ok && findSignerRefusal(verification.signer, keyring)) || verification;
   if (!result.ok) {

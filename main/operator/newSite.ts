@@ -9,7 +9,7 @@ import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import type { KioskFiles } from '../site/keyFiles';
-import { buildKeyring, chooseKioskNumber, Keyring, type SavedKeyring } from '../site/keyring';
+import { chooseKioskNumber, Keyring, mergeKeyrings, type SavedKeyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
@@ -63,11 +63,11 @@ export async function inspectBackup(
   const oldSiteFolder = findSiteFolder(backup);
   const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
-  const ownKeyring =
-    header !== null || oldSite === null
-      ? anchor.keyring
-      : buildKeyring(oldSite, anchor.keyring, loadTrustAnchor(oldSiteFolder, oldSite).keyring).export();
-  const keyring = new Keyring(uid, [...ownKeyring.enrolments, ...metadata.enrolments], header?.keyring ?? ownKeyring);
+  const known = header !== null || oldSite === null ? [anchor.keyring] : [anchor.keyring, loadTrustAnchor(oldSiteFolder, oldSite).keyring];
+  const ownKeyring = mergeKeyrings(known);
+  // Even an outdated keyring's keys must become lost. Of several keys for one number the last counts, so this machine's beat the backup's.
+  const enrolments = [metadata, header?.keyring, ...known, ownKeyring].flatMap((other) => other?.enrolments ?? []);
+  const keyring = new Keyring(uid, [], { ...(header?.keyring ?? ownKeyring), enrolments });
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
   // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.
@@ -125,7 +125,7 @@ export async function restoreAsNewSite(
     kiosk = chooseKioskNumber(used);
   }
   if (kiosk === null || nextKiosk === null) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
-  if (keyring.trustLevel(kiosk) !== 'unknown' || retired.includes(kiosk) || oldKiosks.includes(kiosk))
+  if (keyring.isNumberUsed(kiosk) || retired.includes(kiosk) || oldKiosks.includes(kiosk))
     return toFailure(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };

@@ -8,17 +8,17 @@ import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { OPERATOR_COMMANDS, runCli } from '../cli/program';
 import { capture, cli } from '../cli/testing/run';
-import { keysFolder, readKeys, writeKeyring } from '../site/keyFiles';
+import { keysFolder, readKeyring, readKeys, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING, type SavedKeyring } from '../site/keyring';
 import { derivePublicKeys, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite } from '../site/load';
+import { noteDataFolder } from '../site/localKiosks';
 import { signTicketCode } from '../site/ticketCode';
 import { readArchive } from '../storage';
 import { batch, buy } from '../tickets/fixtures';
 import { formatSaleId } from '../tickets/sales';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackupFile } from './backupFile';
-import { noteDataFolder } from './localKiosks';
 import { type BackupContents, forgeBackup } from './testing/forge';
 import { createTestSite, UID, writeDataFolder } from './testing/sold';
 import { loadTrustAnchor } from './trustAnchor';
@@ -299,6 +299,21 @@ describe('a restore', () => {
     expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
   });
 
+  it("with new keys inherits the installed kiosk's keys, whatever a backup or a newer keyring says", async () => {
+    const stranger = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
+    const known = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 1 }, retiredKey());
+    await saveKeyring({ enrolments: [known] });
+    await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => header.keyring.enrolments.push(stranger));
+    await cp(siteFolder(), tempPath('other'), { recursive: true });
+    await writeKeyring(tempPath('other'), 2, { ...EMPTY_KEYRING, epochs: [EPOCH] });
+    await writeDataFolder(tempPath('other/data'), office.entries);
+    for (const source of ['forged', 'other/data']) {
+      await rm(tempPath('new'), { recursive: true, force: true });
+      expect(await restoreWithNewKeys(source, siteFile)).toMatchObject({ status: 0 });
+      expect(unwrap(readKeyring(tempPath('new'), 7))).toMatchObject({ lost: [1, 2, 6], inherited: expect.arrayContaining([known]) });
+    }
+  });
+
   it('retires a kiosk that joined after the backup, whose key would otherwise count as vouched for', async () => {
     const fields = { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 };
     await saveKeyring({ enrolments: [signEnrolment(UID, fields, unwrap(readKeys(siteFolder(), 2)).signing)] });
@@ -327,9 +342,30 @@ it('does not forget a retirement because the keyring is damaged', async () => {
 });
 
 it('goes by the newest keyring in the folder, because a kiosk can be added again', async () => {
+  await noteDataFolder(siteFolder(), 1, tempPath('other'));
   await saveKeyring({ retired: [1], epochs: [EPOCH] });
   await saveKeyring({ epochs: [EPOCH, { ...EPOCH, slot: 90 }] }, 1);
   expect(await verify()).toMatchObject({ status: 0 });
   await saveKeyring({ dropped: [1], recoveredAt: 1, epochs: [EPOCH] });
   expect(await verify()).toMatchObject({ status: 1 });
+});
+
+it.each(['stolen', 'lost'])('takes it even from an outdated keyring that a kiosk is %s', async (list) => {
+  await noteDataFolder(siteFolder(), 1, tempPath('other'));
+  await saveKeyring({ recoveredAt: 1 }, 1);
+  await saveKeyring({ [list]: [1] });
+  expect(await verify()).toMatchObject({ status: 1 });
+});
+
+it('ignores the keyring that `site add` has copied for another machine, even if it has a recovery that was undone since', async () => {
+  await saveKeyring({ recoveredAt: 1 });
+  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
+  await saveKeyring({ retired: [1] });
+  expect([(await audit('earlier')).status, (await verify()).status]).toEqual([0, 1]);
+});
+
+it("does not take the retired kiosk's own log for a witness", async () => {
+  await noteDataFolder(siteFolder(), 1, tempPath('data'));
+  await noteDataFolder(siteFolder(), 2, tempPath('gone'));
+  expect(await audit('earlier')).toMatchObject({ status: 1, stdout: expect.stringContaining('no whole log') });
 });

@@ -1,11 +1,11 @@
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { SiteFile } from '../../shared/domain/site';
-import { readKeyring, readKeys } from '../site/keyFiles';
+import { readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING, isOutdated, Keyring, type SavedKeyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
+import { readLocalKiosks } from '../site/localKiosks';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
-import { findDataFolder, listLocalKiosks } from './localKiosks';
 
 /**
  * Trusted facts about a site, against which a backup's signature is checked. They must come from outside the backup, because anybody can
@@ -41,20 +41,22 @@ export const NO_TRUST_ANCHOR: TrustAnchor = {
 
 /** Builds an anchor from a site file and from the kiosks' key folders beside it. If a keyring can't be read, nobody is believed. */
 export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor {
-  const local = listLocalKiosks(siteFolder).map((kiosk) => ({ kiosk, ...readKeyring(siteFolder, kiosk) }));
-  const saved = local.flatMap((result) => (result.ok ? [result.value] : []));
-  const newest = local.filter((result) => result.ok && !isOutdated(result.value, saved)).map(({ kiosk }) => kiosk);
+  const { kiosks, failure } = readLocalKiosks(siteFolder);
+  const saved = kiosks.map((local) => local.keyring);
   const keyring = buildKeyring(site, ...saved);
-  const pinned = saved.length === local.length ? keyring.listPinned() : [];
-  const believed = pinned.map(({ kiosk }) => kiosk).filter((kiosk) => keyring.isInGoodStanding(kiosk));
+  const believed = keyring
+    .listPinned()
+    .map(({ kiosk }) => kiosk)
+    .filter((kiosk) => failure === null && keyring.isInGoodStanding(kiosk));
+  const witnesses = kiosks.filter((local) => believed.includes(local.kiosk) && !isOutdated(local.keyring, saved));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
   const { enrolments, lost } = keyring.serialize();
   return {
     uid: site.uid,
     keyring: keyring.export(),
     enrolled: enrolments.filter(({ kiosk }) => !lost.includes(kiosk)),
-    believed: local.length === 0 ? null : believed,
-    dataFolders: newest.filter((kiosk) => believed.includes(kiosk)).flatMap((kiosk) => findDataFolder(siteFolder, kiosk) ?? []),
+    believed: kiosks.length === 0 && failure === null ? null : believed,
+    dataFolders: witnesses.flatMap(({ dataFolder }) => dataFolder ?? []),
     fingerprint: null,
     backupCode: keys?.ok ? keys.value.backupCode : null,
   };

@@ -11,6 +11,7 @@ import { type KioskFiles, keysFolder, loadKeys, writeKeys } from './keyFiles';
 import { buildKeyring, EMPTY_KEYRING } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
 import { loadSite, type Result, siteFilePath, toFailure } from './load';
+import { readLocalKiosks } from './localKiosks';
 
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
@@ -77,7 +78,7 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
 }
 
 /**
- * Generates and writes a new kiosk's keys, has `signer` sign its enrolment, and gives it the signer's keyring. Returns a copy of the site
+ * Generates and writes a new kiosk's keys, has `signer` sign its enrolment, and gives it `signer.keyring`. Returns a copy of the site
  * file that pins these keys.
  */
 async function createKioskKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
@@ -113,14 +114,16 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   const loaded = await loadSite(file);
   if (!loaded.ok) return loaded;
   const site = loaded.value;
-  const localKiosks = site.kiosks.flatMap(({ id }) => {
-    const files = loadKeys(folder, site, id);
-    return files.ok ? [{ kiosk: id, ...files.value }] : [];
-  });
-  if (site.kiosks.some(({ id }) => id === kiosk) || localKiosks.some(({ keyring }) => keyring.trustLevel(kiosk) !== 'unknown'))
+  const { kiosks: localKiosks, failure } = readLocalKiosks(folder);
+  if (failure !== null) return failure;
+  const saved = localKiosks.map((local) => local.keyring);
+  if (site.kiosks.some(({ id }) => id === kiosk) || saved.some((one) => buildKeyring(site, one).isNumberUsed(kiosk)))
     return toFailure(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
-  const known = buildKeyring(site, ...localKiosks.map(({ keyring }) => keyring.serialize()));
-  const signer = localKiosks.find((candidate) => known.isInGoodStanding(candidate.kiosk));
+  const keyring = buildKeyring(site, ...saved);
+  const [signer] = site.kiosks.flatMap(({ id }) => {
+    const files = loadKeys(folder, site, id);
+    return files.ok && keyring.isInGoodStanding(id) ? [{ kiosk: id, keys: files.value.keys, keyring: keyring.serialize() }] : [];
+  });
   if (signer === undefined)
     return toFailure(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);
   const address = findFreeAddress(site, options);
@@ -129,7 +132,7 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   const kiosks = [...site.kiosks, spec].sort((a, b) => a.id - b.id);
   const parsed = parseSite(JSON.stringify({ ...site, kiosks }));
   if (!parsed.ok) return toFailure(`kiosk ${kiosk} can't be added: ${parsed.message}`);
-  await writeSite(file, await createKioskKeys(folder, parsed.site, kiosk, { ...signer, keyring: known.serialize() }));
+  await writeSite(file, await createKioskKeys(folder, parsed.site, kiosk, signer));
   return { ok: true, value: spec };
 }
 

@@ -127,6 +127,11 @@ export class Keyring {
     return this.retired.includes(kiosk);
   }
 
+  /** Reports whether the site has or had a kiosk with this number. A restore can lose the keys of one that has left. */
+  isNumberUsed(kiosk: KioskId): boolean {
+    return this.trustLevel(kiosk) !== 'unknown' || this.isRetired(kiosk) || this.dropped.includes(kiosk);
+  }
+
   /** Reports whether a kiosk's signature is enough by itself: its key is pinned, and it is not retired, dropped, lost or stolen. */
   isInGoodStanding(kiosk: KioskId): boolean {
     return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.dropped.includes(kiosk);
@@ -337,16 +342,23 @@ export class Keyring {
 
 /** Reports whether one of `others` has copied a log with a later recovery, or with the same recovery and more epochs. */
 export function isOutdated({ recoveredAt = 0, epochs = [] }: SavedKeyring, others: readonly SavedKeyring[]): boolean {
-  return others.some((other) => ((other.recoveredAt ?? 0) - recoveredAt || (other.epochs?.length ?? 0) - epochs.length) > 0);
+  return others.some(({ recoveredAt: otherRecoveredAt = 0, epochs: otherEpochs = [] }) =>
+    otherRecoveredAt === recoveredAt ? otherEpochs.length > epochs.length : otherRecoveredAt > recoveredAt,
+  );
+}
+
+/** Returns a keyring with the keys that a site file pins, and with what one machine's kiosks know. */
+export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
+  return new Keyring(site.uid, listPinnedEnrolments(site), mergeKeyrings(saved));
 }
 
 /**
- * Returns a keyring with the keys that a site file pins, and with what one machine's kiosks know. Only those that are not outdated say who
- * belongs to the site, because a kiosk can be added again, and a recovery can end an enrolment.
+ * A theft or a lost key counts from any keyring. Only those that are not outdated say who belongs to the site, because a kiosk can be added
+ * again, and a recovery can end an enrolment.
  */
-export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
+export function mergeKeyrings(saved: readonly SavedKeyring[]): SavedKeyring {
   const newest = saved.filter((keyring) => !isOutdated(keyring, saved));
-  return new Keyring(site.uid, listPinnedEnrolments(site), {
+  return {
     enrolments: newest.flatMap(({ enrolments }) => enrolments),
     inherited: [...indexByKiosk(saved.flatMap(({ inherited = [] }) => inherited)).values()],
     stolen: saved.flatMap(({ stolen }) => stolen),
@@ -356,7 +368,7 @@ export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]):
     dropped: [...new Set(newest.flatMap(({ dropped = [] }) => dropped))],
     recoveredAt: newest[0]?.recoveredAt,
     epochs: newest[0]?.epochs,
-  });
+  };
 }
 
 /** Returns the number after all `used` ones or, if a thief has used the last one, the first gap. It is null if there is none. */

@@ -1,14 +1,38 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { keysFolder } from '../site/keyFiles';
 import { writeDurably } from '../storage/files';
+import { keysFolder, readKeyring } from './keyFiles';
+import type { SavedKeyring } from './keyring';
+import type { Failure } from './load';
 
 /** A kiosk notes beside its keys where its data folder is. `audit` and `restore` need its log, and are given only the site's folder. */
 const NOTE_FILE = 'data-folder.txt';
 
-/** Returns the kiosks that have a folder for their keys in the site's folder. */
-export function listLocalKiosks(siteFolder: string): readonly KioskId[] {
+interface LocalKiosk {
+  readonly kiosk: KioskId;
+  readonly keyring: SavedKeyring;
+  readonly dataFolder: string | null;
+}
+
+/**
+ * Reads the keyrings by which the tools go: those of the kiosks that have run from a site's folder or, if none has, all that it holds. The
+ * copy that `site add` has made for another machine is never updated. `failure` is set if a keyring can't be read.
+ */
+export function readLocalKiosks(siteFolder: string): { readonly kiosks: readonly LocalKiosk[]; readonly failure: Failure | null } {
+  const all = listKeyFolders(siteFolder).map((kiosk) => ({ kiosk, dataFolder: findDataFolder(siteFolder, kiosk) }));
+  const haveRun = all.filter(({ dataFolder }) => dataFolder !== null);
+  const kiosks: LocalKiosk[] = [];
+  let failure: Failure | null = null;
+  for (const local of haveRun.length > 0 ? haveRun : all) {
+    const saved = readKeyring(siteFolder, local.kiosk);
+    if (saved.ok) kiosks.push({ ...local, keyring: saved.value });
+    else failure = saved;
+  }
+  return { kiosks, failure };
+}
+
+function listKeyFolders(siteFolder: string): readonly KioskId[] {
   try {
     return readdirSync(path.join(siteFolder, 'keys')).flatMap((name) => /^kiosk-(\d+)$/.exec(name)?.slice(1).map(Number) ?? []);
   } catch {
@@ -17,7 +41,7 @@ export function listLocalKiosks(siteFolder: string): readonly KioskId[] {
 }
 
 /** Returns the data folder that a kiosk has last used, or null if it has never run here. */
-export function findDataFolder(siteFolder: string, kiosk: KioskId): string | null {
+function findDataFolder(siteFolder: string, kiosk: KioskId): string | null {
   try {
     return path.resolve(siteFolder, readFileSync(path.join(keysFolder(siteFolder, kiosk), NOTE_FILE), 'utf8'));
   } catch {

@@ -211,10 +211,14 @@ describe('add', () => {
 
   it('never uses a number twice, even if its keys are gone or only a keyring knows it', async () => {
     await rm(keysFolder(folder, 2), { recursive: true });
-    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [7] });
+    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [7], retired: [8], dropped: [9], lost: [10] });
+    await rm(keysFile(folder, 3));
     // A keyring that could not be read again does not replace the saved one.
     await expect(writeKeyring(folder, 3, { ...EMPTY_KEYRING, epochs: Array(10_001).fill({ slot: 1, hash: '' }) })).rejects.toThrow();
-    for (const kiosk of ['2', '7']) expect(await run('add', folder, '--kiosk', kiosk)).toMatchObject(failure('never used twice'));
+    for (const kiosk of ['2', '7', '8', '9', '10'])
+      expect(await run('add', folder, '--kiosk', kiosk)).toMatchObject(failure('never used twice'));
+    await writeFile(path.join(keysFolder(folder, 3), 'keyring.json'), 'damaged');
+    expect(await run('add', folder, '--kiosk', '7')).toMatchObject(failure('are damaged'));
   });
 
   it.each(['stolen', 'retired', 'dropped', 'lost'])(
