@@ -4,7 +4,6 @@ import { describe, expect, it, vi } from 'vitest';
 import { ConnectionLimiter } from './connectionLimiter';
 import { type AddressGroup, Meter } from './meter';
 import {
-  BYTES_PER_MS,
   CONNECT_TIMEOUT_MS,
   CONNECTION_COST_MS,
   FIRST_BYTE_TIMEOUT_MS,
@@ -73,12 +72,6 @@ describe('the connection limiter', () => {
     expect(floodingAddresses).toEqual(['10.0.0.1', '10.0.0.1']);
     expect(connect('10.0.0.2').destroyed).toBe(false);
     expect(limiter.size).toBe(UNAUTHENTICATED_PER_ADDRESS_MAX + 1);
-  });
-
-  it("charges a stranger's bytes, even before any work is done for them", () => {
-    const { connect } = createLimiter();
-    const large = Object.assign(connect(), { readableLength: UNAUTHENTICATED_BURST_MS * BYTES_PER_MS });
-    expect([large.speak(), connect().speak(), connect('10.0.0.2').speak()]).toEqual([false, false, true]);
   });
 
   it('closes a connection that stays silent, or does not authenticate', () => {

@@ -24,6 +24,7 @@ import { createTestSite, UID, writeDataFolder } from './testing/sold';
 import { loadTrustAnchor } from './trustAnchor';
 
 const EPOCH = { slot: 50, hash: 'a' };
+const OTHER_EPOCH = { slot: 50, hash: 'b' };
 
 /** Kiosk 1 sells number 1 offline and makes a backup. Then it is retired, and kiosk 2 audits. */
 
@@ -211,21 +212,37 @@ it.each([2, 3])('is not fooled by a longer, false log at kiosk %i of the same ma
   }
 });
 
-it.each<[string, Partial<SavedKeyring>]>([
-  ['has missed the retirement', {}],
-  ['is from before a recovery', { recoveredAt: 1, epochs: [EPOCH, EPOCH] }],
-])('takes neither keys nor a log from a kiosk of the same machine that %s', async (_what, outdated) => {
+it('does not need the log of a kiosk of the same machine that has missed the retirement', async () => {
   expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
-  const stranger = signEnrolment(UID, { kiosk: 99, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
-  await saveKeyring({ ...outdated, enrolments: [stranger] }, 3);
   await writeDataFolder(tempPath('short'), office.entries.slice(0, 1));
   await noteDataFolder(siteFolder(), 3, tempPath('short'));
-  await saveKeyring({ retired: [1], recoveredAt: outdated.recoveredAt === undefined ? 0 : 2, epochs: [EPOCH] });
-  await forgeBackup(tempPath('earlier'), tempPath('forged'), strangerKeys.signing, (backup) => {
-    backup.header.keyring.enrolments.push(stranger);
-    backup.header.kiosk = 99;
-  });
-  expect([(await audit('earlier')).status, (await audit('forged')).status]).toEqual([0, 1]);
+  await saveKeyring({ retired: [1], epochs: [EPOCH] });
+  expect(await audit('earlier')).toMatchObject({ status: 0 });
+});
+
+it.each<[string, Partial<SavedKeyring>]>([
+  ['fewer epochs', { epochs: [] }],
+  ['other epochs', { epochs: [OTHER_EPOCH] }],
+  ['more epochs', { epochs: [OTHER_EPOCH, OTHER_EPOCH] }],
+  ['a later recovery', { epochs: [OTHER_EPOCH], recoveredAt: 9 }],
+])('believes no key on the word of a second kiosk of the machine, whose log has %s', async (_what, other) => {
+  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
+  const stranger = signEnrolment(UID, { kiosk: 99, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
+  await noteDataFolder(siteFolder(), 3, tempPath('data'));
+  await saveKeyring({ ...other, enrolments: [stranger] }, 3);
+  await saveKeyring({ retired: [1], epochs: [EPOCH] });
+  for (const [kiosk, key] of [
+    [1, retiredKey()],
+    [99, strangerKeys.signing],
+  ] as const) {
+    await forgeBackup(tempPath('earlier'), tempPath('forged'), key, (backup) => {
+      FORGERIES['an added entry']!(backup);
+      backup.header.keyring.enrolments.push(stranger);
+      backup.header.kiosk = kiosk;
+    });
+    expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining(`kiosk ${kiosk} is RETIRED`) });
+  }
+  expect(await audit('earlier')).toMatchObject({ status: 0 });
 });
 
 it.each([0, 1, -2])('stops reading a backup whose line %i is endless', async (index) => {
@@ -346,19 +363,19 @@ it('goes by the newest keyring in the folder, because a kiosk can be added again
   await saveKeyring({ retired: [1], epochs: [EPOCH] });
   await saveKeyring({ epochs: [EPOCH, { ...EPOCH, slot: 90 }] }, 1);
   expect(await verify()).toMatchObject({ status: 0 });
-  await saveKeyring({ dropped: [1], recoveredAt: 1, epochs: [EPOCH] });
+  await saveKeyring({ dropped: [1], epochs: [OTHER_EPOCH] });
   expect(await verify()).toMatchObject({ status: 1 });
 });
 
 it.each(['stolen', 'lost'])('takes it even from an outdated keyring that a kiosk is %s', async (list) => {
   await noteDataFolder(siteFolder(), 1, tempPath('other'));
-  await saveKeyring({ recoveredAt: 1 }, 1);
+  await saveKeyring({ epochs: [EPOCH] }, 1);
   await saveKeyring({ [list]: [1] });
   expect(await verify()).toMatchObject({ status: 1 });
 });
 
 it('ignores the keyring that `site add` has copied for another machine, even if it has a recovery that was undone since', async () => {
-  await saveKeyring({ recoveredAt: 1 });
+  await saveKeyring({ epochs: [EPOCH] });
   expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
   await saveKeyring({ retired: [1] });
   expect([(await audit('earlier')).status, (await verify()).status]).toEqual([0, 1]);

@@ -38,7 +38,7 @@ export async function checkRetiredBackup(
   const missing = signers.find((signer) => isIn(anchor.keyring, signer) && !isIn(keyring, signer));
   if (missing !== undefined) return fail(`it lacks the keys of kiosk ${missing}`);
   let hasLog = false;
-  // These logs have equally many epochs, so none can be preferred.
+  // Every log must agree, because any one of them may be false, or lack the newest sales.
   for (const folder of anchor.dataFolders) {
     const log = await readLog(folder, trailer.slots, offline.length > 0).catch(() => null);
     if (log === null) continue;

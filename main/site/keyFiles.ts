@@ -126,7 +126,10 @@ export function loadKeys(
     const problem = `the site file in ${siteFolder} pins no keys, so it is only a template`;
     return damagedFileFailure(siteFilePath(siteFolder), `${problem}; ${remedy}`);
   }
-  const remedy = replacementRemedy(folder, `copy site.json and keys/kiosk-${kiosk} from where the site was made`);
+  const remedy = replacementRemedy(
+    folder,
+    `copy site.json and keys/kiosk-${kiosk} from where the site was made, but don't replace ${KEYRING_FILE}`,
+  );
   const keys = readKeys(siteFolder, kiosk);
   if (!keys.ok) return withRemedy(keys, remedy);
   if (findPinnedEnrolment(site, kiosk, keys.value) === undefined)

@@ -3,7 +3,7 @@ import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
-import { EPOCHS_MAX, type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
+import { countCommonEpochs, EPOCHS_MAX, type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
 /** A manager's report of a theft, with the link key that the number then had here, and the keyring's `recoveredAt`. */
@@ -340,22 +340,33 @@ export class Keyring {
   }
 }
 
-/** Reports whether one of `others` has copied a log with a later recovery, or with the same recovery and more epochs. */
-export function isOutdated({ recoveredAt = 0, epochs = [] }: SavedKeyring, others: readonly SavedKeyring[]): boolean {
-  return others.some(({ recoveredAt: otherRecoveredAt = 0, epochs: otherEpochs = [] }) =>
-    otherRecoveredAt === recoveredAt ? otherEpochs.length > epochs.length : otherRecoveredAt > recoveredAt,
+/** Reports whether one of `others` has more of the same log. Of two logs that contradict each other, neither is outdated. */
+export function isOutdated({ epochs = [] }: SavedKeyring, others: readonly SavedKeyring[]): boolean {
+  return others.some(
+    ({ epochs: more = [] }) => more.length > epochs.length && countCommonEpochs({ epochs }, { epochs: more }) === epochs.length,
   );
 }
 
-/** Returns a keyring with the keys that a site file pins, and with what one machine's kiosks know. */
+/**
+ * Returns a keyring with the keys that a site file pins, and with what one machine's kiosks know. If their logs contradict each other, any
+ * of them may be false or from before a recovery, so a kiosk whose keys they don't all have counts as dropped.
+ */
 export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
-  return new Keyring(site.uid, listPinnedEnrolments(site), mergeKeyrings(saved));
+  const sitePins = listPinnedEnrolments(site);
+  const merged = mergeKeyrings(saved);
+  const pinLists = saved
+    .filter((keyring) => !isOutdated(keyring, saved))
+    .map(({ enrolments }) => indexByKiosk([...sitePins, ...enrolments]));
+  const disputed = merged.enrolments.filter(
+    (enrolment) => !pinLists.every((pins) => isSameEnrolment(pins.get(enrolment.kiosk), enrolment)),
+  );
+  return new Keyring(site.uid, sitePins, {
+    ...merged,
+    dropped: [...new Set([...(merged.dropped ?? []), ...disputed.map(({ kiosk }) => kiosk)])],
+  });
 }
 
-/**
- * A theft or a lost key counts from any keyring. Only those that are not outdated say who belongs to the site, because a kiosk can be added
- * again, and a recovery can end an enrolment.
- */
+/** A theft or a lost key counts from any keyring. An outdated one does not say who has left, because a kiosk can be added again. */
 export function mergeKeyrings(saved: readonly SavedKeyring[]): SavedKeyring {
   const newest = saved.filter((keyring) => !isOutdated(keyring, saved));
   return {
@@ -365,7 +376,7 @@ export function mergeKeyrings(saved: readonly SavedKeyring[]): SavedKeyring {
     lost: saved.flatMap(({ lost }) => lost),
     reported: [...indexByKiosk(saved.flatMap(({ reported = [] }) => reported)).values()],
     retired: [...new Set(newest.flatMap(({ retired = [] }) => retired))],
-    dropped: [...new Set(newest.flatMap(({ dropped = [] }) => dropped))],
+    dropped: newest.flatMap(({ dropped = [] }) => dropped),
     recoveredAt: newest[0]?.recoveredAt,
     epochs: newest[0]?.epochs,
   };
