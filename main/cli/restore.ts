@@ -72,7 +72,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
     const installed = installedSite === undefined ? null : await loadSite(installedSite);
     const known = installed?.ok ? loadTrustAnchor(path.dirname(installedSite!), installed.value) : NO_TRUST_ANCHOR;
     // A thief's backup is refused, but a retired kiosk's is not compared with a log: this is the way to restore it if no log is left.
-    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...known, believed: null, fingerprint } });
+    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...known, believed: null, problem: null, fingerprint } });
   }
   const location = unwrap(await locateKiosk(kiosk, options));
   const anchor = { ...loadTrustAnchor(path.dirname(location.siteFile), location.site), fingerprint };

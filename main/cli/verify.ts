@@ -26,9 +26,9 @@ export function defineSubcommand(command: Command, installedSite?: string): void
 async function verify(code: string, options: { readonly site?: string; readonly json?: true }): Promise<void> {
   const siteFile = options.site ?? demoSiteFile();
   const site = unwrap(await loadSite(siteFile), USAGE_STATUS);
-  const { kiosks, failure } = readLocalKiosks(path.dirname(siteFile));
+  const { keyring: saved, failure } = readLocalKiosks(path.dirname(siteFile));
   if (failure !== null) unwrap(failure, USAGE_STATUS);
-  const keyring = buildKeyring(site, ...kiosks.map((local) => local.keyring));
+  const keyring = buildKeyring(site, saved);
   const verification = verifyCode(code, keyring);
   const result = (verification.ok && findSignerRefusal(verification.signer, keyring)) || verification;
   if (!result.ok) {

@@ -6,6 +6,7 @@ import { isPossibleTime } from '../../shared/clocks';
 import { describeError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { writeToDrive } from '../reports/exportFiles';
 import { readKeys } from '../site/keyFiles';
+import { buildKeyring } from '../site/keyring';
 import { type KioskLocation, locateKiosk, type Result, toFailure } from '../site/load';
 import { TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { auditOne, isVerified } from './audit';
@@ -14,7 +15,7 @@ import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
 import { backupRecordFile, readBackupRecord, selectObsolete, type VerifiedBackup } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
 import { openSource } from './source';
-import { loadTrustAnchor } from './trustAnchor';
+import { NO_TRUST_ANCHOR } from './trustAnchor';
 
 /** The resolution of file dates on a USB stick. */
 const FILE_DATE_STEP_MS = 2_000;
@@ -160,8 +161,8 @@ async function writeAndVerify(location: KioskLocation, file: string): Promise<Lo
   const written = await writeBackup(location, file, keys.value.backupCode);
   if (!written.ok) return written.said;
   const source = await openSource(file, keys.value.backupCode);
-  // A retired kiosk must still be able to back up its unreported sales.
-  const anchor = { ...loadTrustAnchor(siteFolder, location.site), believed: [location.spec.id] };
+  // The site file pins this kiosk's key. The keyring is left out, because a retired kiosk must still back up its unreported sales.
+  const anchor = { ...NO_TRUST_ANCHOR, uid: location.site.uid, keyring: buildKeyring(location.site).export() };
   const audit = source.ok ? (await auditOne(source.value, anchor)).result : null;
   if (audit !== null && isVerified(audit) && audit.totals.hash === written.value.hash) return null;
   await rm(file, { force: true });

@@ -9,9 +9,10 @@ import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import type { KioskFiles } from '../site/keyFiles';
-import { chooseKioskNumber, Keyring, mergeKeyrings, type SavedKeyring } from '../site/keyring';
+import { chooseKioskNumber, Keyring, type SavedKeyring } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
+import { mergeKeyrings } from '../site/localKiosks';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { escapeControls } from '../terminal';
 import { type AuditResult, auditOne } from './audit';
@@ -65,7 +66,7 @@ export async function inspectBackup(
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
   const known = header !== null || oldSite === null ? [anchor.keyring] : [anchor.keyring, loadTrustAnchor(oldSiteFolder, oldSite).keyring];
   const ownKeyring = mergeKeyrings(known);
-  // Even an outdated keyring's keys must become lost. Of several keys for one number the last counts, so this machine's beat the backup's.
+  // The keys of a keyring that is behind must become lost too. The last key for a number counts, so this machine's beat the header's.
   const enrolments = [metadata, header?.keyring, ...known, ownKeyring].flatMap((other) => other?.enrolments ?? []);
   const keyring = new Keyring(uid, [], { ...(header?.keyring ?? ownKeyring), enrolments });
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
@@ -111,13 +112,12 @@ export async function restoreAsNewSite(
   { self, soldUpTo, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
-  const { enrolments, stolen } = keyring.export();
+  const { enrolments, stolen, lost } = keyring.export();
   // A data folder comes without a keyring, but its log has keys that the new kiosk will pin. So every number in it is lost too.
   const loggedKiosks = [...metadata.members.map(({ node }) => node), ...metadata.retired];
   const oldKiosks = [...new Set([...enrolments.map(({ kiosk }) => kiosk), ...loggedKiosks])].sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
-  const retired = [...metadata.retired, ...(ownKeyring.retired ?? [])];
-  const used = [...oldKiosks, ...stolen, ...retired];
+  const used = [...oldKiosks, ...stolen, ...lost, ...(ownKeyring.retired ?? [])];
   const nextKiosk = chooseKioskNumber(used);
   let kiosk = self.id ?? nextKiosk;
   while (kiosk !== null && self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) {
@@ -125,7 +125,7 @@ export async function restoreAsNewSite(
     kiosk = chooseKioskNumber(used);
   }
   if (kiosk === null || nextKiosk === null) return toFailure(localized('restore_failed', `all ${KIOSK_ID_MAX} kiosk numbers are used up`));
-  if (keyring.isNumberUsed(kiosk) || retired.includes(kiosk) || oldKiosks.includes(kiosk))
+  if (used.includes(kiosk))
     return toFailure(`kiosk ${kiosk} had other keys, and a number is never used twice: restore as kiosk ${nextKiosk}`);
 
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };

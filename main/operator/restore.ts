@@ -51,6 +51,7 @@ export async function restore(
   { spec, data }: KioskLocation,
   { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
 ): Promise<Result<RestoreResult>> {
+  if (anchor.problem !== null) return toFailure(anchor.problem);
   const folderProblem = await checkEmpty(data);
   if (folderProblem !== null) return toFailure(folderProblem);
   const source = await openSourceWithSiteCode(backup, code, anchor.backupCode);

@@ -221,27 +221,23 @@ it('does not need the log of a kiosk of the same machine that has missed the ret
 });
 
 it.each<[string, Partial<SavedKeyring>]>([
-  ['fewer epochs', { epochs: [] }],
-  ['other epochs', { epochs: [OTHER_EPOCH] }],
+  ['as many epochs', { epochs: [OTHER_EPOCH] }],
   ['more epochs', { epochs: [OTHER_EPOCH, OTHER_EPOCH] }],
   ['a later recovery', { epochs: [OTHER_EPOCH], recoveredAt: 9 }],
-])('believes no key on the word of a second kiosk of the machine, whose log has %s', async (_what, other) => {
-  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
-  const stranger = signEnrolment(UID, { kiosk: 99, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
-  await noteDataFolder(siteFolder(), 3, tempPath('data'));
-  await saveKeyring({ ...other, enrolments: [stranger] }, 3);
+])('lets no tool choose between two kiosks of a machine whose logs contradict each other, if one has %s', async (_what, other) => {
+  await noteDataFolder(siteFolder(), 1, tempPath('other'));
+  await saveKeyring(other, 1);
   await saveKeyring({ retired: [1], epochs: [EPOCH] });
-  for (const [kiosk, key] of [
-    [1, retiredKey()],
-    [99, strangerKeys.signing],
-  ] as const) {
-    await forgeBackup(tempPath('earlier'), tempPath('forged'), key, (backup) => {
-      FORGERIES['an added entry']!(backup);
-      backup.header.keyring.enrolments.push(stranger);
-      backup.header.kiosk = kiosk;
-    });
-    expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining(`kiosk ${kiosk} is RETIRED`) });
-  }
+  const results = [
+    await audit('earlier'),
+    await verify(),
+    await cli('restore', tempPath('data'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new')),
+    await cli('site', 'add', siteFolder(), '--kiosk', '3'),
+  ];
+  for (const { status, stdout, stderr } of results)
+    expect([status > 0, stdout + stderr]).toEqual([true, expect.stringContaining('the logs of kiosks 1 and 2 contradict each other')]);
+  expect(await audit('data')).toMatchObject({ status: 0 });
+  await rm(keysFolder(siteFolder(), 1), { recursive: true });
   expect(await audit('earlier')).toMatchObject({ status: 0 });
 });
 
@@ -316,7 +312,7 @@ describe('a restore', () => {
     expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
   });
 
-  it("with new keys inherits the installed kiosk's keys, whatever a backup or a newer keyring says", async () => {
+  it("with new keys inherits the installed kiosk's keys, whatever a header or a newer keyring says", async () => {
     const stranger = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
     const known = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 1 }, retiredKey());
     await saveKeyring({ enrolments: [known] });
@@ -340,7 +336,7 @@ describe('a restore', () => {
 
   it("with new keys does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {
     await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
-      Object.assign(header.keyring, { retired: [2], recoveredAt: 9 });
+      Object.assign(header.keyring, { retired: [2, 7], recoveredAt: 9 });
     });
     expect(await restoreWithNewKeys('forged')).toMatchObject({ status: 0 });
     expect(await findRecovery('new/data')).not.toHaveProperty('retired');
@@ -363,11 +359,11 @@ it('goes by the newest keyring in the folder, because a kiosk can be added again
   await saveKeyring({ retired: [1], epochs: [EPOCH] });
   await saveKeyring({ epochs: [EPOCH, { ...EPOCH, slot: 90 }] }, 1);
   expect(await verify()).toMatchObject({ status: 0 });
-  await saveKeyring({ dropped: [1], epochs: [OTHER_EPOCH] });
+  await saveKeyring({ dropped: [1], epochs: [EPOCH, { ...EPOCH, slot: 90 }, { ...EPOCH, slot: 99 }] });
   expect(await verify()).toMatchObject({ status: 1 });
 });
 
-it.each(['stolen', 'lost'])('takes it even from an outdated keyring that a kiosk is %s', async (list) => {
+it.each(['stolen', 'lost'])('takes it even from a keyring that is behind that a kiosk is %s', async (list) => {
   await noteDataFolder(siteFolder(), 1, tempPath('other'));
   await saveKeyring({ epochs: [EPOCH] }, 1);
   await saveKeyring({ [list]: [1] });

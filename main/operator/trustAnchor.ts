@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { SiteFile } from '../../shared/domain/site';
 import { readKeys } from '../site/keyFiles';
-import { buildKeyring, EMPTY_KEYRING, isOutdated, Keyring, type SavedKeyring } from '../site/keyring';
+import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
 import { readLocalKiosks } from '../site/localKiosks';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
@@ -21,8 +21,10 @@ export interface TrustAnchor {
    * that has no kiosk, and therefore can't know who belongs to the site now.
    */
   readonly believed: readonly KioskId[] | null;
-  /** The data folders of those believed kiosks that have run on this machine, and whose keyrings are not outdated. */
+  /** The data folders of those believed kiosks that have run on this machine, and have its newest epoch. */
   readonly dataFolders: readonly string[];
+  /** Why this machine's keyrings can't be trusted, or null. No backup is verified then. */
+  readonly problem: string | null;
   /** The site's fingerprint as printed on its recovery sheet, or null if the operator has not entered it. */
   readonly fingerprint: string | null;
   /** The code that decrypts the site's automatic backups, or null if no kiosk's key file could be read. */
@@ -35,28 +37,24 @@ export const NO_TRUST_ANCHOR: TrustAnchor = {
   enrolled: [],
   believed: null,
   dataFolders: [],
+  problem: null,
   fingerprint: null,
   backupCode: null,
 };
 
-/** Builds an anchor from a site file and from the kiosks' key folders beside it. If a keyring can't be read, nobody is believed. */
+/** Builds an anchor from a site file and from the kiosks' key folders beside it. */
 export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor {
-  const { kiosks, failure } = readLocalKiosks(siteFolder);
-  const saved = kiosks.map((local) => local.keyring);
-  const keyring = buildKeyring(site, ...saved);
-  const believed = keyring
-    .listPinned()
-    .map(({ kiosk }) => kiosk)
-    .filter((kiosk) => failure === null && keyring.isInGoodStanding(kiosk));
-  const witnesses = kiosks.filter((local) => believed.includes(local.kiosk) && !isOutdated(local.keyring, saved));
+  const { keyring: saved, current, failure } = readLocalKiosks(siteFolder);
+  const keyring = buildKeyring(site, saved);
+  const believed = keyring.listPinned().flatMap(({ kiosk }) => (keyring.isInGoodStanding(kiosk) ? [kiosk] : []));
   const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
-  const { enrolments, lost } = keyring.serialize();
   return {
     uid: site.uid,
     keyring: keyring.export(),
-    enrolled: enrolments.filter(({ kiosk }) => !lost.includes(kiosk)),
-    believed: kiosks.length === 0 && failure === null ? null : believed,
-    dataFolders: witnesses.flatMap(({ dataFolder }) => dataFolder ?? []),
+    enrolled: saved.enrolments.filter(({ kiosk }) => !saved.lost.includes(kiosk)),
+    believed: current.length === 0 ? null : believed,
+    dataFolders: current.flatMap(({ kiosk, dataFolder }) => (believed.includes(kiosk) && dataFolder !== null ? [dataFolder] : [])),
+    problem: failure?.message ?? null,
     fingerprint: null,
     backupCode: keys?.ok ? keys.value.backupCode : null,
   };
@@ -104,6 +102,7 @@ export const NO_TRUST_ANCHOR_MESSAGE =
 /** Checks a backup's signature against the keys that the anchor trusts. If that fails, `problem` in the result says why. */
 export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anchor: TrustAnchor): SignatureCheck {
   const fail = (problem: string, signer: Signer | null = null) => ({ signature: 'not_checked', signer, problem }) as const;
+  if (anchor.problem !== null) return fail(anchor.problem);
   if (trailer.signature === null) return fail('it is not signed: the kiosk that wrote it had no key of the site');
   // If the anchor and the backup have different keys for a kiosk, the anchor's keys win.
   const stolen = [...anchor.keyring.stolen, ...header.keyring.stolen];

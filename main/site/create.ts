@@ -114,15 +114,14 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   const loaded = await loadSite(file);
   if (!loaded.ok) return loaded;
   const site = loaded.value;
-  const { kiosks: localKiosks, failure } = readLocalKiosks(folder);
-  if (failure !== null) return failure;
-  const saved = localKiosks.map((local) => local.keyring);
-  if (site.kiosks.some(({ id }) => id === kiosk) || saved.some((one) => buildKeyring(site, one).isNumberUsed(kiosk)))
+  const local = readLocalKiosks(folder);
+  if (local.failure !== null) return local.failure;
+  const keyring = buildKeyring(site, local.keyring);
+  if (site.kiosks.some(({ id }) => id === kiosk) || keyring.isNumberUsed(kiosk))
     return toFailure(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
-  const keyring = buildKeyring(site, ...saved);
   const [signer] = site.kiosks.flatMap(({ id }) => {
     const files = loadKeys(folder, site, id);
-    return files.ok && keyring.isInGoodStanding(id) ? [{ kiosk: id, keys: files.value.keys, keyring: keyring.serialize() }] : [];
+    return files.ok && keyring.isInGoodStanding(id) ? [{ kiosk: id, keys: files.value.keys, keyring: local.keyring }] : [];
   });
   if (signer === undefined)
     return toFailure(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);

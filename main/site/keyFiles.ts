@@ -105,12 +105,14 @@ export async function writeKeyring(siteFolder: string, kiosk: KioskId, keyring: 
  * kiosk trust a stolen one again.
  */
 export function readKeyring(siteFolder: string, kiosk: KioskId): Result<SavedKeyring> {
-  const file = path.join(keysFolder(siteFolder, kiosk), KEYRING_FILE);
+  const folder = keysFolder(siteFolder, kiosk);
+  const file = path.join(folder, KEYRING_FILE);
   try {
     return { ok: true, value: savedKeyringSchema.parse(tryParseJson(readFileSync(file, 'utf8'))) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { ok: true, value: EMPTY_KEYRING };
-    return describeReadError("the other kiosks' keys", file, error);
+    const remedy = replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`);
+    return withRemedy(describeReadError("the other kiosks' keys", file, error), remedy);
   }
 }
 
@@ -138,7 +140,7 @@ export function loadKeys(
       `the keys in ${folder} are not those that the site file pins for kiosk ${kiosk}; ${remedy}`,
     );
   const saved = readKeyring(siteFolder, kiosk);
-  if (!saved.ok) return withRemedy(saved, replacementRemedy(folder, `copy ${KEYRING_FILE} from another kiosk of this site`));
+  if (!saved.ok) return saved;
   return { ok: true, value: { keys: keys.value, keyring: buildKeyring(site, saved.value) } };
 }
 

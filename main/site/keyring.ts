@@ -3,7 +3,7 @@ import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { type Enrolment, enrolmentSchema, type TrustLevel } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
-import { countCommonEpochs, EPOCHS_MAX, type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
+import { EPOCHS_MAX, type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
 /** A manager's report of a theft, with the link key that the number then had here, and the keyring's `recoveredAt`. */
@@ -20,7 +20,7 @@ export const savedKeyringSchema = z.object({
   /** The keys from earlier site files, which came with a pairing or a restore. They count as if this kiosk's site file had them. */
   inherited: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** The thefts that a manager reported at this kiosk or its inviter. Only these are proposed to a log that lacks them. */
+  /** The thefts that a manager reported at this kiosk, or where it was enrolled. Only these are proposed to a log that lacks them. */
   reported: z.array(theftReportSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
@@ -340,46 +340,9 @@ export class Keyring {
   }
 }
 
-/** Reports whether one of `others` has more of the same log. Of two logs that contradict each other, neither is outdated. */
-export function isOutdated({ epochs = [] }: SavedKeyring, others: readonly SavedKeyring[]): boolean {
-  return others.some(
-    ({ epochs: more = [] }) => more.length > epochs.length && countCommonEpochs({ epochs }, { epochs: more }) === epochs.length,
-  );
-}
-
-/**
- * Returns a keyring with the keys that a site file pins, and with what one machine's kiosks know. If their logs contradict each other, any
- * of them may be false or from before a recovery, so a kiosk whose keys they don't all have counts as dropped.
- */
-export function buildKeyring(site: SiteFile, ...saved: readonly SavedKeyring[]): Keyring {
-  const sitePins = listPinnedEnrolments(site);
-  const merged = mergeKeyrings(saved);
-  const pinLists = saved
-    .filter((keyring) => !isOutdated(keyring, saved))
-    .map(({ enrolments }) => indexByKiosk([...sitePins, ...enrolments]));
-  const disputed = merged.enrolments.filter(
-    (enrolment) => !pinLists.every((pins) => isSameEnrolment(pins.get(enrolment.kiosk), enrolment)),
-  );
-  return new Keyring(site.uid, sitePins, {
-    ...merged,
-    dropped: [...new Set([...(merged.dropped ?? []), ...disputed.map(({ kiosk }) => kiosk)])],
-  });
-}
-
-/** A theft or a lost key counts from any keyring. An outdated one does not say who has left, because a kiosk can be added again. */
-export function mergeKeyrings(saved: readonly SavedKeyring[]): SavedKeyring {
-  const newest = saved.filter((keyring) => !isOutdated(keyring, saved));
-  return {
-    enrolments: newest.flatMap(({ enrolments }) => enrolments),
-    inherited: [...indexByKiosk(saved.flatMap(({ inherited = [] }) => inherited)).values()],
-    stolen: saved.flatMap(({ stolen }) => stolen),
-    lost: saved.flatMap(({ lost }) => lost),
-    reported: [...indexByKiosk(saved.flatMap(({ reported = [] }) => reported)).values()],
-    retired: [...new Set(newest.flatMap(({ retired = [] }) => retired))],
-    dropped: newest.flatMap(({ dropped = [] }) => dropped),
-    recoveredAt: newest[0]?.recoveredAt,
-    epochs: newest[0]?.epochs,
-  };
+/** Returns a keyring with the keys that a site file pins, and with what a kiosk has saved. */
+export function buildKeyring(site: SiteFile, saved?: SavedKeyring): Keyring {
+  return new Keyring(site.uid, listPinnedEnrolments(site), saved);
 }
 
 /** Returns the number after all `used` ones or, if a thief has used the last one, the first gap. It is null if there is none. */
@@ -389,7 +352,7 @@ export function chooseKioskNumber(used: readonly KioskId[]): KioskId | null {
   return Array.from({ length: KIOSK_ID_MAX }, (_, index) => index + 1).find((kiosk) => !used.includes(kiosk)) ?? null;
 }
 
-function indexByKiosk<Item extends { readonly kiosk: KioskId }>(items: readonly Item[]): Map<KioskId, Item> {
+export function indexByKiosk<Item extends { readonly kiosk: KioskId }>(items: readonly Item[]): Map<KioskId, Item> {
   return new Map(items.map((item) => [item.kiosk, item]));
 }
 

@@ -1,35 +1,70 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
+import { countCommonEpochs } from '../log/epochs';
 import { writeDurably } from '../storage/files';
 import { keysFolder, readKeyring } from './keyFiles';
-import type { SavedKeyring } from './keyring';
-import type { Failure } from './load';
+import { indexByKiosk, type SavedKeyring } from './keyring';
+import { type Failure, toFailure } from './load';
 
 /** A kiosk notes beside its keys where its data folder is. `audit` and `restore` need its log, and are given only the site's folder. */
 const NOTE_FILE = 'data-folder.txt';
 
-interface LocalKiosk {
-  readonly kiosk: KioskId;
+/** What the kiosks of one machine know. An installed machine has one kiosk, but a folder from `site create` can have several. */
+export interface LocalKiosks {
   readonly keyring: SavedKeyring;
-  readonly dataFolder: string | null;
+  /** The kiosks that have the newest epoch. */
+  readonly current: readonly { readonly kiosk: KioskId; readonly dataFolder: string | null }[];
+  /** Set if a keyring is damaged, or if two contradict each other. `keyring` may then be false, or lack a theft. */
+  readonly failure: Failure | null;
 }
 
 /**
- * Reads the keyrings by which the tools go: those of the kiosks that have run from a site's folder or, if none has, all that it holds. The
- * copy that `site add` has made for another machine is never updated. `failure` is set if a keyring can't be read.
+ * Reads the keyrings of the kiosks that have run from a site's folder or, if none has, all that it holds. The others are left out, because
+ * the copy that `site add` has made for another machine is never updated.
  */
-export function readLocalKiosks(siteFolder: string): { readonly kiosks: readonly LocalKiosk[]; readonly failure: Failure | null } {
+export function readLocalKiosks(siteFolder: string): LocalKiosks {
   const all = listKeyFolders(siteFolder).map((kiosk) => ({ kiosk, dataFolder: findDataFolder(siteFolder, kiosk) }));
   const haveRun = all.filter(({ dataFolder }) => dataFolder !== null);
-  const kiosks: LocalKiosk[] = [];
-  let failure: Failure | null = null;
-  for (const local of haveRun.length > 0 ? haveRun : all) {
-    const saved = readKeyring(siteFolder, local.kiosk);
-    if (saved.ok) kiosks.push({ ...local, keyring: saved.value });
-    else failure = saved;
-  }
-  return { kiosks, failure };
+  const results = (haveRun.length > 0 ? haveRun : all).map((local) => ({ ...local, saved: readKeyring(siteFolder, local.kiosk) }));
+  const kiosks = results.flatMap(({ saved, ...local }) => (saved.ok ? [{ ...local, ...saved.value }] : []));
+  const current = listCurrent(kiosks);
+  const rival = current.find((other) => !hasEpochsOf(other, current[0]!));
+  const [damage] = results.flatMap(({ saved }) => (saved.ok ? [] : [saved]));
+  const folder = path.join(siteFolder, 'keys');
+  const contradiction =
+    rival &&
+    toFailure(
+      `the logs of kiosks ${current[0]!.kiosk} and ${rival.kiosk} contradict each other: rejoin the one that is outdated or deceived, or move its folder out of ${folder}`,
+    );
+  return { keyring: mergeKeyrings(kiosks), current, failure: damage ?? contradiction ?? null };
+}
+
+/** A theft or a lost key counts from any keyring. One that is behind does not say who has left, because a kiosk can be added again. */
+export function mergeKeyrings(saved: readonly SavedKeyring[]): SavedKeyring {
+  const current = listCurrent(saved);
+  const byKiosk = <Item extends { readonly kiosk: KioskId }>(items: readonly Item[]) => [...indexByKiosk(items).values()];
+  return {
+    enrolments: byKiosk(current.flatMap(({ enrolments }) => enrolments)),
+    inherited: byKiosk(saved.flatMap(({ inherited = [] }) => inherited)),
+    stolen: [...new Set(saved.flatMap(({ stolen }) => stolen))],
+    lost: [...new Set(saved.flatMap(({ lost }) => lost))],
+    reported: byKiosk(saved.flatMap(({ reported = [] }) => reported)),
+    retired: [...new Set(current.flatMap(({ retired = [] }) => retired))],
+    dropped: [...new Set(current.flatMap(({ dropped = [] }) => dropped))],
+    recoveredAt: current[0]?.recoveredAt,
+    epochs: current[0]?.epochs,
+  };
+}
+
+/** Leaves out each keyring of whose log another has more. */
+function listCurrent<Saved extends SavedKeyring>(saved: readonly Saved[]): readonly Saved[] {
+  return saved.filter((keyring) => !saved.some((other) => hasEpochsOf(other, keyring) && !hasEpochsOf(keyring, other)));
+}
+
+/** Reports whether the first keyring has all epochs of the second. */
+function hasEpochsOf({ epochs: ours = [] }: SavedKeyring, { epochs = [] }: SavedKeyring): boolean {
+  return countCommonEpochs({ epochs }, { epochs: ours }) === epochs.length;
 }
 
 function listKeyFolders(siteFolder: string): readonly KioskId[] {

@@ -177,7 +177,7 @@ describe('npm run verify', () => {
     const check = () => run(code, '--site', siteFilePath(folder));
     expect(await check()).toMatchObject({ status: 1, text: expect.stringMatching(/^NOT CHECKED: .*key of kiosk 9/) });
     const enrolment = signEnrolment(uid, { kiosk: 9, ...derivePublicKeys(keys), by: 1 }, unwrap(readKeys(folder, 1)).signing);
-    await writeKeyring(folder, 2, { enrolments: [enrolment], stolen: [], lost: [], epochs: [{ slot: 5, hash: 'a' }] });
+    await writeKeyring(folder, 2, { enrolments: [enrolment], stolen: [], lost: [] });
     expect(await check()).toMatchObject({ status: 0 });
     await writeKeyring(folder, 3, { enrolments: [], stolen: [9], lost: [] });
     expect(await check()).toMatchObject({ status: 1, text: expect.stringMatching(/^NOT CHECKED: kiosk 9.* was stolen/) });
