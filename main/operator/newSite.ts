@@ -66,8 +66,8 @@ export async function inspectBackup(
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
   const known = header !== null || oldSite === null ? [anchor.keyring] : [anchor.keyring, loadTrustAnchor(oldSiteFolder, oldSite).keyring];
   const ownKeyring = mergeKeyrings(known);
-  // The keys of a keyring that is behind must become lost too. The last key for a number counts, so this machine's beat the header's.
-  const enrolments = [metadata, header?.keyring, ...known, ownKeyring].flatMap((other) => other?.enrolments ?? []);
+  // Every key must become lost. If a recovery has given a number twice, the last key counts: it has signed the restored history's tickets.
+  const enrolments = [...known, metadata, header?.keyring].flatMap((other) => other?.enrolments ?? []);
   const keyring = new Keyring(uid, [], { ...(header?.keyring ?? ownKeyring), enrolments });
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);

@@ -312,7 +312,7 @@ describe('a restore', () => {
     expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
   });
 
-  it("with new keys inherits the installed kiosk's keys, whatever a header or a newer keyring says", async () => {
+  it("with new keys inherits the installed kiosk's keys too, but prefers the backup's for the same number", async () => {
     const stranger = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
     const known = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 1 }, retiredKey());
     await saveKeyring({ enrolments: [known] });
@@ -320,10 +320,10 @@ describe('a restore', () => {
     await cp(siteFolder(), tempPath('other'), { recursive: true });
     await writeKeyring(tempPath('other'), 2, { ...EMPTY_KEYRING, epochs: [EPOCH] });
     await writeDataFolder(tempPath('other/data'), office.entries);
-    for (const source of ['forged', 'other/data']) {
+    for (const [source, key] of Object.entries({ forged: stranger, 'other/data': known })) {
       await rm(tempPath('new'), { recursive: true, force: true });
       expect(await restoreWithNewKeys(source, siteFile)).toMatchObject({ status: 0 });
-      expect(unwrap(readKeyring(tempPath('new'), 7))).toMatchObject({ lost: [1, 2, 6], inherited: expect.arrayContaining([known]) });
+      expect(unwrap(readKeyring(tempPath('new'), 7))).toMatchObject({ lost: [1, 2, 6], inherited: expect.arrayContaining([key]) });
     }
   });
 
