@@ -40,6 +40,7 @@ export class Client {
   /** Everything is printed through this queue, so that the responses of concurrent commands are not interleaved. */
   private readonly outputQueue = new SerialQueue();
   private idCounter = 0;
+  private isClosed = false;
   private pendingOpen: Promise<Result<Connection>> | null = null;
   private currency: Promise<string> | null = null;
 
@@ -85,10 +86,10 @@ export class Client {
     return openResult.ok ? openResult.value.execute(request) : createClientRefusal(request, 'unreachable', openResult.message);
   }
 
-  /** Polls the status forever and prints every change, including when the kiosk stops or restarts. */
-  private async watch(line: number): Promise<never> {
+  /** Polls the status until `close`, and prints every change, including when the kiosk stops or restarts. */
+  private async watch(line: number): Promise<void> {
     let previousText = '';
-    for (;;) {
+    while (!this.isClosed) {
       const response = await this.execute({ op: 'status' });
       const text = JSON.stringify(response);
       if (text !== previousText) await this.printResponse(line, response);
@@ -97,13 +98,12 @@ export class Client {
     }
   }
 
-  /** Prints the kiosk's protocol events. With `watch`, it goes on to print the new ones forever, also after the kiosk has restarted. */
+  /** Prints the kiosk's protocol events. With `watch`, it goes on to print the new ones until `close`, also after a restart. */
   private async trace(line: number, { watch, json: wantsJson }: TraceRequest): Promise<void> {
     const json = wantsJson ?? this.options.json;
     /** The start of the kiosk whose events were printed last, and the last of those events. It is null while the kiosk is unreachable. */
     let printed: { readonly startedAt: number; readonly seq: number } | null = null;
-    for (let isFirst = true; isFirst || watch; isFirst = false) {
-      if (!isFirst) await new Promise((resolve) => setTimeout(resolve, TRACE_INTERVAL_MS));
+    for (let isFirst = true; !this.isClosed; isFirst = false) {
       const after: number = printed?.seq ?? 0;
       const response = await this.execute({ op: 'trace', after });
       if (!response.ok || response.op !== 'trace') {
@@ -116,10 +116,13 @@ export class Client {
         else if (events.length > 0) await this.print(formatTraceEvents(response, after).join('\n'));
         printed = { startedAt, seq: events.at(-1)?.seq ?? after };
       }
+      if (!watch) return;
+      await new Promise((resolve) => setTimeout(resolve, TRACE_INTERVAL_MS));
     }
   }
 
   async close(): Promise<void> {
+    this.isClosed = true;
     const openResult = await this.pendingOpen;
     if (openResult?.ok) openResult.value.close();
   }

@@ -1,5 +1,5 @@
 import { PassThrough } from 'node:stream';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
 import { tempPath } from '../../shared/testing/folder';
@@ -10,6 +10,15 @@ let endpoint: Endpoint | null = null;
 afterEach(async () => {
   await endpoint?.close();
 });
+
+/** Runs a line until the test ends. A watch that went on would run into the fake timers of a later test. */
+function watch(client: Client, line: string): void {
+  const running = client.run(1, line);
+  onTestFinished(async () => {
+    await client.close();
+    await running;
+  });
+}
 
 describe('status --watch', () => {
   it('prints the status once and whenever it changes, also when the kiosk ends and returns', async () => {
@@ -26,7 +35,7 @@ describe('status --watch', () => {
       output: stream,
       printProgress: () => undefined,
     });
-    void client.run(1, 'status --watch');
+    watch(client, 'status --watch');
     await waitForLines(1);
     role = 'follower';
     await waitForLines(2);
@@ -54,7 +63,7 @@ describe('trace --watch', () => {
     const lines: string[] = [];
     const output = new PassThrough().on('data', (chunk: Buffer) => lines.push(...String(chunk).trimEnd().split('\n')));
     const dataFolder = { ok: true, value: tempPath() } as const;
-    void new Client({ json: false, dataFolder, startCommand: 'start it', output, printProgress: () => undefined }).run(1, 'trace --watch');
+    watch(new Client({ json: false, dataFolder, startCommand: 'start it', output, printProgress: () => undefined }), 'trace --watch');
     await expect.poll(() => lines.length).toBe(4);
     seqs = [2, 5];
     await expect.poll(() => lines.length).toBe(6);
