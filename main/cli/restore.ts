@@ -69,10 +69,10 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
   const request = { backup, code, soldUpTo, nothingSince };
   if (siteFile !== undefined && !(await exists(siteFile))) {
-    const installed = installedSite === undefined ? null : await loadSite(installedSite);
-    const known = installed?.ok ? loadTrustAnchor(path.dirname(installedSite!), installed.value) : NO_TRUST_ANCHOR;
+    const known =
+      installedSite === undefined ? NO_TRUST_ANCHOR : loadTrustAnchor(path.dirname(installedSite), unwrap(await loadSite(installedSite)));
     // A thief's backup is refused, but a retired kiosk's is not compared with a log: this is the way to restore it if no log is left.
-    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...known, believed: null, problem: null, fingerprint } });
+    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...known, believed: null, fingerprint } });
   }
   const location = unwrap(await locateKiosk(kiosk, options));
   const anchor = { ...loadTrustAnchor(path.dirname(location.siteFile), location.site), fingerprint };

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
+import { installationFile } from '../site/folders';
 import { writeInstallation } from '../site/installation';
 import { findToolArguments } from '../window/commandLine';
 import { capture, cli } from './testing/run';
@@ -37,6 +38,11 @@ describe("the operator's programs of an installed kiosk", () => {
     expect(await run('kiosk', '1')).toEqual({ status: 2, text: "unknown command 'kiosk'; see quorum-kiosk-tool --help\n" });
     for (const name of ['client', 'doctor', 'backup', 'restore', 'audit', 'verify', 'site'])
       expect(await run(name, '--help'), name).toMatchObject({ status: 0, text: expect.stringContaining(`npm run ${name} --`) });
+  });
+
+  it('say so if they must do without the installed site', async () => {
+    await writeFile(installationFile(tempPath()), 'damaged');
+    expect(await run('site', 'check', tempPath('arena'))).toMatchObject({ status: 0, text: expect.stringContaining('kiosk is ignored') });
   });
 
   it('use the installed site unless another one is given', async () => {

@@ -1,5 +1,6 @@
 import { installedSiteFile } from '../site/folders';
 import { readInstallation } from '../site/installation';
+import { printError } from './command';
 import { OPERATOR_COMMANDS, runCli } from './program';
 
 /**
@@ -9,6 +10,7 @@ import { OPERATOR_COMMANDS, runCli } from './program';
  */
 export async function runTool(args: readonly string[], home?: string): Promise<number> {
   const current = await readInstallation(home);
+  if (!current.ok) printError(`warning: the installed kiosk is ignored, with the thefts that it knows of: ${current.message}`);
   const installation = current.ok ? current.value : null;
   return runCli(OPERATOR_COMMANDS, args, installation === null ? undefined : installedSiteFile(installation.site, home));
 }
