@@ -2,7 +2,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
-import type { TrustLevel } from '../../shared/domain/enrolment';
+import type { Enrolment, TrustLevel } from '../../shared/domain/enrolment';
 import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
 import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
@@ -21,10 +21,12 @@ import type { ProgressMonitor } from './progress';
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
     Pick<Required<ReplicaConfig>, 'uid' | 'mayBootstrap' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
-  /** This field, `venueSettings` and `manager` come from the site file. They are ignored once the site is bootstrapped. */
+  /** This field and the next three come from the site file. They are ignored once the site is bootstrapped. */
   readonly events: readonly EventSpec[];
   readonly venueSettings: VenueSettings;
   readonly manager?: FirstManager | undefined;
+  /** The initial members' keys, by ascending number. */
+  readonly enrolments?: Enrolment[];
   /** Returns a new id for each command that the kiosk issues by itself. A thief who could guess it could use it first. */
   readonly createId: () => string;
   /** The number of slots after which a snapshot is taken. This limits how much a restart has to replay. */

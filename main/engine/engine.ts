@@ -98,11 +98,11 @@ export class Engine {
     this.application = new Tickets(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
-    const { venueSettings, events, manager } = config;
+    const { venueSettings, events, manager, enrolments } = config;
     const replica = new Replica<Shop>(
       {
         ...config,
-        bootstrapFields: { locality: venueSettings, events: [...events], ...(manager && { manager }) },
+        bootstrapFields: { locality: venueSettings, events: [...events], ...(manager && { manager }), ...(enrolments && { enrolments }) },
         nextProposal: () => this.batcher.nextProposal(),
         canRestore: (snapshot, from) => this.canRestore(snapshot, from),
         affectsPeers: (value) => commandsIn(value).some(mayStartEpoch),

@@ -1,15 +1,17 @@
-import { mkdir, readdir } from 'node:fs/promises';
+import { cp, mkdir, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { DiskSite } from '../../e2e/harness/diskSite';
 import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { Namespace } from '../../e2e/harness/namespace';
+import type { BuyResponse } from '../../shared/commands/buy';
 import { unwrap } from '../cli/command';
 import { BACKUPS_FOLDER } from '../operator/backupFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
 import { joinSite } from '../pairing/joiner';
 import { writeKioskFiles } from '../site/create';
 import { readKeys } from '../site/keyFiles';
+import { encodeTicket, readSaleSecret } from './testing/codes';
 
 it('a site is restored from its automatic backup on a new machine, which another one then joins', async () => {
   const site = await LiveSite.create({ events: ['match=100:1200'] });
@@ -42,6 +44,31 @@ it('a site is restored from its automatic backup on a new machine, which another
   await site.expectStatus(6, { members: [6, 7] });
   expect(await site.sellWithRetry(7, 'joined')).toEqual([99]);
   expect(await site.firstEvent(7)).toMatchObject({ sold: 5 });
+});
+
+it('a site that is restored twice from nothing but a data folder still knows all earlier keys', async () => {
+  const site = await LiveSite.create({ kiosks: 2, members: 2 });
+  await site.startAll([1, 2]);
+  const { host, port } = (await site.readSite()).kiosks[0]!;
+  const links = (await site.readSite()).kiosks.map(({ keys }) => keys!.link);
+  const codes: string[] = [];
+  for (const kiosk of [2, 3]) {
+    const { sale, tickets } = await site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 1 }], id: `sale${kiosk}` });
+    const ticket = { event: 'match', number: tickets[0]! };
+    await site.askUntilOk(kiosk, { op: 'print', sale, tickets: [ticket] });
+    codes.push(await encodeTicket(site, { ...ticket, sale, secret: await readSaleSecret(site, kiosk, `sale${kiosk}`) }, kiosk));
+    await site.killKiosks(kiosk === 2 ? [2, 1] : [kiosk], 'SIGTERM');
+    const copy = path.join(site.folder, `stick${kiosk}`, 'data');
+    await cp(site.dataFolder(kiosk), copy, { recursive: true });
+    const options = { self: { host, port }, soldUpTo: new Map(), data: site.dataFolder(kiosk + 1) };
+    const restored = unwrap(await restoreAsNewSite(unwrap(await inspectBackup(copy, null)), options));
+    expect(restored.keyring.inherited!.map(({ link }) => link).sort()).toEqual(links.toSorted());
+    links.push(restored.site.kiosks[0]!.keys!.link);
+    await writeKioskFiles(site.siteFolder, restored);
+    await site.start(restored.kiosk);
+  }
+  await site.sellWithRetry(4);
+  for (const code of codes) expect(await site.ask(4, { op: 'admit', code, gate: 'match' })).toMatchObject({ ok: true });
 });
 
 it('a kiosk sells on while its backup drive hangs or fails, and backs up again afterwards', async (context) => {

@@ -30,6 +30,7 @@ export function createEngineConfig(
     events: site.events,
     venueSettings: pickVenueSettings(site),
     manager: site.manager,
+    enrolments: site.members.toSorted((a, b) => a - b).flatMap((member) => files.keyring.get(member) ?? []),
     firstRound: randomInt(FIRST_ROUND_MULTIPLIER_MAX) * ROUNDS_PER_PROCESS,
     // A kiosk must not bootstrap a site that already has a log. Enrolments from a log, or keys from before a restore, prove that one
     // exists, even if this kiosk has lost its data folder.

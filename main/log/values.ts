@@ -20,7 +20,7 @@ export const memberSchema = z.strictObject({
   host: hostSchema,
   port: portSchema,
   priority: z.int().min(0).max(255),
-  /** The member's enrolment. Initial members have none here, because theirs are in every site file. */
+  /** The member's enrolment. Those of the initial members are in the bootstrap entry's `enrolments` instead. */
   keys: z.unknown().optional(),
 });
 export type Member = paxos.Member;
@@ -32,6 +32,8 @@ export const bootstrapSchema = z.strictObject({
   /** The venue settings: currency, time zone and name. */
   locality: venueSettingsSchema,
   members: z.array(memberSchema).min(1).max(MEMBERS_MAX),
+  /** The members' keys. A kiosk takes them from its site file, but a restore may have only the log. */
+  enrolments: z.array(enrolmentSchema).max(MEMBERS_MAX).optional(),
   events: z.array(eventSchema).min(1).max(200),
   manager: firstManagerSchema.optional(),
   /** The version of the command set that all initial members support. */

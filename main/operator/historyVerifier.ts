@@ -15,7 +15,7 @@ import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
 import { type Bootstrap, commandsIn, type Member } from '../log/values';
-import { chainHash, INITIAL_HASH, Tickets } from '../tickets';
+import { chainHash, INITIAL_HASH, listMemberKeys, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
 
@@ -49,6 +49,7 @@ export interface SiteMetadata {
   readonly venueSettings: VenueSettings;
   /** The members of all configurations in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
+  /** All keys in the log. Of several for one number, the last is the one that a kiosk would pin. */
   readonly enrolments: readonly Enrolment[];
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
@@ -156,7 +157,11 @@ export class HistoryVerifier {
       bootstrap,
       venueSettings: tickets.venueSettings!,
       members: tickets.memberships.flatMap(({ members }) => members),
-      enrolments: tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment),
+      enrolments: [
+        ...listMemberKeys(tickets).reverse(),
+        ...(bootstrap.enrolments ?? []),
+        ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment),
+      ],
       stolen: tickets.roster.stolenKiosks,
       retired: tickets.roster.retiredKiosks,
       lastBatchAt: tickets.now,

@@ -57,6 +57,7 @@ export async function inspectBackup(
   if (!source.ok) return source;
   const { uid, kiosk, header } = source.value;
   const anchor = localAnchor.uid === uid ? localAnchor : { ...NO_TRUST_ANCHOR, fingerprint: localAnchor.fingerprint };
+  if (anchor.problem !== null) return toFailure(anchor.problem);
   const { result, offlineSales, metadata } = await auditOne(source.value, anchor);
   const problem = result.finding?.what ?? result.problems.find((text) => text !== NO_TRUST_ANCHOR_MESSAGE);
   if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', escapeControls(problem ?? '')));
@@ -64,10 +65,10 @@ export async function inspectBackup(
   const oldSiteFolder = findSiteFolder(backup);
   const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
-  const known = header !== null || oldSite === null ? [anchor.keyring] : [anchor.keyring, loadTrustAnchor(oldSiteFolder, oldSite).keyring];
-  const ownKeyring = mergeKeyrings(known);
+  const oldKeyring = header === null && oldSite !== null ? loadTrustAnchor(oldSiteFolder, oldSite).keyring : null;
+  const ownKeyring = oldKeyring === null ? anchor.keyring : mergeKeyrings([anchor.keyring, oldKeyring]);
   // Every key must become lost. If a recovery has given a number twice, the last key counts: it has signed the restored history's tickets.
-  const enrolments = [...known, metadata, header?.keyring].flatMap((other) => other?.enrolments ?? []);
+  const enrolments = [anchor.keyring, metadata, header?.keyring ?? oldKeyring].flatMap((other) => other?.enrolments ?? []);
   const keyring = new Keyring(uid, [], { ...(header?.keyring ?? ownKeyring), enrolments });
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
@@ -113,7 +114,7 @@ export async function restoreAsNewSite(
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen, lost } = keyring.export();
-  // A data folder comes without a keyring, but its log has keys that the new kiosk will pin. So every number in it is lost too.
+  // The log may name a kiosk without its keys, and no later key may take that number.
   const loggedKiosks = [...metadata.members.map(({ node }) => node), ...metadata.retired];
   const oldKiosks = [...new Set([...enrolments.map(({ kiosk }) => kiosk), ...loggedKiosks])].sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
@@ -155,7 +156,7 @@ export async function restoreAsNewSite(
       source: source.value,
       audit,
       offlineSales,
-      self: { node: kiosk, ...member },
+      self: { node: kiosk, ...member, keys: root },
       soldUpTo,
       departures: { ...ownKeyring, stolen },
     });

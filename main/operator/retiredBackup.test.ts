@@ -342,6 +342,26 @@ describe('a restore', () => {
     expect(await findRecovery('new/data')).not.toHaveProperty('retired');
   });
 
+  it.each(['keys/kiosk-2/keyring.json', 'site.json'])('with new keys does not go on if the installed %s is damaged', async (file) => {
+    await cp(siteFolder(), tempPath('installed'), { recursive: true });
+    await writeFile(tempPath('installed', file), 'damaged');
+    await writeDataFolder(tempPath('alone/data'), office.entries);
+    for (const source of ['earlier', 'alone/data'])
+      expect(await restoreWithNewKeys(source, tempPath('installed/site.json'))).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining(path.basename(file)),
+      });
+  });
+
+  it('with new keys prefers the key that a member was added with to that of the installed kiosk', async () => {
+    const [keys, other] = [0, 1].map(() => signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 }, retiredKey()));
+    await saveKeyring({ enrolments: [other!] });
+    office.apply({ kind: 'recovery', generation: 2, members: [{ ...office.tickets.members[0]!, node: 6, keys }], at: 1 });
+    await writeDataFolder(tempPath('alone/data'), office.entries);
+    expect(await restoreWithNewKeys('alone/data', siteFile)).toMatchObject({ status: 0 });
+    expect(unwrap(readKeyring(tempPath('new'), 7)).inherited).toContainEqual(keys);
+  });
+
   it("with new keys refuses a thief's backup if the installed kiosk knows of the theft", async () => {
     await saveKeyring({ stolen: [1] });
     expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 1, stderr: expect.stringContaining('was STOLEN') });

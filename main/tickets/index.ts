@@ -18,6 +18,7 @@ export {
   type Departures,
   findSignerStanding,
   listDepartures,
+  listMemberKeys,
   listRetiredKiosks,
 } from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

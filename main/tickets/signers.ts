@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
-import type { Enrolment } from '../../shared/domain/enrolment';
+import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
 import { type Epoch, findCommonSlot } from '../log/epochs';
 import { getFirstGovernedSlot, type MembershipEntry } from '../log/snapshot';
 import type { Recovery } from '../log/values';
@@ -33,6 +33,17 @@ export function listRetiredKiosks(state: State): KioskId[] {
     ...state.roster.retiredKiosks,
   ];
   return [...new Set(known)].filter((kiosk) => findSignerStanding(state, kiosk) === 'retired').sort((a, b) => a - b);
+}
+
+/** Returns the keys that members were added with, in log order, and those that a restore has named. Their signatures are not checked. */
+export function listMemberKeys({ memberships, roster }: State): Enrolment[] {
+  const members = memberships.flatMap((entry) => entry.members);
+  const added = members.flatMap(({ node, keys }) => {
+    const enrolment = enrolmentSchema.safeParse(keys).data;
+    // A key for another number would let a thief in past the list of members.
+    return enrolment?.kiosk === node ? [enrolment] : [];
+  });
+  return [...added, ...roster.missedKeys];
 }
 
 /** What a keyring knows of the kiosks that have left. `retired` was right at the last of those epochs. */

@@ -4,12 +4,12 @@ import type { KioskId } from '../../../shared/ballot';
 import type { EnrolCommand } from '../../../shared/commands/enrol';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { StolenCommand } from '../../../shared/commands/stolen';
-import { type Enrolment, enrolmentSchema } from '../../../shared/domain/enrolment';
+import type { Enrolment } from '../../../shared/domain/enrolment';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
 import { chooseKioskNumber } from '../../site/keyring';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
-import { checkTheftReport } from '../../tickets';
+import { checkTheftReport, listMemberKeys } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -70,13 +70,6 @@ export async function enrolKiosk(
 /** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
 export function syncKeyringWithLog({ self, files, engine }: Pick<HandlerDeps, 'self' | 'files' | 'engine'>): Promise<void> {
   const { roster, memberships } = engine.tickets;
-  const memberKeys = memberships
-    .flatMap(({ members }) => members)
-    .flatMap(({ node, keys }) => {
-      const enrolment = enrolmentSchema.safeParse(keys).data;
-      // A key for another number, or one that names no signer, would let a thief in past both the list of members and `listEnrolledBy`.
-      return enrolment?.kiosk === node && enrolment.by !== null ? [enrolment] : [];
-    });
   return files.updateKeyring((keyring) =>
     keyring.copyLog({
       ...engine.peers.epochs,
@@ -84,8 +77,9 @@ export function syncKeyringWithLog({ self, files, engine }: Pick<HandlerDeps, 's
       isReplaying: !engine.peers.isLogCurrent,
       recoveredAt: memberships.findLast(({ kind }) => kind === 'recovery')?.at ?? 0,
       enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
-      // This kiosk's own keys are in its site file. Among the log's keys they would mean that it has joined with a code.
-      memberKeys: [...memberKeys, ...roster.missedKeys].filter(({ kiosk }) => kiosk !== self.id),
+      // This kiosk's own keys are in its site file. Among the log's keys they would mean that it has joined with a code. A key that names
+      // no signer would let a thief in past `listEnrolledBy`.
+      memberKeys: listMemberKeys(engine.tickets).filter(({ kiosk, by }) => kiosk !== self.id && by !== null),
       stolen: roster.stolenKiosks,
     }),
   );
