@@ -49,8 +49,10 @@ export interface SiteMetadata {
   readonly venueSettings: VenueSettings;
   /** The members of all configurations in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
-  /** All keys in the log. Of several for one number, the last is the one that a kiosk would pin. */
-  readonly enrolments: readonly Enrolment[];
+  /** The keys that members had, oldest first. */
+  readonly memberKeys: readonly Enrolment[];
+  /** The kiosks that were enrolled, whether or not their signatures are valid. */
+  readonly enrolled: readonly KioskId[];
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
   /** The time of the log's last batch, in ms since 1970. */
@@ -157,11 +159,8 @@ export class HistoryVerifier {
       bootstrap,
       venueSettings: tickets.venueSettings!,
       members: tickets.memberships.flatMap(({ members }) => members),
-      enrolments: [
-        ...listMemberKeys(tickets).reverse(),
-        ...(bootstrap.enrolments ?? []),
-        ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment),
-      ],
+      memberKeys: [...(bootstrap.enrolments ?? []), ...listMemberKeys(tickets)],
+      enrolled: tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk),
       stolen: tickets.roster.stolenKiosks,
       retired: tickets.roster.retiredKiosks,
       lastBatchAt: tickets.now,

@@ -67,8 +67,10 @@ export async function inspectBackup(
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
   const oldKeyring = header === null && oldSite !== null ? loadTrustAnchor(oldSiteFolder, oldSite).keyring : null;
   const ownKeyring = oldKeyring === null ? anchor.keyring : mergeKeyrings([anchor.keyring, oldKeyring]);
-  // Every key must become lost. If a recovery has given a number twice, the last key counts: it has signed the restored history's tickets.
-  const enrolments = [anchor.keyring, metadata, header?.keyring ?? oldKeyring].flatMap((other) => other?.enrolments ?? []);
+  // As at the kiosk that wrote this history, the first of two enrolments counts: a thief can have logged another kiosk's key under a new
+  // number, and a recovery can have given a number again. The new kiosk checks the log's other enrolments itself.
+  const all = [...((header?.keyring ?? oldKeyring)?.enrolments ?? []), ...metadata.memberKeys, ...anchor.keyring.enrolments];
+  const enrolments = all.filter((enrolment) => all.find((other) => other.kiosk === enrolment.kiosk) === enrolment);
   const keyring = new Keyring(uid, [], { ...(header?.keyring ?? ownKeyring), enrolments });
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
@@ -115,7 +117,7 @@ export async function restoreAsNewSite(
   const { site: siteId, uid } = summary;
   const { enrolments, stolen, lost } = keyring.export();
   // The log may name a kiosk without its keys, and no later key may take that number.
-  const loggedKiosks = [...metadata.members.map(({ node }) => node), ...metadata.retired];
+  const loggedKiosks = [...metadata.members.map(({ node }) => node), ...metadata.enrolled, ...metadata.retired];
   const oldKiosks = [...new Set([...enrolments.map(({ kiosk }) => kiosk), ...loggedKiosks])].sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
   const used = [...oldKiosks, ...stolen, ...lost, ...(ownKeyring.retired ?? [])];

@@ -3,13 +3,14 @@ import path from 'node:path';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { Enrolment } from '../../shared/domain/enrolment';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { OPERATOR_COMMANDS, runCli } from '../cli/program';
 import { capture, cli } from '../cli/testing/run';
 import { keysFolder, readKeyring, readKeys, writeKeyring } from '../site/keyFiles';
-import { EMPTY_KEYRING, type SavedKeyring } from '../site/keyring';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { derivePublicKeys, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
@@ -360,6 +361,24 @@ describe('a restore', () => {
     await writeDataFolder(tempPath('alone/data'), office.entries);
     expect(await restoreWithNewKeys('alone/data', siteFile)).toMatchObject({ status: 0 });
     expect(unwrap(readKeyring(tempPath('new'), 7)).inherited).toContainEqual(keys);
+  });
+
+  it.each(['planted', 'alone/data'])('with new keys from %s gives no power to the keys that a thief has logged', async (source) => {
+    const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
+    const addMember = (keys: Enrolment, generation: number) =>
+      office.apply({ kind: 'recovery', generation, members: [{ ...office.tickets.members[0]!, node: keys.kiosk, keys }], at: 1 });
+    addMember(root!, 2);
+    const unsigned = signEnrolment(UID, { kiosk: 61, ...derivePublicKeys(strangerKeys), by: 1 }, strangerKeys.signing);
+    expect(office.execute({ op: 'enrol', enrolment: unsigned, name: 'Thief', host: '127.0.0.1', port: 9 })).toMatchObject({ ok: true });
+    addMember({ ...root!, kiosk: 60, by: 2 }, 3);
+    await writeDataFolder(tempPath('alone/data'), office.entries);
+    await forgeBackup(tempPath('earlier'), tempPath('planted'), retiredKey(), (backup) => {
+      backup.values = office.entries.map(({ value }) => value);
+    });
+    expect(await restoreWithNewKeys(source)).toMatchObject({ status: 0 });
+    const keyring = new Keyring(UID, [], unwrap(readKeyring(tempPath('new'), 7)));
+    expect([keyring.identify(root!.link, []), keyring.identify(unsigned.link, [unsigned])]).toMatchObject([{ kiosk: 1 }, null]);
+    expect(keyring.trustLevel(61)).toBe('lost');
   });
 
   it("with new keys refuses a thief's backup if the installed kiosk knows of the theft", async () => {
