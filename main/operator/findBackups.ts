@@ -22,12 +22,13 @@ export async function findBackups(
   media: readonly string[] = mediaFolders(),
 ): Promise<readonly FoundBackup[]> {
   const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, formatDriveName(mountPoint)));
-  const found = (await Promise.all([findDataFolders(home, DATA_FOLDER_DEPTH), ...onDrives])).flat();
+  const found = (await Promise.all([findDataFolders(home, DATA_FOLDER_DEPTH, null), ...onDrives])).flat();
   return found.sort((a, b) => b.at - a.at);
 }
 
 /**
- * Finds the backups in the folder `place` and in its `BACKUPS_FOLDER`, newest first. `place` may itself be a backup file or a data folder.
+ * Finds the backups in the folder `place` and in its `BACKUPS_FOLDER`, newest first. `place` may itself be a backup file, a data folder, or
+ * a site's folder with data folders in it.
  */
 export async function findBackupsIn(place: string, drive: string = formatDriveName(place)): Promise<readonly FoundBackup[]> {
   const listBackups = async (folder: string) =>
@@ -38,7 +39,9 @@ export async function findBackupsIn(place: string, drive: string = formatDriveNa
       .slice(-FILES_MAX)
       .map((name) => path.join(folder, name));
   const files = [place, ...(await Promise.all([place, path.join(place, BACKUPS_FOLDER)].map(listBackups))).flat()];
-  const found = await Promise.all([findDataFolders(place, 0), ...files.map((file) => describeFile(file, drive))].map(withDriveTimeout));
+  const found = await Promise.all(
+    [findDataFolders(place, 1, drive), ...files.map((file) => describeFile(file, drive))].map(withDriveTimeout),
+  );
   return found.flatMap((backups) => backups ?? []).sort((a, b) => b.at - a.at);
 }
 
@@ -49,19 +52,21 @@ async function describeFile(file: string, drive: string): Promise<readonly Found
 }
 
 /** Finds the data folders at most `depth` levels below `folder`. Old data that was quarantined when a kiosk rejoined is included. */
-async function findDataFolders(folder: string, depth: number): Promise<readonly FoundBackup[]> {
+async function findDataFolders(folder: string, depth: number, drive: string | null): Promise<readonly FoundBackup[]> {
   const quarantine = path.join(folder, QUARANTINE_FOLDER);
   const candidates = [folder, ...(await listFolder(quarantine)).map((name) => path.join(quarantine, name))];
   const names = depth === 0 || (await readOwner(folder)) !== null ? [] : await listFolder(folder);
-  const below = names.filter((name) => name !== QUARANTINE_FOLDER).map((name) => findDataFolders(path.join(folder, name), depth - 1));
-  return (await Promise.all([...candidates.map(describeDataFolder), ...below])).flat();
+  const below = names
+    .filter((name) => name !== QUARANTINE_FOLDER)
+    .map((name) => findDataFolders(path.join(folder, name), depth - 1, drive));
+  return (await Promise.all([...candidates.map((candidate) => describeDataFolder(candidate, drive)), ...below])).flat();
 }
 
-async function describeDataFolder(folder: string): Promise<readonly FoundBackup[]> {
+async function describeDataFolder(folder: string, drive: string | null): Promise<readonly FoundBackup[]> {
   if ((await readOwner(folder)) === null) return [];
   const archive = path.join(folder, 'archive');
   const newest = [...(await listFolder(archive))].sort().at(-1);
   if (newest === undefined || (await isUnfinished(folder))) return [];
   const at = Math.round((await stat(path.join(archive, newest))).mtimeMs);
-  return [{ path: folder, name: path.relative(path.dirname(findSiteFolder(folder)), folder), drive: null, at, isEncrypted: false }];
+  return [{ path: folder, name: path.relative(path.dirname(findSiteFolder(folder)), folder), drive, at, isEncrypted: false }];
 }

@@ -14,7 +14,7 @@ import { signTicketCode, verifyCode } from '../site/ticketCode';
 import { quarantine } from '../storage/quarantine';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackup } from './backup';
-import { findBackups } from './findBackups';
+import { findBackups, findBackupsIn } from './findBackups';
 import { inspectBackup, restoreAsNewSite } from './newSite';
 import { createSoldSite, UID, useCheapKeyDerivation, writeDataFolder } from './testing/sold';
 
@@ -116,6 +116,11 @@ describe('a site whose keys are lost', () => {
     ]);
     expect(await restoreAsNewSite(inspected, options)).toMatchObject({ value: { kiosk: 3, generation: 2 } });
     expect(await readFile(sheet.file)).toEqual(contents);
+  });
+
+  it("is found in a copy of the site's folder, which does not pass for this machine's own data", async () => {
+    for (const place of ['old/one', 'old/one/kiosk-1'])
+      expect(await findBackupsIn(tempPath(place), 'STICK')).toMatchObject([{ path: tempPath('old/one/kiosk-1'), drive: 'STICK' }]);
   });
 
   it('is restored from the data that a rejoin has set aside', async () => {

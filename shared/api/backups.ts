@@ -8,7 +8,7 @@ export interface FoundBackup {
   readonly path: string;
   /** The display name: a backup's file name, or a label for a data folder that includes the name of its site folder. */
   readonly name: string;
-  /** The name of the drive, or null for a data folder. */
+  /** The name of the drive, or null for a data folder of this machine's own kiosks. */
   readonly drive: string | null;
   /** When the backup was last written, in ms since 1970. */
   readonly at: number;
