@@ -21,15 +21,23 @@ it('a site is restored from its automatic backup on a new machine, which another
   await mkdir(stick);
   expect(await site.ask(1, { op: 'backups', target: stick })).toMatchObject({ ok: true, isRunning: true });
   await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ lastGoodAt: expect.any(Number), error: null });
+  const readNewest = async () =>
+    (await readdir(path.join(stick, BACKUPS_FOLDER)))
+      .filter((file) => file.endsWith('.backup'))
+      .sort()
+      .at(-1)!;
+  const first = await readNewest();
+  await site.askUntilOk(1, { op: 'stolen', kiosks: [5], id: 'stolen' });
+  await expect.poll(readNewest, { message: 'a backup follows a theft' }).not.toBe(first);
+  await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ isRunning: false, error: null });
   // At the end of the evening, the clerk closes the shift and exits at once. The last sale must still get into a backup.
   for (const line of ['shift open 0', 'buy 1', 'shift close 0', 'stop'])
     expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: true });
   await site.process(1).ended;
   await site.killKiosks([2, 3]);
 
-  const name = (await readdir(path.join(stick, BACKUPS_FOLDER))).sort().at(-1);
   const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
-  const backup = unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, name!), backupCode));
+  const backup = unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, await readNewest()), backupCode));
   const { host, port } = (await site.readSite()).kiosks[0]!;
   // The site file has pinned kiosks 1 to 5, so 6 is the next unused number.
   const restored = unwrap(await restoreAsNewSite(backup, { self: { host, port }, soldUpTo: new Map(), data: site.dataFolder(6) }));

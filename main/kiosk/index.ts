@@ -172,7 +172,7 @@ class Kiosk implements DriverListener {
       siteFile: options.sitePath,
       kiosk: self.id,
       dataFolder,
-      countClosedShifts: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount),
+      countMilestones: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount + engine.tickets.epochs.length),
       isOnline: () => engine.isOnline,
       flush: () => history.flush(),
       runJob: createJobRunner(),

@@ -21,7 +21,7 @@ const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
 let siteFile: string;
-let closedShifts: number | null;
+let milestones: number | null;
 let isOnline: boolean;
 const listStick = async () => (await readdir(tempPath('stick', BACKUPS_FOLDER))).sort();
 
@@ -29,7 +29,7 @@ beforeEach(async () => {
   siteFile = await createSoldSite(tempPath('site'), tempPath('data'));
   await mkdir(tempPath('stick'));
   useCheapKeyDerivation();
-  closedShifts = 0;
+  milestones = 0;
   isOnline = true;
   vi.useFakeTimers({ toFake: ['Date', 'performance'], now: Date.UTC(2027, 0, 1) });
 });
@@ -42,7 +42,7 @@ const runHere: JobRunner = async (name, argument) => {
 
 function start(runJob = runHere) {
   const deps = { siteFile, kiosk: 1, dataFolder: tempPath('data'), runJob, flush: async () => {}, onChange() {}, log() {} };
-  return new AutomaticBackups({ ...deps, countClosedShifts: () => closedShifts, isOnline: () => isOnline });
+  return new AutomaticBackups({ ...deps, countMilestones: () => milestones, isOnline: () => isOnline });
 }
 
 async function startOnStick(runJob = runHere) {
@@ -72,11 +72,11 @@ describe('an automatic backup', () => {
     const backups = await startOnStick(pretend);
     expect(backups.state).toEqual({ target: tempPath('stick'), isOnOwnDisk: false, lastGoodAt: Date.now(), error: null, isRunning: false });
     expect(await attemptsAfter(backups, HOUR_MS)).toBe(false);
-    closedShifts = 1;
+    milestones = 1;
     expect(await attemptsAfter(backups, 1)).toBe(true);
     expect([await attemptsAfter(backups, DAY_MS - 1), await attemptsAfter(backups, 1)]).toEqual([false, true]);
     expect(await attemptsAfter(start(pretend), START_DELAY_MS)).toBe(false);
-    closedShifts = 2;
+    milestones = 2;
     const restarted = start(pretend);
     expect([await attemptsAfter(restarted, 1), await attemptsAfter(restarted, START_DELAY_MS)]).toEqual([false, true]);
     vi.setSystemTime(Date.now() - 365 * DAY_MS);
@@ -109,7 +109,7 @@ describe('an automatic backup', () => {
       'one-north-2027-01-01T00-00-00-000Z-kiosk-1.backup.new',
     ];
     for (const name of [...foreignFiles, `${first}.new`]) await writeFile(tempPath('stick', BACKUPS_FOLDER, name), 'x');
-    closedShifts = 1;
+    milestones = 1;
     await attemptsAfter(backups, HOUR_MS);
     for (let day = 0; day < 3; day += 1) await attemptsAfter(backups, DAY_MS);
     const ownFiles = [1, 2, 3, 4].map((day) => `one-2027-01-0${day}T01-00-00-000Z-kiosk-1.backup`);

@@ -46,8 +46,8 @@ export interface AutomaticBackupsDeps {
   readonly siteFile: string;
   readonly kiosk: KioskId;
   readonly dataFolder: string;
-  /** Returns how many shifts the site has closed, or null while this kiosk has no log. */
-  readonly countClosedShifts: () => number | null;
+  /** Returns the number of closed shifts plus that of epochs, or null while this kiosk has no log. */
+  readonly countMilestones: () => number | null;
   /** Reports whether this kiosk is connected to a majority, which means that it receives the other kiosks' sales. */
   readonly isOnline: () => boolean;
   /** Flushes the newest log entries to the data folder, so that the backup job can read them. */
@@ -58,8 +58,9 @@ export interface AutomaticBackupsDeps {
 }
 
 /**
- * Schedules a kiosk's backups. A backup is made daily and after each closed shift. If the kiosk was offline during a backup, another one is
- * made when it is back online. All access to the backup drive happens in child processes (see `BACKUP_JOBS`).
+ * Schedules a kiosk's backups. A backup is made daily, after each closed shift, and after each epoch, because a restore would otherwise
+ * forget a theft or a new kiosk. If the kiosk was offline during a backup, another one is made when it is back online. All access to the
+ * backup drive happens in child processes (see `BACKUP_JOBS`).
  */
 export class AutomaticBackups {
   private readonly file: string;
@@ -82,13 +83,13 @@ export class AutomaticBackups {
 
   /** Starts a backup if one is due. Call it regularly. */
   tick(): void {
-    const closedShifts = this.deps.countClosedShifts();
-    if (closedShifts === null || performance.now() < this.notBefore) return;
+    const milestones = this.deps.countMilestones();
+    if (milestones === null || performance.now() < this.notBefore) return;
     // Use the absolute difference: if the last backup is dated in the future, the clock has been set back and the backup's real age is
     // unknown.
     const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
-    const lacksSales = this.record.closedShifts === null ? this.deps.isOnline() : closedShifts !== this.record.closedShifts;
-    if (isOld || lacksSales || this.error !== null) void this.backUp();
+    const lacksNews = this.record.milestones === null ? this.deps.isOnline() : milestones !== this.record.milestones;
+    if (isOld || lacksNews || this.error !== null) void this.backUp();
   }
 
   /** Lists the mounted drives. @throws AppError if the job crashes or hangs */
@@ -108,7 +109,7 @@ export class AutomaticBackups {
   async chooseTarget(target: string): Promise<void> {
     const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, INTERACTIVE_TIMEOUT_MS);
     await this.abort();
-    await this.save({ ...this.record, target, isOnOwnDisk, closedShifts: null });
+    await this.save({ ...this.record, target, isOnOwnDisk, milestones: null });
     this.error = null;
     void this.backUp();
   }
@@ -147,7 +148,7 @@ export class AutomaticBackups {
     const { siteFile: site, kiosk, dataFolder: data, log } = this.deps;
     try {
       await this.deps.runJob('probe', { target }, PROBE_TIMEOUT_MS, signal);
-      const closedShifts = this.deps.isOnline() ? this.deps.countClosedShifts() : null;
+      const milestones = this.deps.isOnline() ? this.deps.countMilestones() : null;
       await this.deps.flush();
       const params = { site, kiosk, data, target, now: Date.now() };
       const { made, removed, removalError } = await this.deps.runJob('backUp', params, BACKUP_TIMEOUT_MS, signal);
@@ -157,7 +158,7 @@ export class AutomaticBackups {
         if (removed.length > 0) await this.save({ ...this.record, good });
         throw new AppError(made.said);
       }
-      await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_BACKUPS_MAX), closedShifts });
+      await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_BACKUPS_MAX), milestones });
       this.error = null;
       this.notBefore = 0;
       log(`made and verified the backup ${made.value.file}`);

@@ -107,7 +107,7 @@ export const backups: Catalogue['backups'] = {
   lastGood: (when) => `Letzte gute Sicherung: ${when}`,
   running: 'Eine Sicherung läuft. Sie können dies schließen und weiter verkaufen.',
   explanation:
-    'Gesichert wird nach jeder abgeschlossenen Schicht und einmal am Tag. Jede Sicherung ist verschlüsselt und geprüft, von den älteren bleiben nur einige erhalten. Zum Wiederherstellen brauchen Sie das Notfallblatt.',
+    'Gesichert wird nach jeder abgeschlossenen Schicht oder Änderung der Kioske und einmal am Tag. Jede Sicherung ist verschlüsselt und geprüft, von den älteren bleiben nur einige erhalten. Zum Wiederherstellen brauchen Sie das Notfallblatt.',
   now: 'Jetzt sichern',
   choose: 'Ort wählen',
   change: 'Ort ändern',

@@ -97,7 +97,7 @@ export const backups = {
   lastGood: (when: string) => `Last good backup: ${when}`,
   running: 'A backup is being made. You can close this and go on selling.',
   explanation:
-    'A backup is made after each closed shift and once a day. It is encrypted and checked, and fewer are kept as they get older. To restore it you need the recovery sheet.',
+    'A backup is made after each closed shift or change of the kiosks, and once a day. It is encrypted and checked, and fewer are kept as they get older. To restore it you need the recovery sheet.',
   now: 'Back up now',
   choose: 'Choose a place',
   change: 'Change the place',
