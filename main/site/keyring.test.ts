@@ -347,3 +347,10 @@ it('a malformed key verifies nothing', () => {
 it('a saved keyring can be read although a newer version has added a field', () => {
   expect(savedKeyringSchema.parse({ ...EMPTY_KEYRING, later: 1 })).toEqual(EMPTY_KEYRING);
 });
+
+it("pins no enrolment of the log on the word of a vouched signer, which the other kiosks don't know", () => {
+  const keyring = makeKeyring();
+  expect(show(keyring, four)).toBe('4 vouched');
+  keyring.copyLog(makeLog({ enrolments: [five.enrolment] }));
+  expect(keyring.trustLevel(5)).toBe('unknown');
+});

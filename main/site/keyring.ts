@@ -224,7 +224,9 @@ export class Keyring {
     for (const enrolment of log.memberKeys)
       if (isSameEnrolment(this.getPinned(enrolment.kiosk) ?? enrolment, enrolment)) this.logPins.set(enrolment.kiosk, enrolment);
     for (const enrolment of log.enrolments) {
-      const isVerified = isSameEnrolment(previous.get(enrolment.kiosk), enrolment) || this.findSigner(enrolment) !== undefined;
+      // A vouched signer is not enough, because only the kiosks that it has called know it.
+      const isVerified =
+        isSameEnrolment(previous.get(enrolment.kiosk), enrolment) || this.hasValidSignature(enrolment, this.getPinned(enrolment.by));
       if (isVerified && !this.isRoot(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
     }
     this.retired = log.retired;

@@ -198,7 +198,9 @@ export function listEnrolledBy(
       chain.some(({ by }) => by !== null && signers.includes(by)) || (isTheft && (chain.at(-1)?.by != null || joining.includes(kiosk)))
     );
   };
-  const mayLink = (kiosk: KioskId) => ['pinned', 'vouched'].includes(keyring.trustLevel(kiosk));
+  // A kiosk with another site file may be able to verify an enrolment that this one can't.
+  const mayLink = (kiosk: KioskId) =>
+    ['pinned', 'vouched', ...(joining.includes(kiosk) ? ['unknown'] : [])].includes(keyring.trustLevel(kiosk));
   return kiosks.filter((kiosk) => isSuspect(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
 }
 

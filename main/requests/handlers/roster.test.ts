@@ -132,14 +132,15 @@ describe('entering a theft', () => {
     expect(await steal(2, 3)).toMatchObject({ ok: true, enrolled: [4] });
   });
 
-  it('lists a machine that is still joining, because he may have undone its withdrawal', async () => {
+  it("lists the machines that are still joining, even one whose signature this kiosk can't verify", async () => {
     const { office, deps, enrol, steal } = openKiosk();
     expect(await enrol()).toMatchObject(number(5));
+    office.execute({ op: 'enrol', kiosk: 2, ...fakeEnrolment(6, 'other', 2) });
     deps.links.addresses.learn(
       'enrolment',
       office.tickets.roster.enrolledKiosks.map((record) => ({ ...record, kiosk: record.enrolment.kiosk })),
     );
-    expect(await steal(3)).toMatchObject({ ok: true, enrolled: [4, 5] });
+    expect(await steal(3)).toMatchObject({ ok: true, enrolled: [4, 5, 6] });
   });
 
   it('locks the kiosk out here even without a majority', async () => {
