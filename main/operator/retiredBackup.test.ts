@@ -9,9 +9,10 @@ import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { OPERATOR_COMMANDS, runCli } from '../cli/program';
 import { capture, cli } from '../cli/testing/run';
+import type { ConfigurationEntry } from '../log/values';
 import { keysFolder, readKeyring, readKeys, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
-import { derivePublicKeys, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
+import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { signTicketCode } from '../site/ticketCode';
@@ -371,6 +372,10 @@ describe('a restore', () => {
     const unsigned = signEnrolment(UID, { kiosk: 61, ...derivePublicKeys(strangerKeys), by: 1 }, strangerKeys.signing);
     expect(office.execute({ op: 'enrol', enrolment: unsigned, name: 'Thief', host: '127.0.0.1', port: 9 })).toMatchObject({ ok: true });
     addMember({ ...root!, kiosk: 60, by: 2 }, 3);
+    addMember(enrolRoot(UID, 61, strangerKeys), 4);
+    const { value } = office.entries.find((entry) => entry.value.kind === 'configuration')!;
+    const member = { ...office.tickets.members[0]!, node: 62, keys: enrolRoot(UID, 62, strangerKeys) };
+    office.apply({ ...(value as ConfigurationEntry), members: [member] });
     await writeDataFolder(tempPath('alone/data'), office.entries);
     await forgeBackup(tempPath('earlier'), tempPath('planted'), retiredKey(), (backup) => {
       backup.values = office.entries.map(({ value }) => value);
