@@ -79,6 +79,21 @@ it('a site that is restored twice from nothing but a data folder still knows all
   for (const code of codes) expect(await site.ask(4, { op: 'admit', code, gate: 'match' })).toMatchObject({ ok: true });
 });
 
+it('a backup follows a theft that was marked without a majority', async () => {
+  const site = await LiveSite.create({ kiosks: 2, members: 2 });
+  await site.startAll([1, 2]);
+  await site.sellWithRetry(1);
+  await site.askUntilOk(1, { op: 'backups', target: site.folder });
+  await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ lastGoodAt: expect.any(Number), isRunning: false });
+  const [first] = await readdir(path.join(site.folder, BACKUPS_FOLDER));
+  await site.kill(2);
+  expect(await site.ask(1, { op: 'stolen', kiosks: [2], id: 'stolen', timeoutMs: 1_000 })).toMatchObject({ ok: false });
+  await expect.poll(() => site.stderr(1).match(/made and verified the backup/g)).toHaveLength(2);
+  const second = (await readdir(path.join(site.folder, BACKUPS_FOLDER))).find((name) => name !== first)!;
+  const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
+  expect(unwrap(await inspectBackup(path.join(site.folder, BACKUPS_FOLDER, second), backupCode)).keyring.trustLevel(2)).toBe('stolen');
+});
+
 it('a kiosk sells on while its backup drive hangs or fails, and backs up again afterwards', async (context) => {
   const site = await DiskSite.make(1, valueOrSkip(context, await Namespace.open()));
   // The stick is the disk of a kiosk that does not exist.

@@ -172,7 +172,10 @@ class Kiosk implements DriverListener {
       siteFile: options.sitePath,
       kiosk: self.id,
       dataFolder,
-      countMilestones: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount + engine.tickets.epochs.length),
+      countMilestones: () => {
+        const { applied, shifts, epochs } = engine.tickets;
+        return applied === 0 ? null : shifts.closedCount + epochs.length + files.keyring.stolen.size;
+      },
       isOnline: () => engine.isOnline,
       flush: () => history.flush(),
       runJob: createJobRunner(),

@@ -46,7 +46,7 @@ export interface AutomaticBackupsDeps {
   readonly siteFile: string;
   readonly kiosk: KioskId;
   readonly dataFolder: string;
-  /** Returns the number of closed shifts plus that of epochs, or null while this kiosk has no log. */
+  /** Returns the sum of the closed shifts, the epochs and the known thefts, or null while this kiosk has no log. */
   readonly countMilestones: () => number | null;
   /** Reports whether this kiosk is connected to a majority, which means that it receives the other kiosks' sales. */
   readonly isOnline: () => boolean;

@@ -26,7 +26,7 @@ export const recordSchema = z.object({
    */
   good: z.array(verifiedBackupSchema),
   /**
-   * The number of closed shifts and epochs in the last verified backup. Null if the target has no backup yet, or if the last backup was made
+   * What `countMilestones` said before the last verified backup. Null if the target has no backup yet, or if the last backup was made
    * offline and so might lack the other kiosks' sales.
    */
   milestones: z.int().nullable(),
