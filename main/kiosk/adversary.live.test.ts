@@ -119,6 +119,11 @@ class Attacker {
     return attacker;
   }
 
+  /** No kiosk has this priority. If he has led with the same ballot, the victim would keep the entry that it accepted then. */
+  get ballot() {
+    return { round: 1, priority: 1, ...this.self };
+  }
+
   /** Resolves once the victim has handled the messages, or has closed the link. */
   async send(...messages: readonly Message[]): Promise<void> {
     const countResponses = () => this.received.filter((message) => message.t === 'epochs' && !message.wantsResponse).length;
@@ -229,7 +234,7 @@ describe('an attacker', () => {
     const thief = await Attacker.dial(site, await readDisk(site, STOLEN), ABSENT, NO_EPOCHS);
     // No-ops replace the news, and a new manager follows beyond the end of the true log.
     const values = Array.from({ length: trueSlot + 50 - applied }, (): Value => ({ kind: 'no-op' })).concat(toBatch(addManager(1)));
-    const entries = values.map((value, index) => ({ slot: applied + 1 + index, ballot: { round: 1, priority: 0, ...thief.self }, value }));
+    const entries = values.map((value, index) => ({ slot: applied + 1 + index, ballot: thief.ballot, value }));
     await thief.send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot, generation: 1, recovery: '' });
     await site.expectStatus(ABSENT, { applied: entries.at(-1)!.slot });
 
@@ -270,7 +275,7 @@ describe('an attacker', () => {
       port: 9,
     };
     const value = toBatch({ op: 'enrol', ...fields, enrolment: forged.chain[0]! });
-    const entries = [{ slot: applied + 1, ballot: { round: 1, priority: 0, ...thief.self }, value }];
+    const entries = [{ slot: applied + 1, ballot: thief.ballot, value }];
     await thief.send({ t: 'log-page', entries, commitIndex: applied + 1, generation: 1, recovery: '' });
     await site.expectStatus(ABSENT, { applied: applied + 1 });
     await thief.leave();
