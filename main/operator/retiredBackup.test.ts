@@ -374,7 +374,7 @@ describe('a restore', () => {
     addMember({ ...root!, kiosk: 60, by: 2 }, 3);
     addMember(enrolRoot(UID, 61, strangerKeys), 4);
     const { value } = office.entries.find((entry) => entry.value.kind === 'configuration')!;
-    const member = { ...office.tickets.members[0]!, node: 62, keys: enrolRoot(UID, 62, strangerKeys) };
+    const member = { ...office.tickets.members[0]!, node: 62, keys: enrolRoot(UID, 62, generateKeys()) };
     office.apply({ ...(value as ConfigurationEntry), members: [member] });
     await writeDataFolder(tempPath('alone/data'), office.entries);
     await forgeBackup(tempPath('earlier'), tempPath('planted'), retiredKey(), (backup) => {
@@ -384,6 +384,8 @@ describe('a restore', () => {
     const keyring = new Keyring(UID, [], unwrap(readKeyring(tempPath('new'), 7)));
     expect([keyring.identify(root!.link, []), keyring.identify(unsigned.link, [unsigned])]).toMatchObject([{ kiosk: 1 }, null]);
     expect(keyring.trustLevel(61)).toBe('lost');
+    // The root of an earlier restore can have been added like any member.
+    expect(keyring.identify(member.keys.link, [])).toMatchObject({ kiosk: 62, isFormer: true });
   });
 
   it("with new keys refuses a thief's backup if the installed kiosk knows of the theft", async () => {

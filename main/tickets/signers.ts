@@ -37,15 +37,14 @@ export function listRetiredKiosks(state: State): KioskId[] {
 
 /** Returns the keys that members were added with, in log order, and those that a restore has named. Their signatures are not checked. */
 export function listMemberKeys({ memberships, roster }: State): Enrolment[] {
-  const added = memberships.flatMap(({ kind, members }) =>
-    members.flatMap(({ node, keys }) => {
-      const enrolment = enrolmentSchema.safeParse(keys).data;
-      // A key for another number would let a thief in past the list of members. Only a restore makes a root, and under a new number.
-      const mayBeRoot = kind === 'recovery' && roster.get(node) === undefined;
-      return enrolment?.kiosk === node && (enrolment.by !== null || mayBeRoot) ? [enrolment] : [];
-    }),
-  );
-  return [...added, ...roster.missedKeys.filter(({ by }) => by !== null)];
+  const members = memberships.flatMap((entry) => entry.members);
+  const added = members.flatMap(({ node, keys }) => {
+    const enrolment = enrolmentSchema.safeParse(keys).data;
+    // A key for another number would let a thief in past the list of members.
+    return enrolment?.kiosk === node ? [enrolment] : [];
+  });
+  // An enrolled kiosk is no root. Its true enrolment could never replace a key that claims to be one.
+  return [...added, ...roster.missedKeys].filter(({ kiosk, by }) => by !== null || roster.get(kiosk) === undefined);
 }
 
 /** What a keyring knows of the kiosks that have left. `retired` was right at the last of those epochs. */
