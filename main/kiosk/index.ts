@@ -172,10 +172,8 @@ class Kiosk implements DriverListener {
       siteFile: options.sitePath,
       kiosk: self.id,
       dataFolder,
-      countMilestones: () => {
-        const { applied, shifts, epochs } = engine.tickets;
-        return applied === 0 ? null : shifts.closedCount + epochs.length + files.keyring.stolen.size;
-      },
+      countMilestones: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount + engine.tickets.epochs.length),
+      countThefts: () => files.keyring.stolen.size,
       isOnline: () => engine.isOnline,
       flush: () => history.flush(),
       runJob: createJobRunner(),

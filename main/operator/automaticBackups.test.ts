@@ -22,6 +22,7 @@ const DAY_MS = 24 * HOUR_MS;
 
 let siteFile: string;
 let milestones: number | null;
+let thefts: number;
 let isOnline: boolean;
 const listStick = async () => (await readdir(tempPath('stick', BACKUPS_FOLDER))).sort();
 
@@ -30,6 +31,7 @@ beforeEach(async () => {
   await mkdir(tempPath('stick'));
   useCheapKeyDerivation();
   milestones = 0;
+  thefts = 0;
   isOnline = true;
   vi.useFakeTimers({ toFake: ['Date', 'performance'], now: Date.UTC(2027, 0, 1) });
 });
@@ -42,7 +44,7 @@ const runHere: JobRunner = async (name, argument) => {
 
 function start(runJob = runHere) {
   const deps = { siteFile, kiosk: 1, dataFolder: tempPath('data'), runJob, flush: async () => {}, onChange() {}, log() {} };
-  return new AutomaticBackups({ ...deps, countMilestones: () => milestones, isOnline: () => isOnline });
+  return new AutomaticBackups({ ...deps, countMilestones: () => milestones, countThefts: () => thefts, isOnline: () => isOnline });
 }
 
 async function startOnStick(runJob = runHere) {
@@ -89,6 +91,12 @@ describe('an automatic backup', () => {
     expect(await attemptsAfter(backups, HOUR_MS)).toBe(false);
     isOnline = true;
     expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, 1)]).toEqual([true, false]);
+  });
+
+  it('follows each theft that a kiosk learns of while it is cut off', async () => {
+    isOnline = false;
+    const backups = await startOnStick();
+    for (thefts of [1, 2]) expect([await attemptsAfter(backups, 1), await attemptsAfter(backups, 1)]).toEqual([true, false]);
   });
 
   it('is still made by a kiosk that knows that it is retired', async () => {

@@ -46,8 +46,10 @@ export interface AutomaticBackupsDeps {
   readonly siteFile: string;
   readonly kiosk: KioskId;
   readonly dataFolder: string;
-  /** Returns the sum of the closed shifts, the epochs and the known thefts, or null while this kiosk has no log. */
+  /** Returns the number of closed shifts plus that of epochs, or null while this kiosk has no log. */
   readonly countMilestones: () => number | null;
+  /** Returns how many kiosks this one knows as stolen. Without a majority, the log does not have them. */
+  readonly countThefts: () => number;
   /** Reports whether this kiosk is connected to a majority, which means that it receives the other kiosks' sales. */
   readonly isOnline: () => boolean;
   /** Flushes the newest log entries to the data folder, so that the backup job can read them. */
@@ -89,7 +91,7 @@ export class AutomaticBackups {
     // unknown.
     const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
     const lacksNews = this.record.milestones === null ? this.deps.isOnline() : milestones !== this.record.milestones;
-    if (isOld || lacksNews || this.error !== null) void this.backUp();
+    if (isOld || lacksNews || this.deps.countThefts() !== this.record.thefts || this.error !== null) void this.backUp();
   }
 
   /** Lists the mounted drives. @throws AppError if the job crashes or hangs */
@@ -149,6 +151,7 @@ export class AutomaticBackups {
     try {
       await this.deps.runJob('probe', { target }, PROBE_TIMEOUT_MS, signal);
       const milestones = this.deps.isOnline() ? this.deps.countMilestones() : null;
+      const thefts = this.deps.countThefts();
       await this.deps.flush();
       const params = { site, kiosk, data, target, now: Date.now() };
       const { made, removed, removalError } = await this.deps.runJob('backUp', params, BACKUP_TIMEOUT_MS, signal);
@@ -158,7 +161,7 @@ export class AutomaticBackups {
         if (removed.length > 0) await this.save({ ...this.record, good });
         throw new AppError(made.said);
       }
-      await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_BACKUPS_MAX), milestones });
+      await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_BACKUPS_MAX), milestones, thefts });
       this.error = null;
       this.notBefore = 0;
       log(`made and verified the backup ${made.value.file}`);

@@ -26,10 +26,12 @@ export const recordSchema = z.object({
    */
   good: z.array(verifiedBackupSchema),
   /**
-   * What `countMilestones` said before the last verified backup. Null if the target has no backup yet, or if the last backup was made
-   * offline and so might lack the other kiosks' sales.
+   * The number of closed shifts and epochs in the last verified backup. Null if the target has no backup yet, or if the last backup was
+   * made offline and so might lack the other kiosks' sales.
    */
   milestones: z.int().nullable(),
+  /** The number of stolen kiosks that the last verified backup knows of. */
+  thefts: z.int(),
 });
 /** The persistent state of a kiosk's automatic backups. */
 export type BackupRecord = z.infer<typeof recordSchema>;
@@ -46,7 +48,7 @@ export function readBackupRecord(file: string, log?: (line: string) => void): Ba
   } catch (error) {
     const { code = 'damaged' } = error as NodeJS.ErrnoException;
     if (code !== 'ENOENT') log?.(`${file} can't be read (${code}), so no backups are made until a target is chosen`);
-    return { target: null, isOnOwnDisk: false, good: [], milestones: null };
+    return { target: null, isOnOwnDisk: false, good: [], milestones: null, thefts: 0 };
   }
 }
 
