@@ -303,7 +303,7 @@ export class Links {
     if (haveLogsDiverged(hello, logStatus) && engine.peers.mayTell(kiosk, 'log-status')) {
       // The recovery may have missed its enrolment. Its word is not believed, so it stops the sales only while it answers.
       if (hello.sellingWith !== undefined && logStatus.generation > 1 && engine.peers.standing(kiosk) === 'vouched')
-        setImmediate(() => this.onLostKiosk(kiosk));
+        setImmediate(() => this.onLostKiosk(this.deps.files.keyring.findChainHead(kiosk)));
       const message = `since a recovery kiosk ${kiosk} (generation ${hello.generation}) and kiosk ${self.id} (generation ${logStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`;
       return { reason: 'other-log', message, logStatus };
     }

@@ -354,3 +354,14 @@ it("pins no enrolment of the log on the word of a vouched signer, which the othe
   keyring.copyLog(makeLog({ enrolments: [five.enrolment] }));
   expect(keyring.trustLevel(5)).toBe('unknown');
 });
+
+it('names the vouched kiosk whose theft ends all the numbers that its key can make up', () => {
+  const keyring = makeKeyring();
+  const aliases = [60, 61].map((kiosk) => enrol(kiosk, four, { keys: four.keys }));
+  for (const machine of [four, five, aliases[0]!]) {
+    expect(show(keyring, machine)).toMatch(/vouched/);
+    expect(keyring.findChainHead(machine.enrolment.kiosk)).toBe(4);
+  }
+  keyring.reportStolen([4]);
+  expect([keyring.mayHaveOldLog(4), show(keyring, aliases[1]!)]).toEqual([false, null]);
+});

@@ -164,6 +164,11 @@ export class Keyring {
     return chain;
   }
 
+  /** Returns the kiosk in a vouched kiosk's chain that a pinned one has let in. Its key can have made up all the numbers below it. */
+  findChainHead(kiosk: KioskId): KioskId {
+    return this.chain(kiosk).find(({ by }) => this.getPinned(by) !== undefined)?.kiosk ?? kiosk;
+  }
+
   /**
    * Returns the kiosk that owns the link key `link`, or null if the key does not belong to the site. It does not modify the keyring. The
    * caller should pass the result to `markVouched`, and then check `trustLevel`.
