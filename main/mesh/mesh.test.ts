@@ -81,9 +81,8 @@ describe('links', () => {
 
   it('are tried at each address of a kiosk, and by host name', async () => {
     const two = await network.startMesh(2, keys[1]);
-    const closedNode = await network.startMesh(3, keys[2]);
-    const staleAddress = at(2, closedNode);
-    await closedNode.mesh.close();
+    // The port of a closed listener would not do, because the system may give it to the next one.
+    const staleAddress = { ...at(2, two), port: 1 };
     const wrongAddresses = [staleAddress, { ...staleAddress, host: 'no-such-kiosk.invalid' }];
     const one = await network.startMesh(1, keys[0], { peers: wrongAddresses });
     // Dialling stops once there is a link, so add the right address only after the DNS lookup has failed.
