@@ -27,14 +27,15 @@ it('a site is restored from its automatic backup on a new machine, which another
       .sort()
       .at(-1)!;
   const first = await readNewest();
-  await site.askUntilOk(1, { op: 'stolen', kiosks: [5], id: 'stolen' });
-  await expect.poll(readNewest, { message: 'a backup follows a theft' }).not.toBe(first);
+  await site.start(4);
+  expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
+  await expect.poll(readNewest, { message: 'a backup follows a new member' }).not.toBe(first);
   await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ isRunning: false, error: null });
   // At the end of the evening, the clerk closes the shift and exits at once. The last sale must still get into a backup.
   for (const line of ['shift open 0', 'buy 1', 'shift close 0', 'stop'])
     expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: true });
   await site.process(1).ended;
-  await site.killKiosks([2, 3]);
+  await site.killKiosks([2, 3, 4]);
 
   const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
   const backup = unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, await readNewest()), backupCode));
