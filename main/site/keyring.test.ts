@@ -299,6 +299,15 @@ describe('the log', () => {
     expect([judge(successor, 0), judge(successor, 2), judge(four, 2)]).toEqual(['stolen 4', 'pinned', 'stolen 4']);
   });
 
+  it('leaves a reported key stolen when its number is given again, so that it does not pass for a dropped kiosk', () => {
+    const keyring = makeKeyring();
+    keyring.copyLog(makeLog({ enrolments: [four.enrolment] }));
+    keyring.reportStolen([4]);
+    const successor = enrol(4, one);
+    keyring.copyLog(makeLog({ enrolments: [successor.enrolment], fellows: [1, 4], dropped: [2], recoveredAt: 2 }, 'recovered'));
+    expect([successor, four, five, enrol(6, two)].map((machine) => show(keyring, machine))).toEqual(['4 pinned', null, null, '2 pinned']);
+  });
+
   it('does not erase a theft merely by lacking it, as after a recovery', () => {
     const keyring = makeKeyring({ stolen: [3] });
     keyring.copyLog(makeLog({ dropped: [3], fellows: [1, 2] }));

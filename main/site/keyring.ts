@@ -186,7 +186,9 @@ export class Keyring {
     if (unpinned === null || unpinned.some(({ signing }) => this.listPinned().some((other) => other.signing === signing))) return null;
 
     const signers = unpinned.map(({ by }) => by!);
-    if (signers.some((signer) => this.stolen.has(signer))) return null;
+    // A reported key stays stolen, even if a recovery has given its number to another kiosk.
+    const isReported = unpinned.some((enrolment) => this.reported.some((report) => report.link === enrolment.link));
+    if (isReported || signers.some((signer) => this.stolen.has(signer))) return null;
     // If the chain leads to a lost or dropped kiosk, identify the peer as that kiosk. The peer's own number can't be used, because it may
     // have been given to another kiosk since.
     const pinnedSigner = signers.at(-1)!;
