@@ -53,7 +53,7 @@ interface Link {
  */
 export class Peers {
   private readonly links = new Map<KioskId, Link>();
-  /** When `add_kiosk` last named each kiosk while this one was cut off. The request itself is refused then. */
+  /** When `add_kiosk` last named each kiosk while this one lacked a majority. The request itself is refused then. */
   private readonly vouchedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
@@ -168,8 +168,10 @@ export class Peers {
 
   /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
   onRequest(command: Command): void {
-    if (command.op === 'change' && command.change.kind === 'add' && this.deps.progress.isCutOff)
-      this.vouchedAt.set(command.change.kiosk, this.deps.now());
+    const { replica, progress, now } = this.deps;
+    if (command.op !== 'change' || command.change.kind !== 'add') return;
+    // The manager need not wait until this kiosk counts as cut off, but the note has no effect before that.
+    if (progress.isCutOff || (replica.route === null && !replica.peers.reachesMajority())) this.vouchedAt.set(command.change.kiosk, now());
   }
 
   onConnected(peer: Peer, epochs: EpochList): void {

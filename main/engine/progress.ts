@@ -10,6 +10,11 @@ const TRICKLE_COMMANDS = 64;
 /** A majority that was too slow counts as such for this long, unless it becomes fast. Near the limit, the verdict would otherwise flicker. */
 const TOO_SLOW_MEMORY_MS: Millis = 5_000;
 
+/** A kiosk that reaches no majority is cut off once it has had no leader for this long. A restart or a hiccup is over sooner. */
+export const CUT_OFF_MS: Millis = 3_000;
+/** The same for a kiosk that does reach a majority, which may be half broken. It outlasts a campaign and the longest back-off. */
+const CUT_OFF_WITH_MAJORITY_MS: Millis = 10_000;
+
 /** A moment, as a reading of `Health.runningMs` and of `ProgressMonitor.committedCount`. */
 export interface Mark {
   readonly at: Millis;
@@ -30,6 +35,8 @@ export class ProgressMonitor {
   committedCount = 0;
   /** Since when this kiosk has waited without seeing a commit, as a reading of `Health.runningMs`. Null while it does not wait. */
   private waitingSince: Millis | null = null;
+  /** Since when this kiosk has had no route to a leader. Null while it has one, or a suspension explains why it has none. */
+  private leaderlessSince: Millis | null = null;
   /** When the leader last reported that its majority is too slow. */
   private tooSlowAt: Millis = Number.NEGATIVE_INFINITY;
   /** How long the log may go without a commit. */
@@ -45,9 +52,11 @@ export class ProgressMonitor {
     return !this.isStalled && this.replica.canPropose;
   }
 
-  /** Whether the members that this kiosk knows can't help it: it reaches no leader, and can't expect them to elect one. */
+  /** Whether the members that this kiosk knows have had the time to help it to a leader, and have failed. It then believes more peers. */
   get isCutOff(): boolean {
-    return this.replica.route === null && (this.isStalled || !this.replica.peers.reachesMajority());
+    const { route, health, peers } = this.replica;
+    if (route !== null || this.leaderlessSince === null) return false;
+    return health.runningMs - this.leaderlessSince >= (peers.reachesMajority() ? CUT_OFF_WITH_MAJORITY_MS : CUT_OFF_MS);
   }
 
   mark(): Mark {
@@ -56,7 +65,10 @@ export class ProgressMonitor {
 
   /** Call this at the end of every step. `oldestCommand` says when this kiosk's oldest uncommitted command was submitted. */
   update(oldestCommand: Mark | null): void {
-    const { canPropose, commitIndex, health, peers } = this.replica;
+    const { canPropose, commitIndex, health, peers, route, isSuspended } = this.replica;
+    // A dropped kiosk can suspend members at will, and must not be able to cut anybody off that way.
+    if (route !== null || isSuspended || (peers.reachesMajority() && peers.reachesSuspendedMember())) this.leaderlessSince = null;
+    else this.leaderlessSince ??= health.runningMs;
     const hasAdvanced = commitIndex > this.commitIndex;
     this.commitIndex = commitIndex;
     if (canPropose && oldestCommand === null && !this.awaitsSlot) this.waitingSince = null;

@@ -38,7 +38,7 @@ export interface Rights {
   /** The standings from which the statement is believed. */
   readonly from: readonly Standing[];
   /**
-   * The standings from which it is believed only while this kiosk is cut off from its members, and only if they show epochs that
+   * The standings from which it is believed only while this kiosk is cut off (`ProgressMonitor.isCutOff`), and only if they show epochs that
    * it lacks. They may have become members while this kiosk was off.
    */
   readonly fromIfCutOff?: readonly Standing[];

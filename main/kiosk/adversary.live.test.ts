@@ -141,6 +141,14 @@ class Attacker {
 
 const NO_EPOCHS = { applied: 0, epochs: [] };
 
+/** Dials once, and reports whether the link was accepted. */
+async function links(site: LiveSite, keys: TestKeys, victim: number, epochs: EpochList): Promise<boolean> {
+  const attacker = await Attacker.dial(site, keys, victim, epochs);
+  const { isLinked } = attacker;
+  await attacker.leave();
+  return isLinked;
+}
+
 async function listForgeries(site: LiveSite): Promise<readonly string[]> {
   const commands = (await site.log(1)).flatMap((entry) => entry.commands);
   return commands.map(({ requestId }) => requestId).filter((id) => id.startsWith(FORGED));
@@ -201,6 +209,7 @@ describe('an attacker', () => {
     // In the morning, the first kiosk has no leader yet.
     await site.killKiosks([1, 2, 3]);
     await site.start(1);
+    await expect.poll(() => links(site, vouched, 1, { applied, epochs })).toBe(true);
     await attack(1, true);
     // His address is not passed on.
     const stranger = await Attacker.dial(site, vouched, 1, { applied, epochs });
@@ -280,13 +289,7 @@ describe('an attacker', () => {
     await site.expectStatus(ABSENT, { applied: applied + 1 });
     await thief.leave();
     // He dials again if he comes before the kiosk has taken the key from its log.
-    const linkAccomplice = async () => {
-      const accomplice = await Attacker.dial(site, forged, ABSENT, NO_EPOCHS);
-      const { isLinked } = accomplice;
-      await accomplice.leave();
-      return isLinked;
-    };
-    await expect.poll(linkAccomplice).toBe(true);
+    await expect.poll(() => links(site, forged, ABSENT, NO_EPOCHS)).toBe(true);
     await site.kill(ABSENT, 'SIGTERM');
 
     await site.startAll([1, 2, 3]);

@@ -505,6 +505,7 @@ export class Replica<A extends App = AnyApp> {
     | 'findLinkedNeighbour'
     | 'reaches'
     | 'reachesMajority'
+    | 'reachesSuspendedMember'
     | 'isSilent'
     | 'isSuspected'
     | 'estimateRoundTrip'

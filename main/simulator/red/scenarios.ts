@@ -12,6 +12,7 @@ import { reconnect, sellThree } from '../scenarios/offline';
 
 export { runRandomSimulation } from '../run';
 export { Attack, checkRule, endAdditionWithoutLeader } from '../scenarios/adversary';
+export { offerPagesDuring } from '../scenarios/cutOff';
 export { sellDuringDispute } from '../scenarios/dispute';
 export { loseCounter } from '../scenarios/lostCounter';
 export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';

@@ -380,6 +380,18 @@ const RIGHTS_VARIANTS: readonly RedVariant[] = [
     scenario: ({ endAdditionWithoutLeader }) => endAdditionWithoutLeader('cancel'),
     caughtBy: /'member' to be 'retired'/,
   },
+  {
+    name: 'counts as cut off as soon as it has restarted',
+    patches: [patch('main/engine/progress.ts', 'CUT_OFF_MS: Millis = 3_000', 'CUT_OFF_MS = 0')],
+    scenario: ({ offerPagesDuring }) => offerPagesDuring('restart', [1], 1),
+    caughtBy: /quorum:|one value per slot:/,
+  },
+  {
+    name: 'counts as cut off while a dropped kiosk suspends the other members',
+    patches: [patch('main/engine/progress.ts', 'peers.reachesSuspendedMember()', 'false')],
+    scenario: ({ offerPagesDuring }) => offerPagesDuring('are suspended by a dropped kiosk', [0, 1], 1),
+    caughtBy: /quorum:|one value per slot:/,
+  },
   believe(['log-status'], 'retired', 'a kiosk without a leader', /has no answer/),
 ];
 

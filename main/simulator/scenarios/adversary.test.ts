@@ -4,6 +4,7 @@ import type { Command } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
+import { CUT_OFF_MS } from '../../engine/progress';
 import { FREE_EPOCHS } from '../../log/epochs';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
@@ -196,7 +197,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       if (isEmpty) site.wipe(victim, victim === ABSENT);
       site.isolate(victim, true);
       site.start(victim);
-      site.run(2_000);
+      site.run(CUT_OFF_MS + 1_000);
       const { records } = site.kiosk(1).disk;
       const log = new Map(
         records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [[record.slot, record.value]] : [])),

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { type CommandBody, RIGHTS, type Statement } from '../../engine';
 import { NO_MAJORITY_MS } from '../../engine/pendingRequests';
+import { CUT_OFF_MS } from '../../engine/progress';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
@@ -59,7 +60,9 @@ export class Attack {
     this.victim = target === 'the leader' ? leader : target === 'a kiosk that has missed the news' ? ABSENT : leader === 4 ? 3 : 4;
     if (this.isCutOff) site.isolate(this.victim, true);
     if (this.victim === ABSENT) site.start(ABSENT);
-    site.run(2_000);
+    site.run(CUT_OFF_MS + 1_000);
+    const { peers } = this.kiosk.engine!;
+    expect(peers.believes(KEYS.vouched, 'hello', claimToBeAhead(peers.epochs)), 'the victim is cut off').toBe(this.isCutOff);
     this.received.length = 0;
     // He attacks while the request waits for a majority, and after it has been refused.
     if (target === 'a kiosk that refuses to add him') site.changeMembership(this.victim, 'add', KEYS[key]).retries = false;

@@ -1,0 +1,32 @@
+import { describe, expect, it } from 'vitest';
+import { DISTURBANCES, offerPagesDuring } from './cutOff';
+import { addKiosks, awaitResult, openSite, sell, waitUntil } from './harness';
+
+describe.each(Object.keys(DISTURBANCES) as (keyof typeof DISTURBANCES)[])('a vouched key is not believed while members %s', (name) => {
+  it.each([[[0]], [[1]], [[0, 1]], [[1, 2]], [[0, 1, 2]]])('%j, of which 0 is the leader', (ranks) => {
+    const seed = Number(process.env.SEED ?? Math.floor(Math.random() * 1e6));
+    console.log(`SEED=${seed}`);
+    offerPagesDuring(name, ranks, seed);
+  });
+});
+
+it.each([
+  ['are off', 5_000],
+  ['answer its heartbeats, but send no log', 25_000],
+])('a kiosk that was off forms a majority with those that joined meanwhile, if its members %s', (state, withinMs) => {
+  const site = openSite(1, { kiosks: 5, snapshotEvery: 1_000 });
+  sell(site, 1);
+  site.crash(3);
+  for (const kiosk of [4, 5]) site.kiosk(3).keyring.levels.set(kiosk, 'vouched');
+  addKiosks(site, 1, [4, 5]);
+  site.crash(1);
+  if (state === 'are off') site.crash(2);
+  else {
+    const send = site.send.bind(site);
+    site.send = (from, to, message) => (from.id !== 2 || ['ping', 'pong', 'epochs'].includes(message.t)) && send(from, to, message);
+    site.hangDisk(2, 60_000);
+  }
+  site.start(3);
+  waitUntil(site, () => site.kiosk(3).engine!.canPropose, withinMs);
+  expect(awaitResult(site, site.buy(3))).toMatchObject({ ok: true });
+});
