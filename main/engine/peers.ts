@@ -53,7 +53,7 @@ interface Link {
  */
 export class Peers {
   private readonly links = new Map<KioskId, Link>();
-  /** When `add_kiosk` last named each kiosk while this one lacked a majority. The request itself is refused then. */
+  /** When `add_kiosk` last named each kiosk while this one was cut off or lacked a majority. The request itself is refused then. */
   private readonly vouchedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
@@ -170,7 +170,7 @@ export class Peers {
   onRequest(command: Command): void {
     const { replica, progress, now } = this.deps;
     if (command.op !== 'change' || command.change.kind !== 'add') return;
-    // The manager need not wait until this kiosk counts as cut off, but the note has no effect before that.
+    // A request made just after a start counts too, but only from the moment that this kiosk is cut off.
     if (progress.isCutOff || (replica.route === null && !replica.peers.reachesMajority())) this.vouchedAt.set(command.change.kiosk, now());
   }
 

@@ -10,7 +10,7 @@ const TRICKLE_COMMANDS = 64;
 /** A majority that was too slow counts as such for this long, unless it becomes fast. Near the limit, the verdict would otherwise flicker. */
 const TOO_SLOW_MEMORY_MS: Millis = 5_000;
 
-/** A kiosk that reaches no majority is cut off once it has had no leader for this long. A restart or a hiccup is over sooner. */
+/** A kiosk that reaches no majority is cut off once it has had no leader for this long. Its links open sooner after a restart. */
 export const CUT_OFF_MS: Millis = 3_000;
 /** The same for a kiosk that does reach a majority, which may be half broken. It outlasts a campaign and the longest back-off. */
 const CUT_OFF_WITH_MAJORITY_MS: Millis = 10_000;
@@ -26,7 +26,7 @@ export interface Mark {
  *
  * The kiosk waits for the log while it has no route to a leader, and while a slot or one of its own commands is uncommitted. The log is
  * stalled if meanwhile it commits nothing, or only a trickle. Everybody's commands count, so a long queue is not a stall. Safety never
- * depends on the verdict.
+ * depends on `isStalled`. `isCutOff` does decide who may give this kiosk a log.
  */
 export class ProgressMonitor {
   /** Whether a new command can't be expected to commit in time. */
@@ -52,7 +52,7 @@ export class ProgressMonitor {
     return !this.isStalled && this.replica.canPropose;
   }
 
-  /** Whether the members that this kiosk knows have had the time to help it to a leader, and have failed. It then believes more peers. */
+  /** Whether this kiosk has been without a leader for too long to rely on the members that it knows. It then believes more peers. */
   get isCutOff(): boolean {
     const { route, health, peers } = this.replica;
     if (route !== null || this.leaderlessSince === null) return false;
@@ -66,7 +66,7 @@ export class ProgressMonitor {
   /** Call this at the end of every step. `oldestCommand` says when this kiosk's oldest uncommitted command was submitted. */
   update(oldestCommand: Mark | null): void {
     const { canPropose, commitIndex, health, peers, route, isSuspended } = this.replica;
-    // A dropped kiosk can suspend members at will, and must not be able to cut anybody off that way.
+    // A dropped kiosk can suspend members at will, and must not be able to cut a member off that way.
     if (route !== null || isSuspended || (peers.reachesMajority() && peers.reachesSuspendedMember())) this.leaderlessSince = null;
     else this.leaderlessSince ??= health.runningMs;
     const hasAdvanced = commitIndex > this.commitIndex;

@@ -64,7 +64,7 @@ export interface LeadershipClaim {
 
 /**
  * The failure detector. Heartbeat rounds tell each node which peers it reaches in both directions, how fast they respond, and whether they
- * have a healthy leader (Ng, Haridi and Carbone, "Omni-Paxos", EuroSys 2023, section 5). Nothing here affects safety.
+ * have a healthy leader (Ng, Haridi and Carbone, "Omni-Paxos", EuroSys 2023, section 5). The safety of Paxos does not depend on it.
  */
 export class Heartbeats {
   private readonly neighbours = new Map<NodeId, Neighbour>();

@@ -387,6 +387,12 @@ const RIGHTS_VARIANTS: readonly RedVariant[] = [
     caughtBy: /quorum:|one value per slot:/,
   },
   {
+    name: 'counts as cut off while the members that it reaches are slow to elect a leader',
+    patches: [patch('main/engine/progress.ts', 'CUT_OFF_WITH_MAJORITY_MS: Millis = 10_000', 'CUT_OFF_WITH_MAJORITY_MS = 0')],
+    scenario: ({ offerPagesDuring }) => offerPagesDuring('are suspended by a dropped kiosk', [0, 1, 2], 1),
+    caughtBy: /quorum:|one value per slot:/,
+  },
+  {
     name: 'counts as cut off while a dropped kiosk suspends the other members',
     patches: [patch('main/engine/progress.ts', 'peers.reachesSuspendedMember()', 'false')],
     scenario: ({ offerPagesDuring }) => offerPagesDuring('are suspended by a dropped kiosk', [0, 1], 1),

@@ -27,6 +27,7 @@ export const DISTURBANCES = {
   restart,
   'sleep for a second': (site: Site, kiosks: readonly number[]) => {
     for (const kiosk of kiosks) site.pause(kiosk, 1_000);
+    for (const kiosk of kiosks) site.runLater(1_001, () => site.kiosk(kiosk).input({ type: 'slept' }));
   },
   'have disks that hang for five seconds': (site: Site, kiosks: readonly number[]) => {
     for (const kiosk of kiosks) site.hangDisk(kiosk, 5_000);
