@@ -72,7 +72,8 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     { ...leads, promised: lastBallot },
   ];
   const member = { ...self, name: 'Mallory', host: '127.0.0.1', port: 1, priority: 0 };
-  const founding = { kind: 'bootstrap' as const, uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events: [], version: 1 };
+  const events = [{ id: 'demo', name: 'Demo', capacity: 1, keep: 0, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
+  const founding = { kind: 'bootstrap' as const, uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events, version: 1 };
   const hash = '0'.repeat(64);
   const bytes = 100_000;
   const page = { commitIndex: slot, generation: 1, recovery: '' };
