@@ -7,8 +7,8 @@ import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { writeKioskFiles } from '../site/create';
 import { loadKeys, readKeys } from '../site/keyFiles';
-import { buildKeyring } from '../site/keyring';
-import { formatFingerprint } from '../site/keys';
+import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
+import { derivePublicKeys, formatFingerprint, generateKeys } from '../site/keys';
 import { loadSite, locateKiosk, siteFilePath } from '../site/load';
 import { signTicketCode, verifyCode } from '../site/ticketCode';
 import { quarantine } from '../storage/quarantine';
@@ -17,6 +17,7 @@ import { writeBackup } from './backup';
 import { findBackups, findBackupsIn } from './findBackups';
 import { inspectBackup, restoreAsNewSite } from './newSite';
 import { createSoldSite, UID, useCheapKeyDerivation, writeDataFolder } from './testing/sold';
+import { NO_TRUST_ANCHOR } from './trustAnchor';
 
 const SELF = { host: 'new-machine', port: 7401 };
 const NOTHING_SINCE = new Map<string, number>();
@@ -87,6 +88,14 @@ describe('a site whose keys are lost', () => {
       { kiosk: 1, isFormer: true },
       { kiosk: 2, isFormer: true },
     ]);
+  });
+
+  it('passes on the keys that were reported as stolen', async () => {
+    const stolenKeys = [derivePublicKeys(generateKeys()).link];
+    const anchor = { ...NO_TRUST_ANCHOR, uid: UID, keyring: { ...EMPTY_KEYRING, stolenKeys } };
+    const inspected = unwrap(await inspectBackup(sheet.file, sheet.code, anchor));
+    const restored = unwrap(await restoreAsNewSite(inspected, { self: SELF, soldUpTo: NOTHING_SINCE, home: tempPath('a') }));
+    expect(restored.keyring).toMatchObject({ stolenKeys });
   });
 
   it('shows no signer for a data folder, which anybody could have written', async () => {

@@ -73,6 +73,7 @@ export async function inspectBackup(
   const enrolments = all.filter((enrolment) => all.find((other) => other.kiosk === enrolment.kiosk) === enrolment);
   const keyring = new Keyring(uid, [], { ...(header?.keyring ?? ownKeyring), enrolments });
   keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
+  keyring.refuseKeys(anchor.keyring.stolenKeys ?? []);
   const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
   // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.
   const isSigned = header !== null && fingerprint !== null;
@@ -115,7 +116,7 @@ export async function restoreAsNewSite(
   { self, soldUpTo, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
-  const { enrolments, stolen, lost } = keyring.export();
+  const { enrolments, stolen, stolenKeys, lost } = keyring.export();
   // The log may name a kiosk without its keys, and no later key may take that number.
   const loggedKiosks = [...metadata.members.map(({ node }) => node), ...metadata.enrolled, ...metadata.retired];
   const oldKiosks = [...new Set([...enrolments.map(({ kiosk }) => kiosk), ...loggedKiosks])].sort((a, b) => a - b);
@@ -171,7 +172,7 @@ export async function restoreAsNewSite(
         site,
         kiosk,
         keys,
-        keyring: { enrolments: [], inherited: enrolments, stolen, lost: oldKiosks },
+        keyring: { enrolments: [], inherited: enrolments, stolen, stolenKeys, lost: oldKiosks },
       },
     };
   } catch (error) {

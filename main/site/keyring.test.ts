@@ -166,6 +166,7 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
     ...EMPTY_KEYRING,
     stolen: [2],
     reported: [{ kiosk: 2, link: two.enrolment.link, recoveredAt: 0 }],
+    stolenKeys: [two.enrolment.link],
   });
 });
 
@@ -299,9 +300,9 @@ describe('the log', () => {
     expect([judge(successor, 0), judge(successor, 2), judge(four, 2)]).toEqual(['stolen 4', 'pinned', 'stolen 4']);
   });
 
-  it('leaves a reported key stolen when its number is given again, so that it does not pass for a dropped kiosk', () => {
-    const keyring = makeKeyring();
-    keyring.copyLog(makeLog({ enrolments: [four.enrolment] }));
+  it.each(['pinned', 'vouched'])('leaves only a reported %s key stolen when a recovery gives its number again', (level) => {
+    const keyring = makeKeyring({ enrolments: level === 'pinned' ? [four.enrolment] : [] });
+    expect(show(keyring, four)).toBe(`4 ${level}`);
     keyring.reportStolen([4]);
     const successor = enrol(4, one);
     keyring.copyLog(makeLog({ enrolments: [successor.enrolment], fellows: [1, 4], dropped: [2], recoveredAt: 2 }, 'recovered'));

@@ -22,6 +22,8 @@ export const savedKeyringSchema = z.object({
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
   /** The thefts that a manager reported at this kiosk, or where it was enrolled. Only these are proposed to a log that lacks them. */
   reported: z.array(theftReportSchema).max(KIOSK_ID_MAX).optional(),
+  /** The link keys of those thefts. They stay refused after a restore, and if a recovery gives their numbers again. */
+  stolenKeys: z.array(enrolmentSchema.shape.link).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either, except to a kiosk that rejoins. */
@@ -52,7 +54,7 @@ export interface LoggedKiosks extends EpochList {
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
   readonly dropped: readonly KioskId[];
-  /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
+  /** The kiosks that are members or joining. Unless this incarnation is a member too, only those enrolled since a recovery. */
   readonly fellows: readonly KioskId[];
   /** Whether the kiosk is still replaying history. */
   readonly isReplaying: boolean;
@@ -82,6 +84,7 @@ export class Keyring {
   readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
   private reported: readonly TheftReport[];
+  private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
   /** Whether this kiosk has set its data aside, or is new, and has not yet caught up with the site. */
@@ -101,6 +104,7 @@ export class Keyring {
     this.stolen = new Set(saved.stolen);
     this.lost = new Set(saved.lost);
     this.reported = saved.reported ?? [];
+    this.stolenKeys = saved.stolenKeys ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
     this.recoveredAt = saved.recoveredAt ?? 0;
@@ -186,9 +190,8 @@ export class Keyring {
     if (unpinned === null || unpinned.some(({ signing }) => this.listPinned().some((other) => other.signing === signing))) return null;
 
     const signers = unpinned.map(({ by }) => by!);
-    // A reported key stays stolen, even if a recovery has given its number to another kiosk.
-    const isReported = unpinned.some((enrolment) => this.reported.some((report) => report.link === enrolment.link));
-    if (isReported || signers.some((signer) => this.stolen.has(signer))) return null;
+    if (unpinned.some((enrolment) => this.stolenKeys.includes(enrolment.link)) || signers.some((signer) => this.stolen.has(signer)))
+      return null;
     // If the chain leads to a lost or dropped kiosk, identify the peer as that kiosk. The peer's own number can't be used, because it may
     // have been given to another kiosk since.
     const pinnedSigner = signers.at(-1)!;
@@ -220,7 +223,7 @@ export class Keyring {
   /**
    * Replaces the keys and retirements of the log that was copied before, unless this log is only an earlier part of that one. They are not
    * merged, because that log may have been a thief's, or a recovery may have discarded its end. A recovery may also have missed a true
-   * theft, so a theft stays unless this kiosk has been admitted to a site that has that number as a member.
+   * theft, so a theft stays unless its number is among the `fellows`.
    */
   copyLog(log: LoggedKiosks): void {
     this.isReplaying = log.isReplaying;
@@ -249,11 +252,16 @@ export class Keyring {
   reportStolen(kiosks: readonly KioskId[]): void {
     this.markStolen(kiosks);
     const { recoveredAt, reportedThefts } = this;
-    const added = [...new Set(kiosks)].filter((kiosk) => !reportedThefts.includes(kiosk));
-    this.reported = [
-      ...this.reported.filter(({ kiosk }) => !added.includes(kiosk)),
-      ...added.map((kiosk) => ({ kiosk, link: this.getPinned(kiosk)?.link ?? null, recoveredAt })),
-    ];
+    const added = kiosks.flatMap((kiosk) =>
+      reportedThefts.includes(kiosk) ? [] : { kiosk, link: this.get(kiosk)?.link ?? null, recoveredAt },
+    );
+    this.reported = [...indexByKiosk([...this.reported, ...added]).values()];
+    this.refuseKeys(added.flatMap(({ link }) => link ?? []));
+  }
+
+  /** Refuses these link keys, and all that they have let in, unless they are pinned. */
+  refuseKeys(links: readonly string[]): void {
+    this.stolenKeys = [...new Set([...this.stolenKeys, ...links])].slice(-KIOSK_ID_MAX);
   }
 
   /** Forgets enrolments and thefts that came from a false log. A theft that was reported at this kiosk stays. */
@@ -270,13 +278,14 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, reported, retired, dropped, recoveredAt, epochs } = this;
+    const { inherited, reported, stolenKeys, retired, dropped, recoveredAt, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
       lost: [...this.lost],
       ...(inherited.length === 0 ? {} : { inherited: [...inherited] }),
       ...(reported.length === 0 ? {} : { reported: [...reported] }),
+      ...(stolenKeys.length === 0 ? {} : { stolenKeys: [...stolenKeys] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
       ...(recoveredAt === 0 ? {} : { recoveredAt }),

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
+import { KIOSK_ID_MAX } from '../../shared/constants';
 import { countCommonEpochs } from '../log/epochs';
 import { writeDurably } from '../storage/files';
 import { keysFolder, readKeyring } from './keyFiles';
@@ -50,6 +51,7 @@ export function mergeKeyrings(saved: readonly SavedKeyring[]): SavedKeyring {
     stolen: [...new Set(saved.flatMap(({ stolen }) => stolen))],
     lost: [...new Set(saved.flatMap(({ lost }) => lost))],
     reported: byKiosk(saved.flatMap(({ reported = [] }) => reported)),
+    stolenKeys: [...new Set(saved.flatMap(({ stolenKeys = [] }) => stolenKeys))].slice(-KIOSK_ID_MAX),
     retired: [...new Set(current.flatMap(({ retired = [] }) => retired))],
     dropped: [...new Set(current.flatMap(({ dropped = [] }) => dropped))],
     recoveredAt: current[0]?.recoveredAt,
