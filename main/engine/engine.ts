@@ -123,7 +123,7 @@ export class Engine {
       submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
-    this.requests = new PendingRequests(logDeps, this);
+    this.requests = new PendingRequests(logDeps, this, (command) => this.peers.onNoMajority(command));
     this.batcher = new Batcher({ ...logDeps, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, (command) =>
       this.forwarder.onProposed(command),
     );
@@ -247,7 +247,6 @@ export class Engine {
 
   /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */
   private handle(event: Event): void {
-    if (event.type === 'request') this.peers.onRequest(event.command);
     if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.offlineHandler.withLedgerFields(event.command) });
     else if (event.type === 'read') this.reads.start(event);
     else if (event.type === 'halt') this.halt(event.failure);

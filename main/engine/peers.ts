@@ -53,7 +53,7 @@ interface Link {
  */
 export class Peers {
   private readonly links = new Map<KioskId, Link>();
-  /** When `add_kiosk` last named each kiosk while this one was cut off or lacked a majority. The request itself is refused then. */
+  /** When an `add_kiosk` for each kiosk was last refused for lack of a majority, since this kiosk last had a leader. */
   private readonly vouchedAt = new Map<KioskId, Millis>();
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
@@ -85,7 +85,10 @@ export class Peers {
     const standing = this.standing(kiosk, epochs);
     const { from, fromIfCutOff } = RIGHTS[statement];
     if (from.includes(standing)) return true;
-    if (fromIfCutOff?.includes(standing) !== true || !this.deps.progress.isCutOff) return false;
+    if (fromIfCutOff?.includes(standing) !== true) return false;
+    // To a kiosk that is replaying history, today's members may be learners. They must get their turn before the vouched keys.
+    const mayBeMember = standing === 'learner' && !this.isLogCurrent && this.deps.replica.route === null;
+    if (!mayBeMember && !this.deps.progress.isCutOff) return false;
     return this.findRelation(kiosk, epochs) === 'ahead' || this.deps.tickets().applied === 0;
   }
 
@@ -119,12 +122,17 @@ export class Peers {
 
   /** Returns the kiosks that have left, and those that this member is in a site with, for the keyring to copy. */
   listKiosks(): Readonly<Record<'retired' | 'dropped' | 'fellows', readonly KioskId[]>> {
-    const { roster, members } = this.deps.tickets();
+    const { roster, members, memberships, epochs } = this.deps.tickets();
+    const fellows = [...members.map(({ node }) => node), ...roster.joiningKiosks];
+    // A recovery may have missed a stolen kiosk and given its number again. The successor may be the leader that has to add this kiosk.
+    const recoverySlot = memberships.findLast(({ kind }) => kind === 'recovery')?.slot;
+    const enrolledBefore = epochs.find(({ slot }) => slot === recoverySlot)?.enrolledCount ?? Number.POSITIVE_INFINITY;
+    const successors = roster.enrolledKiosks.slice(enrolledBefore).map(({ enrolment }) => enrolment.kiosk);
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
       dropped: kiosks.filter((kiosk) => roster.isDropped(kiosk)),
-      fellows: isMember(members, this.deps.config.self) ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
+      fellows: isMember(members, this.deps.config.self) ? fellows : fellows.filter((kiosk) => successors.includes(kiosk)),
     };
   }
 
@@ -166,12 +174,9 @@ export class Peers {
     return this.deps.tickets().roster.isJoining(kiosk) || this.isToBeAdded(kiosk);
   }
 
-  /** Notes a request that was made at this kiosk. A kiosk that was off while a retired peer was added again can learn that only so. */
-  onRequest(command: Command): void {
-    const { replica, progress, now } = this.deps;
-    if (command.op !== 'change' || command.change.kind !== 'add') return;
-    // A request made just after a start counts too, but only from the moment that this kiosk is cut off.
-    if (progress.isCutOff || (replica.route === null && !replica.peers.reachesMajority())) this.vouchedAt.set(command.change.kiosk, now());
+  /** Notes a request that this kiosk has refused. A kiosk that was off while a retired peer was added again can learn that only so. */
+  onNoMajority(command: Command): void {
+    if (command.op === 'change' && command.change.kind === 'add') this.vouchedAt.set(command.change.kiosk, this.deps.now());
   }
 
   onConnected(peer: Peer, epochs: EpochList): void {
@@ -205,6 +210,8 @@ export class Peers {
   receive({ node: kiosk, incarnation }: Identity, message: Message): Message | null {
     const link = this.links.get(kiosk);
     if (link?.peer.incarnation !== incarnation || !this.believes(kiosk, message.t)) return null;
+    const bringsHistory = message.t === 'snapshot-page' || (message.t === 'log-page' && message.entries.length > 0);
+    if (bringsHistory && !this.isLogCurrent && ['member', 'learner'].includes(this.standing(kiosk))) this.deps.progress.onHelped();
     switch (message.t) {
       case 'epochs':
         if (message.applied >= link.epochs.applied) this.setEpochs(link, message);
@@ -284,6 +291,7 @@ export class Peers {
     const hasNewEpoch = epochs.length !== this.epochCount;
     const wasLogCurrent = this.isLogCurrent;
     this.epochCount = epochs.length;
+    if (replica.route !== null) this.vouchedAt.clear();
     this.isLogCurrent ||=
       (replica.canPropose && !this.goesByKeyring && [...this.links.values()].every(({ relation }) => relation.kind !== 'ahead')) ||
       memberships.some(({ members }) => members.some(({ incarnation }) => incarnation === config.self.incarnation));

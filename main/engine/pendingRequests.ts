@@ -86,6 +86,7 @@ export class PendingRequests {
   constructor(
     private readonly deps: Pick<EngineDeps, 'now' | 'tickets' | 'submit' | 'enqueueInput' | 'emit'>,
     private readonly results: ResultLookup,
+    private readonly onNoMajority: (command: Command) => void,
   ) {}
 
   get(id: RequestId): PendingRequest | undefined {
@@ -362,6 +363,7 @@ export class PendingRequests {
     const continues = command.op === 'cancel' || (isAddMember(command) && outcome.kind === 'timeout');
     const othersWait = this.byId.get(command.requestId)!.clients.length > 1;
     if (!continues && !othersWait) this.deps.submit({ type: 'withdraw', requestId: command.requestId });
+    if (outcome.kind === 'no_majority') this.onNoMajority(command);
     this.respond(client, outcome);
   }
 

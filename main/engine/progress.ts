@@ -59,6 +59,11 @@ export class ProgressMonitor {
     return health.runningMs - this.leaderlessSince >= (peers.reachesMajority() ? CUT_OFF_WITH_MAJORITY_MS : CUT_OFF_MS);
   }
 
+  /** Restarts the time without a leader, because a peer has sent history. */
+  onHelped(): void {
+    this.leaderlessSince = null;
+  }
+
   mark(): Mark {
     return { at: this.replica.health.runningMs, committedCount: this.committedCount };
   }

@@ -66,10 +66,14 @@ export class EscrowRig {
       submit: (input) => this.inputs.push(input),
       emit: (effect) => this.effects.push(effect),
     };
-    this.requests = new PendingRequests(deps, {
-      findResult: (command) => this.office.tickets.findKnownResult(command),
-      wasServedOffline: (id) => this.escrow.ledger.has(id),
-    });
+    this.requests = new PendingRequests(
+      deps,
+      {
+        findResult: (command) => this.office.tickets.findKnownResult(command),
+        wasServedOffline: (id) => this.escrow.ledger.has(id),
+      },
+      () => {},
+    );
     for (const command of pending) this.requests.restore(command);
     const { onLedgerResult } = this.requests;
     this.requests.onLedgerResult = (command, result) => {

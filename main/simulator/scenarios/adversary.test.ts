@@ -6,7 +6,7 @@ import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
 import { CUT_OFF_MS } from '../../engine/progress';
 import { FREE_EPOCHS } from '../../log/epochs';
-import type { Message } from '../../log/messages';
+import { type Message, messageSchema } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { Tickets } from '../../tickets';
@@ -15,6 +15,12 @@ import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } f
 import type { Site } from '../site';
 import { ABSENT, Attack, checkRule, endAdditionWithoutLeader, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
 import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil } from './harness';
+
+it('every attack is a valid message, so that it gets past the mesh', () => {
+  const self = { node: 9, incarnation: '0123456789abcdef' };
+  const attacks = listAttacks({ self, members: MEMBERS, commitIndex: 5, round: 1, epochs: { applied: 5, epochs: [] } });
+  for (const message of Object.values(attacks).flat()) expect(messageSchema.safeParse(message).error, message.t).toBeUndefined();
+});
 
 describe.each(TARGETS)('at %s', (target) => {
   it.each(Object.keys(KEYS) as Key[])('the %s key says everything, and gets only what its standing allows', (key) => {
@@ -430,6 +436,23 @@ describe('a retired key reads nothing', () => {
     expect(attack.kiosk.engine!.peers.standing(KEYS.retired)).toBe('vouched');
     wait(attack);
     expect(askForLog(attack)).toEqual([]);
+  });
+
+  it.each(['refused', 'in flight'])('at a kiosk that is cut off later, if an add_kiosk that was %s has been withdrawn', (state) => {
+    const attack = new Attack('retired', 'a follower');
+    const { site, victim, kiosk } = attack;
+    site.isolate(victim, state === 'refused');
+    if (state === 'refused') site.run(1_000);
+    const addition = site.changeMembership(victim, 'add', KEYS.retired);
+    addition.retries = false;
+    site.run(2_000);
+    expect(addition.failure === 'no_majority').toBe(state === 'refused');
+    site.heal();
+    execute(site, victim, { op: 'change', change: { kind: 'remove', kiosk: KEYS.retired } });
+    site.isolate(victim, true);
+    site.run(CUT_OFF_MS + 1_000);
+    attack.link();
+    expect(kiosk.engine!.peers.standing(KEYS.retired)).toBe('retired');
   });
 
   it('while a request to readmit it is in flight, unlike one to add it', () => {

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { CUT_OFF_MS } from '../../engine/progress';
+import { claimToBeAhead } from '../attacks';
 import { DISTURBANCES, offerPagesDuring } from './cutOff';
-import { addKiosks, awaitResult, openSite, sell, waitUntil } from './harness';
+import { addKiosks, awaitResult, execute, openSite, sell, waitUntil } from './harness';
 
 describe.each(Object.keys(DISTURBANCES) as (keyof typeof DISTURBANCES)[])('a vouched key is not believed while members %s', (name) => {
   it.each([[[0]], [[1]], [[0, 1]], [[1, 2]], [[0, 1, 2]]])('%j, of which 0 is the leader', (ranks) => {
@@ -29,4 +31,21 @@ it.each([
   site.start(3);
   waitUntil(site, () => site.kiosk(3).engine!.canPropose, withinMs);
   expect(awaitResult(site, site.buy(3))).toMatchObject({ ok: true });
+});
+
+it('an emptied kiosk takes a long log from the members, not from a vouched key, even if all the first members are gone', () => {
+  const site = openSite(1, { initialMembers: 1, kiosks: 4, snapshotEvery: 1_000 });
+  // Each epoch takes a page of its own.
+  for (let port = 1; port <= 15; port += 1) execute(site, 1, { op: 'change', change: { kind: 'address', kiosk: 1, host: 'moved', port } });
+  addKiosks(site, 1, [2, 3, 4]);
+  execute(site, 2, { op: 'change', change: { kind: 'remove', kiosk: 1 } });
+  for (const kiosk of [1, 2]) site.crash(kiosk);
+  site.wipe(2, true);
+  site.faults = { ...site.faults, delayMin: 150, delayMax: 150 };
+  site.start(2);
+  const { keyring, engine } = site.kiosk(2);
+  keyring.levels.set(10, 'vouched');
+  const startedAt = site.now;
+  waitUntil(site, () => engine!.canPropose || engine!.peers.believes(10, 'hello', claimToBeAhead(engine!.peers.epochs)));
+  expect([engine!.canPropose, site.now - startedAt > CUT_OFF_MS]).toEqual([true, true]);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { sellDuringDispute } from './dispute';
-import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, execute, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
   it('stops offline sales during a dispute, and after a restart without a network', () => {
@@ -39,6 +39,25 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     site.start(5);
     addKiosks(site, 2, [5]);
     expect(awaitResult(site, site.buy(5))).toMatchObject({ ok: true });
+  });
+
+  it('takes back a kiosk that knows a number as stolen, while the kiosk leads to which a recovery has given that number', () => {
+    const site = openSite(seed, { kiosks: 4 });
+    awaitConvergence(site);
+    for (const kiosk of [2, 3, 4]) site.crash(kiosk);
+    site.kiosk(2).keyring.levels.set(4, 'stolen');
+    site.run(3_000);
+    site.recover(1);
+    awaitResult(site, site.enrol(1, 4));
+    site.wipe(4);
+    site.start(4);
+    waitUntil(site, () => site.view(1).members.length === 2 && site.view(1).areMembersEffective);
+    execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 4 } });
+    waitUntil(site, () => site.leader() === 4);
+    site.wipe(2, true);
+    site.start(2);
+    addKiosks(site, 1, [2]);
+    expect(awaitResult(site, site.buy(2))).toMatchObject({ ok: true });
   });
 
   it('holds back an old majority that returns after a recovery', () => {
