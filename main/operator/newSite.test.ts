@@ -90,6 +90,12 @@ describe('a site whose keys are lost', () => {
     ]);
   });
 
+  it('bars its spare, kiosk 2, in the log, so that a later restore does not move its departure', async () => {
+    const { folder, kiosk } = await restoreIn('a', sheet.file, sheet.code);
+    const { file, code } = await backUp(folder, kiosk, 'second.backup');
+    expect(unwrap(await inspectBackup(file, code)).metadata.retired).toEqual([2]);
+  });
+
   it('passes on the keys that were reported as stolen', async () => {
     const stolenKeys = [derivePublicKeys(generateKeys()).link];
     const anchor = { ...NO_TRUST_ANCHOR, uid: UID, keyring: { ...EMPTY_KEYRING, stolenKeys } };

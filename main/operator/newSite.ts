@@ -161,7 +161,7 @@ export async function restoreAsNewSite(
       offlineSales,
       self: { node: kiosk, ...member, keys: root },
       soldUpTo,
-      departures: { ...ownKeyring, stolen },
+      departures: { ...ownKeyring, stolen, enrolled: enrolments },
     });
     await rm(marker);
     await syncFolder(folder);

@@ -254,7 +254,9 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   });
 
   it('refuses new tickets of a kiosk that was only in the site file before a restore', async () => {
-    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)] }));
+    const site = runSite((office) =>
+      office.apply({ ...recovery(), members: [member(2)], missed: [fakeEnrolment(3, 'spare', 1).enrolment] }),
+    );
     const scan = (kind: Kind) => openGate(site, mode, { lost: [3] }).scan(sign(site.tickets[kind], 3));
     expect(await scan('a copy that it printed')).toBe('admitted');
     for (const kind of ['a later sale', 'a later replacement'] as const) expect(await scan(kind)).toBe('ticket_of_retired');

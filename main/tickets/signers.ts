@@ -52,7 +52,7 @@ export interface Departures {
   readonly stolen: Iterable<KioskId>;
   readonly retired?: readonly KioskId[] | undefined;
   readonly epochs?: readonly Epoch[] | undefined;
-  /** The keys that its log had. Those that a restored log lacks are dropped like its members, because they may still be selling. */
+  /** The keys that its log had, and the spares too if the restore makes new keys. Those that a restored log lacks are dropped like its members, because they may still be selling. */
   readonly enrolled?: readonly Enrolment[];
 }
 
@@ -89,7 +89,7 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
     const holder = sale === null ? (reserve?.kiosk ?? signer) : signer;
     return holder === signer ? null : refuse('admit', 'bad_code', 'not_reported_by', holder, signer);
   }
-  if (sale !== null && mayHavePrinted(state, sale, code, signer, standing)) return null;
+  if (sale !== null && mayHavePrinted(state, sale, code, signer)) return null;
   if (standing === 'stolen')
     return sale === null ? refuse('admit', 'bad_code', 'ticket_of_thief', signer) : refuse('admit', 'bad_code', 'ticket_forged', code.sale);
   const isOwnReserve = sale === null && reserve?.kiosk === signer && reserve.state !== 'stolen';
@@ -99,13 +99,7 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
 }
 
 /** Reports whether the log allows that `signer` printed this code before it left the site. */
-function mayHavePrinted(
-  state: State,
-  sale: Sale,
-  { event, number, secret }: TicketCode,
-  signer: KioskId,
-  standing: SignerStanding,
-): boolean {
+function mayHavePrinted(state: State, sale: Sale, { event, number, secret }: TicketCode, signer: KioskId): boolean {
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
   if (ticketIndex === -1 || generation === -1) return false;
@@ -113,7 +107,7 @@ function mayHavePrinted(
   if (sale.kiosk === signer && generation === 0) return true;
   // A kiosk that never finished joining has printed nothing. One that is only in the site file sells and prints without being a member.
   if (!state.wasEverMember(signer) && state.roster.get(signer) !== undefined) return false;
-  const leftAt = findDepartureSlot(state, signer, standing);
+  const leftAt = findDepartureSlot(state, signer);
   const secretSlot = (listReplacements(sale, ticketIndex)[generation - 1] ?? sale).slot;
   if (secretSlot >= leftAt) return false;
   // A kiosk claims another kiosk's ticket in the log before it prints it, and the first claim is the owner's. A recovery may lose claims.
@@ -123,15 +117,11 @@ function mayHavePrinted(
 }
 
 /** Returns the slot from which a kiosk that is retired or stolen has printed nothing, or infinity if the log does not say yet. */
-function findDepartureSlot(state: State, kiosk: KioskId, standing: SignerStanding): Slot {
+function findDepartureSlot(state: State, kiosk: KioskId): Slot {
   const removal = findRemoval(state, kiosk);
   if (removal !== null) return getFirstGovernedSlot(removal);
   const barring = state.epochs[state.epochs.findLastIndex(({ barred }) => !barred.includes(kiosk)) + 1];
-  if (barring !== undefined) return barring.slot;
-  // After a restore with new keys, only the keyring knows the spare kiosks of the old site file.
-  const restore =
-    standing === 'retired' && !state.wasEverMember(kiosk) ? state.memberships.findLast(({ kind }) => kind === 'recovery') : undefined;
-  return restore?.slot ?? Number.POSITIVE_INFINITY;
+  return barring?.slot ?? Number.POSITIVE_INFINITY;
 }
 
 /** Returns the configuration that last removed a kiosk, or null if the kiosk is a member or never was one. */
