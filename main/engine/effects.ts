@@ -37,7 +37,8 @@ export interface EngineConfig
   readonly keyring: Departures & {
     trustLevel(kiosk: KioskId): TrustLevel;
     isRetired(kiosk: KioskId): boolean;
-    /** The epochs as of which `isRetired` answers. */
+    wasDropped(kiosk: KioskId): boolean;
+    /** The epochs as of which `isRetired` and `wasDropped` answer. */
     readonly epochs: readonly Epoch[];
     /** The thefts that a manager reported at this kiosk. */
     readonly reportedThefts: readonly KioskId[];

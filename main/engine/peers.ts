@@ -122,17 +122,12 @@ export class Peers {
 
   /** Returns the kiosks that have left, and those that this member is in a site with, for the keyring to copy. */
   listKiosks(): Readonly<Record<'retired' | 'dropped' | 'fellows', readonly KioskId[]>> {
-    const { roster, members, memberships, epochs } = this.deps.tickets();
-    const fellows = [...members.map(({ node }) => node), ...roster.joiningKiosks];
-    // A recovery may have missed a stolen kiosk and given its number again. The successor may be the leader that has to add this kiosk.
-    const recoverySlot = memberships.findLast(({ kind }) => kind === 'recovery')?.slot;
-    const enrolledBefore = epochs.find(({ slot }) => slot === recoverySlot)?.enrolledCount ?? Number.POSITIVE_INFINITY;
-    const successors = roster.enrolledKiosks.slice(enrolledBefore).map(({ enrolment }) => enrolment.kiosk);
+    const { roster, members } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
       dropped: kiosks.filter((kiosk) => roster.isDropped(kiosk)),
-      fellows: isMember(members, this.deps.config.self) ? fellows : fellows.filter((kiosk) => successors.includes(kiosk)),
+      fellows: isMember(members, this.deps.config.self) ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
     };
   }
 
@@ -367,7 +362,9 @@ export class Peers {
     const trust = tickets().roster.isStolen(kiosk) ? 'stolen' : config.keyring.trustLevel(kiosk);
     if (trust === 'stolen' || trust === 'lost' || trust === 'unknown') return trust;
     const isRetired = this.isRetired(kiosk);
-    if (trust === 'pinned' && !isRetired) return this.isMember(kiosk) ? 'member' : 'learner';
+    // A dropped kiosk must not read beyond the recovery. It may still give its log, in which it may have been added again.
+    const wasDropped = config.keyring.wasDropped(kiosk) && tickets().roster.isDropped(kiosk);
+    if (trust === 'pinned' && !isRetired && !wasDropped) return this.isMember(kiosk) ? 'member' : 'learner';
     if (this.isInvited(kiosk)) return 'invited';
     if (!isRetired) return 'vouched';
     return tickets().roster.isDropped(kiosk) && !this.goesByKeyring ? 'dropped' : 'retired';

@@ -7,6 +7,7 @@ export class SimulatedKeyring {
   readonly levels = new Map<KioskId, TrustLevel>();
   readonly reportedThefts: KioskId[] = [];
   retired: readonly KioskId[] = [];
+  dropped: readonly KioskId[] = [];
   epochs: readonly Epoch[] = [];
 
   get stolen(): KioskId[] {
@@ -19,6 +20,10 @@ export class SimulatedKeyring {
 
   isRetired(kiosk: KioskId): boolean {
     return this.retired.includes(kiosk);
+  }
+
+  wasDropped(kiosk: KioskId): boolean {
+    return this.dropped.includes(kiosk);
   }
 
   /** A theft that was reported at this kiosk stays. */

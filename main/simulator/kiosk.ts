@@ -374,10 +374,10 @@ export class SimulatedKiosk {
     const pinned = [...tickets.members.map(({ node }) => node), ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk)];
     for (const kiosk of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
     if (tickets.epochs.length === 0 || isBehindEpochs(tickets, keyring.epochs)) return;
-    const { retired, fellows } = this.engine!.peers.listKiosks();
+    const { retired, dropped, fellows } = this.engine!.peers.listKiosks();
     keyring.forgetThefts(fellows.filter((kiosk) => keyring.trustLevel(kiosk) === 'stolen'));
     for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
-    Object.assign(keyring, { retired, epochs: tickets.epochs });
+    Object.assign(keyring, { retired, dropped, epochs: tickets.epochs });
   }
 
   private stop(why: StopReason): void {

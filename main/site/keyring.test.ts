@@ -165,7 +165,7 @@ it('what a false log has taught is forgotten, but not a theft that was reported 
   expect(keyring.serialize()).toEqual({
     ...EMPTY_KEYRING,
     stolen: [2],
-    reported: [{ kiosk: 2, link: two.enrolment.link, recoveredAt: 0 }],
+    thefts: [{ kiosk: 2, link: two.enrolment.link, recoveredAt: 0, isReported: true }],
     stolenKeys: [two.enrolment.link],
   });
 });
@@ -288,7 +288,7 @@ describe('the log', () => {
     expect([show(keyring, successor), show(keyring, four)]).toEqual(['4 pinned', null]);
   });
 
-  it('ends a theft that was reported here only while a later generation has other keys under that number', () => {
+  it('ends a theft that was reported here only while another generation has other keys under that number', () => {
     const keyring = makeKeyring();
     keyring.copyLog(makeLog({ enrolments: [four.enrolment] }));
     keyring.reportStolen([4]);
@@ -308,6 +308,21 @@ describe('the log', () => {
     keyring.copyLog(makeLog({ enrolments: [successor.enrolment], fellows: [1, 4], dropped: [2], recoveredAt: 2 }, 'recovered'));
     expect([successor, four, five, enrol(6, two)].map((machine) => show(keyring, machine))).toEqual(['4 pinned', null, null, '2 pinned']);
   });
+
+  it.each(['logged', 'reported'].flatMap((how) => [0, 1, 3].map((recoveredAt) => [how, recoveredAt] as const)))(
+    'ends a %s theft before this kiosk is a member, if generation %i of another log has given the number again',
+    (how, recoveredAt) => {
+      const keyring = makeKeyring();
+      keyring.copyLog(makeLog({ enrolments: [four.enrolment], stolen: how === 'logged' ? [4] : [], recoveredAt: 2 }));
+      if (how === 'reported') keyring.reportStolen([4]);
+      const judge = (enrolments: readonly Enrolment[]) => {
+        keyring.copyLog(makeLog({ enrolments, recoveredAt }, 'other'));
+        return keyring.trustLevel(4);
+      };
+      expect([judge([]), judge([four.enrolment]), judge([enrol(4, one).enrolment])]).toEqual(['stolen', 'stolen', 'pinned']);
+      expect(keyring.reportedThefts).toEqual([]);
+    },
+  );
 
   it('does not erase a theft merely by lacking it, as after a recovery', () => {
     const keyring = makeKeyring({ stolen: [3] });

@@ -6,9 +6,15 @@ import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { EPOCHS_MAX, type Epoch, type EpochList, epochListSchema, isBehindEpochs } from '../log/epochs';
 import { verifyEnrolment } from './keys';
 
-/** A manager's report of a theft, with the link key that the number then had here, and the keyring's `recoveredAt`. */
-const theftReportSchema = z.object({ kiosk: kioskIdSchema, link: enrolmentSchema.shape.link.nullable(), recoveredAt: z.int().min(0) });
-type TheftReport = z.infer<typeof theftReportSchema>;
+const theftSchema = z.object({
+  kiosk: kioskIdSchema,
+  /** The link key that the number had here, and the keyring's `recoveredAt`, when this kiosk learned of the theft. */
+  link: enrolmentSchema.shape.link.nullable(),
+  recoveredAt: z.int().min(0),
+  /** Whether a manager reported it at this kiosk, or where it was enrolled. Only such a theft is proposed to a log that lacks it. */
+  isReported: z.boolean(),
+});
+type Theft = z.infer<typeof theftSchema>;
 
 /**
  * What a kiosk knows about the site's keys beyond what is in the site file. It is stored outside the data folder, so that it survives a
@@ -20,9 +26,9 @@ export const savedKeyringSchema = z.object({
   /** The keys from earlier site files, which came with a pairing or a restore. They count as if this kiosk's site file had them. */
   inherited: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** The thefts that a manager reported at this kiosk, or where it was enrolled. Only these are proposed to a log that lacks them. */
-  reported: z.array(theftReportSchema).max(KIOSK_ID_MAX).optional(),
-  /** The link keys of those thefts. They stay refused after a restore, and if a recovery gives their numbers again. */
+  /** The last theft under each number. */
+  thefts: z.array(theftSchema).max(KIOSK_ID_MAX).optional(),
+  /** The link keys of all reported thefts. They stay refused after a restore, and if a recovery gives their numbers again. */
   stolenKeys: z.array(enrolmentSchema.shape.link).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
@@ -54,7 +60,7 @@ export interface LoggedKiosks extends EpochList {
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
   readonly dropped: readonly KioskId[];
-  /** The kiosks that are members or joining. Unless this incarnation is a member too, only those enrolled since a recovery. */
+  /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
   /** Whether the kiosk is still replaying history. */
   readonly isReplaying: boolean;
@@ -83,7 +89,7 @@ export class Keyring {
   private readonly verifiedSigners = new WeakMap<Enrolment, Enrolment>();
   readonly stolen: Set<KioskId>;
   private readonly lost: Set<KioskId>;
-  private reported: readonly TheftReport[];
+  private thefts: readonly Theft[];
   private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
@@ -103,7 +109,7 @@ export class Keyring {
     this.logPins = indexByKiosk(saved.enrolments);
     this.stolen = new Set(saved.stolen);
     this.lost = new Set(saved.lost);
-    this.reported = saved.reported ?? [];
+    this.thefts = saved.thefts ?? [];
     this.stolenKeys = saved.stolenKeys ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
@@ -111,14 +117,9 @@ export class Keyring {
     this.epochs = saved.epochs ?? [];
   }
 
-  /**
-   * The thefts that a manager reported at this kiosk. The log may not have them yet. A report does not count while a later generation has
-   * other keys under its number: the recovery has missed the stolen kiosk, and the number was given again.
-   */
+  /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
   get reportedThefts(): readonly KioskId[] {
-    const isNumberReused = ({ kiosk, link, recoveredAt }: TheftReport) =>
-      recoveredAt < this.recoveredAt && link !== null && (this.getPinned(kiosk)?.link ?? link) !== link;
-    return this.reported.filter((report) => !isNumberReused(report)).map(({ kiosk }) => kiosk);
+    return this.thefts.filter((theft) => theft.isReported && !this.isNumberReused(theft)).map(({ kiosk }) => kiosk);
   }
 
   /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
@@ -131,14 +132,19 @@ export class Keyring {
     return this.retired.includes(kiosk);
   }
 
+  /** Reports whether a recovery has left a kiosk out, as of the log that was copied. */
+  wasDropped(kiosk: KioskId): boolean {
+    return this.dropped.includes(kiosk);
+  }
+
   /** Reports whether the site has or had a kiosk with this number. A restore can lose the keys of one that has left. */
   isNumberUsed(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) !== 'unknown' || this.isRetired(kiosk) || this.dropped.includes(kiosk);
+    return this.trustLevel(kiosk) !== 'unknown' || this.isRetired(kiosk) || this.wasDropped(kiosk);
   }
 
   /** Reports whether a kiosk's signature is enough by itself: its key is pinned, and it is not retired, dropped, lost or stolen. */
   isInGoodStanding(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.dropped.includes(kiosk);
+    return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.wasDropped(kiosk);
   }
 
   /** Returns a kiosk's enrolment, whether or not it is still trusted. */
@@ -223,7 +229,7 @@ export class Keyring {
   /**
    * Replaces the keys and retirements of the log that was copied before, unless this log is only an earlier part of that one. They are not
    * merged, because that log may have been a thief's, or a recovery may have discarded its end. A recovery may also have missed a true
-   * theft, so a theft stays unless its number is among the `fellows`.
+   * theft, so a theft stays unless its number is among the `fellows`, or has been given again.
    */
   copyLog(log: LoggedKiosks): void {
     this.isReplaying = log.isReplaying;
@@ -245,18 +251,14 @@ export class Keyring {
     // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
     this.epochs = log.epochs.slice(0, EPOCHS_MAX);
     this.forget([], log.fellows);
-    this.markStolen(log.stolen);
+    for (const theft of this.thefts) if (this.isNumberReused(theft)) this.stolen.delete(theft.kiosk);
+    this.addThefts(log.stolen, false);
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
   reportStolen(kiosks: readonly KioskId[]): void {
-    this.markStolen(kiosks);
-    const { recoveredAt, reportedThefts } = this;
-    const added = kiosks.flatMap((kiosk) =>
-      reportedThefts.includes(kiosk) ? [] : { kiosk, link: this.get(kiosk)?.link ?? null, recoveredAt },
-    );
-    this.reported = [...indexByKiosk([...this.reported, ...added]).values()];
-    this.refuseKeys(added.flatMap(({ link }) => link ?? []));
+    this.addThefts(kiosks, true);
+    this.refuseKeys(kiosks.flatMap((kiosk) => this.get(kiosk)?.link ?? []));
   }
 
   /** Refuses these link keys, and all that they have let in, unless they are pinned. */
@@ -268,6 +270,7 @@ export class Keyring {
   forget(enrolments: readonly KioskId[], thefts: readonly KioskId[]): void {
     for (const kiosk of enrolments) this.logPins.delete(kiosk);
     for (const kiosk of thefts) this.stolen.delete(kiosk);
+    this.thefts = this.thefts.filter(({ kiosk, isReported }) => isReported || !thefts.includes(kiosk));
     this.markStolen(this.reportedThefts);
   }
 
@@ -278,13 +281,13 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, reported, stolenKeys, retired, dropped, recoveredAt, epochs } = this;
+    const { inherited, thefts, stolenKeys, retired, dropped, recoveredAt, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
       lost: [...this.lost],
       ...(inherited.length === 0 ? {} : { inherited: [...inherited] }),
-      ...(reported.length === 0 ? {} : { reported: [...reported] }),
+      ...(thefts.length === 0 ? {} : { thefts: [...thefts] }),
       ...(stolenKeys.length === 0 ? {} : { stolenKeys: [...stolenKeys] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
@@ -308,6 +311,23 @@ export class Keyring {
     return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(({ kiosk }) => needed.includes(kiosk)) };
   }
 
+  private addThefts(kiosks: readonly KioskId[], isReported: boolean): void {
+    const { recoveredAt } = this;
+    const thefts = indexByKiosk(this.thefts);
+    for (const kiosk of kiosks) {
+      const known = thefts.get(kiosk);
+      if (known === undefined || this.isNumberReused(known) || (isReported && !known.isReported))
+        thefts.set(kiosk, { kiosk, link: this.get(kiosk)?.link ?? null, recoveredAt, isReported });
+    }
+    this.thefts = [...thefts.values()];
+    this.markStolen(kiosks);
+  }
+
+  /** Reports whether another generation has other keys under a stolen number. Its log lacks the stolen kiosk, so the theft does not count. */
+  private isNumberReused({ kiosk, link, recoveredAt }: Theft): boolean {
+    return recoveredAt !== this.recoveredAt && link !== null && (this.getPinned(kiosk)?.link ?? link) !== link;
+  }
+
   /** The keys at which the chains end never come from a log, so no log may change them. */
   private isRoot(kiosk: KioskId): boolean {
     return this.getPinned(kiosk)?.by === null;
@@ -319,7 +339,7 @@ export class Keyring {
 
   /** A kiosk that is replaying may be undoing a needless recovery, or have yet to read that the dropped kiosk was added again. */
   private isDropped(kiosk: KioskId): boolean {
-    return !this.isReplaying && this.dropped.includes(kiosk);
+    return !this.isReplaying && this.wasDropped(kiosk);
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { sellDuringDispute } from './dispute';
-import { addKiosks, awaitConvergence, awaitResult, execute, openSite, SEEDS, waitUntil } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
   it('stops offline sales during a dispute, and after a restart without a network', () => {
@@ -41,23 +41,50 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     expect(awaitResult(site, site.buy(5))).toMatchObject({ ok: true });
   });
 
-  it('takes back a kiosk that knows a number as stolen, while the kiosk leads to which a recovery has given that number', () => {
-    const site = openSite(seed, { kiosks: 4 });
+  it('lets a dropped kiosk read nothing beyond the recovery at a kiosk that replays the log', () => {
+    const site = openSite(seed, { kiosks: 4, snapshotEvery: 1_000 });
     awaitConvergence(site);
     for (const kiosk of [2, 3, 4]) site.crash(kiosk);
-    site.kiosk(2).keyring.levels.set(4, 'stolen');
     site.run(3_000);
     site.recover(1);
-    awaitResult(site, site.enrol(1, 4));
-    site.wipe(4);
-    site.start(4);
-    waitUntil(site, () => site.view(1).members.length === 2 && site.view(1).areMembersEffective);
-    execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 4 } });
-    waitUntil(site, () => site.leader() === 4);
+    for (const kiosk of [2, 4]) {
+      site.wipe(kiosk, true);
+      site.start(kiosk);
+    }
+    addKiosks(site, 1, [2, 4]);
+    awaitConvergence(site);
+    site.crash(2);
     site.wipe(2, true);
+    const readable = new Set<boolean>();
+    site.onApplied = (id) => {
+      const { engine, tickets } = site.kiosk(id);
+      if (id === 2 && tickets.roster.isDropped(3)) readable.add(engine!.peers.mayTell(3, 'log-page'));
+    };
     site.start(2);
-    addKiosks(site, 1, [2]);
-    expect(awaitResult(site, site.buy(2))).toMatchObject({ ok: true });
+    waitUntil(site, () => site.kiosk(2).tickets.applied === site.kiosk(1).tickets.applied);
+    expect([...readable]).toEqual([false]);
+  });
+
+  it('undoes a needless recovery with the log of kiosks that an earlier recovery had dropped too', () => {
+    const site = openSite(seed, { snapshotEvery: 1_000 });
+    awaitConvergence(site);
+    for (const kiosk of [2, 3]) site.crash(kiosk);
+    site.run(3_000);
+    site.recover(1);
+    for (const kiosk of [2, 3]) {
+      site.wipe(kiosk, true);
+      site.start(kiosk);
+    }
+    addKiosks(site, 1, [2, 3]);
+    awaitConvergence(site);
+    // The checker follows only one log, so the second recovery is left out, and only its keyring is kept.
+    const { keyring, tickets } = site.kiosk(1);
+    site.crash(1);
+    Object.assign(keyring, { dropped: [2, 3], epochs: [...keyring.epochs, { slot: tickets.applied + 1, hash: 'needless' }] });
+    site.wipe(1, true);
+    site.start(1);
+    expect(awaitResult(site, site.changeMembership(2, 'readmit', 1), 20_000)).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(1))).toMatchObject({ ok: true });
   });
 
   it('holds back an old majority that returns after a recovery', () => {
