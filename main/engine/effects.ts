@@ -37,8 +37,8 @@ export interface EngineConfig
   readonly keyring: Departures & {
     trustLevel(kiosk: KioskId): TrustLevel;
     isRetired(kiosk: KioskId): boolean;
-    wasDropped(kiosk: KioskId): boolean;
-    /** The epochs as of which `isRetired` and `wasDropped` answer. */
+    isDropped(kiosk: KioskId): boolean;
+    /** The epochs as of which `isRetired` and `isDropped` answer. */
     readonly epochs: readonly Epoch[];
     /** The thefts that a manager reported at this kiosk. */
     readonly reportedThefts: readonly KioskId[];

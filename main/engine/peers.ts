@@ -363,8 +363,8 @@ export class Peers {
     if (trust === 'stolen' || trust === 'lost' || trust === 'unknown') return trust;
     const isRetired = this.isRetired(kiosk);
     // A dropped kiosk must not read beyond the recovery. It may still give its log, in which it may have been added again.
-    const wasDropped = config.keyring.wasDropped(kiosk) && tickets().roster.isDropped(kiosk);
-    if (trust === 'pinned' && !isRetired && !wasDropped) return this.isMember(kiosk) ? 'member' : 'learner';
+    const isDropped = config.keyring.isDropped(kiosk) && tickets().roster.isDropped(kiosk);
+    if (trust === 'pinned' && !isRetired && !isDropped) return this.isMember(kiosk) ? 'member' : 'learner';
     if (this.isInvited(kiosk)) return 'invited';
     if (!isRetired) return 'vouched';
     return tickets().roster.isDropped(kiosk) && !this.goesByKeyring ? 'dropped' : 'retired';

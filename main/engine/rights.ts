@@ -15,7 +15,10 @@ export const STANDINGS = [
   'rejoining',
   /** It would be `retired` or `vouched`, but a member's request to add it is in flight. */
   'invited',
-  /** Its key is not pinned, but signed by a kiosk in good standing. Or it is retired, and `add_kiosk` has named it at this cut-off kiosk. */
+  /**
+   * Its key is not pinned, but signed by a kiosk in good standing. Or it is retired, and `add_kiosk` has named it at this cut-off kiosk. Or
+   * it is dropped in the history that this kiosk is replaying.
+   */
   'vouched',
   /** It was retired while the link was open. The link closes a moment later. */
   'leaving',
@@ -39,7 +42,7 @@ export interface Rights {
   readonly from: readonly Standing[];
   /**
    * The standings from which it is believed only while this kiosk is cut off (`ProgressMonitor.isCutOff`), and only if they show epochs that
-   * it lacks. They may have become members while this kiosk was off.
+   * it lacks. They may have become members while this kiosk was off. A kiosk that is replaying history believes a learner sooner.
    */
   readonly fromIfCutOff?: readonly Standing[];
   /** The standings to which it may be said. */

@@ -90,7 +90,7 @@ describe('a site whose keys are lost', () => {
     ]);
   });
 
-  it('bars its spare, kiosk 2, in the log, so that a later restore does not move its departure', async () => {
+  it('bars its spare, kiosk 2, in the log', async () => {
     const { folder, kiosk } = await restoreIn('a', sheet.file, sheet.code);
     const { file, code } = await backUp(folder, kiosk, 'second.backup');
     expect(unwrap(await inspectBackup(file, code)).metadata.retired).toEqual([2]);

@@ -22,7 +22,7 @@ export class SimulatedKeyring {
     return this.retired.includes(kiosk);
   }
 
-  wasDropped(kiosk: KioskId): boolean {
+  isDropped(kiosk: KioskId): boolean {
     return this.dropped.includes(kiosk);
   }
 

@@ -324,6 +324,15 @@ describe('the log', () => {
     },
   );
 
+  it.each(['logged', 'reported'])('keeps a reported theft, even if the next holder of the number was %s as stolen too', (how) => {
+    const keyring = makeKeyring({ enrolments: [four.enrolment] });
+    keyring.reportStolen([4]);
+    keyring.copyLog(makeLog({ enrolments: [enrol(4, one).enrolment], stolen: how === 'logged' ? [4] : [], recoveredAt: 2 }, 'other'));
+    if (how === 'reported') keyring.reportStolen([4]);
+    keyring.copyLog(makeLog({ enrolments: [four.enrolment], fellows: [1, 4] }));
+    expect([show(keyring, four), keyring.reportedThefts]).toEqual(['4 stolen', [4]]);
+  });
+
   it('does not erase a theft merely by lacking it, as after a recovery', () => {
     const keyring = makeKeyring({ stolen: [3] });
     keyring.copyLog(makeLog({ dropped: [3], fellows: [1, 2] }));

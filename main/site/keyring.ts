@@ -26,8 +26,8 @@ export const savedKeyringSchema = z.object({
   /** The keys from earlier site files, which came with a pairing or a restore. They count as if this kiosk's site file had them. */
   inherited: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** The last theft under each number. */
-  thefts: z.array(theftSchema).max(KIOSK_ID_MAX).optional(),
+  /** All reported thefts, and the last one that a log had under each number. */
+  thefts: z.array(theftSchema).optional(),
   /** The link keys of all reported thefts. They stay refused after a restore, and if a recovery gives their numbers again. */
   stolenKeys: z.array(enrolmentSchema.shape.link).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
@@ -119,13 +119,13 @@ export class Keyring {
 
   /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
   get reportedThefts(): readonly KioskId[] {
-    return this.thefts.filter((theft) => theft.isReported && !this.isNumberReused(theft)).map(({ kiosk }) => kiosk);
+    return [...new Set(this.currentThefts.flatMap(({ kiosk, isReported }) => (isReported ? kiosk : [])))];
   }
 
   /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
   mayHaveOldLog(kiosk: KioskId): boolean {
     const trust = this.trustLevel(kiosk);
-    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDropped(kiosk)));
+    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.countsAsDropped(kiosk)));
   }
 
   isRetired(kiosk: KioskId): boolean {
@@ -133,18 +133,18 @@ export class Keyring {
   }
 
   /** Reports whether a recovery has left a kiosk out, as of the log that was copied. */
-  wasDropped(kiosk: KioskId): boolean {
+  isDropped(kiosk: KioskId): boolean {
     return this.dropped.includes(kiosk);
   }
 
   /** Reports whether the site has or had a kiosk with this number. A restore can lose the keys of one that has left. */
   isNumberUsed(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) !== 'unknown' || this.isRetired(kiosk) || this.wasDropped(kiosk);
+    return this.trustLevel(kiosk) !== 'unknown' || this.isRetired(kiosk) || this.isDropped(kiosk);
   }
 
   /** Reports whether a kiosk's signature is enough by itself: its key is pinned, and it is not retired, dropped, lost or stolen. */
   isInGoodStanding(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.wasDropped(kiosk);
+    return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.isDropped(kiosk);
   }
 
   /** Returns a kiosk's enrolment, whether or not it is still trusted. */
@@ -203,7 +203,7 @@ export class Keyring {
     const pinnedSigner = signers.at(-1)!;
     // The number of a kiosk that is known as stolen or retired is never given again.
     const isBarred = unpinned.some(({ kiosk }) => this.stolen.has(kiosk) || this.isRetired(kiosk));
-    if (this.lost.has(pinnedSigner) || this.isDropped(pinnedSigner))
+    if (this.lost.has(pinnedSigner) || this.countsAsDropped(pinnedSigner))
       return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [], isFormer: true };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
@@ -250,8 +250,8 @@ export class Keyring {
     this.recoveredAt = log.recoveredAt;
     // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
     this.epochs = log.epochs.slice(0, EPOCHS_MAX);
+    for (const { kiosk } of this.thefts) this.stolen.delete(kiosk);
     this.forget([], log.fellows);
-    for (const theft of this.thefts) if (this.isNumberReused(theft)) this.stolen.delete(theft.kiosk);
     this.addThefts(log.stolen, false);
   }
 
@@ -271,7 +271,7 @@ export class Keyring {
     for (const kiosk of enrolments) this.logPins.delete(kiosk);
     for (const kiosk of thefts) this.stolen.delete(kiosk);
     this.thefts = this.thefts.filter(({ kiosk, isReported }) => isReported || !thefts.includes(kiosk));
-    this.markStolen(this.reportedThefts);
+    this.markStolen(this.currentThefts.map(({ kiosk }) => kiosk));
   }
 
   /** Marks kiosks as stolen, so that their keys are refused from now on. */
@@ -312,20 +312,21 @@ export class Keyring {
   }
 
   private addThefts(kiosks: readonly KioskId[], isReported: boolean): void {
-    const { recoveredAt } = this;
-    const thefts = indexByKiosk(this.thefts);
-    for (const kiosk of kiosks) {
-      const known = thefts.get(kiosk);
-      if (known === undefined || this.isNumberReused(known) || (isReported && !known.isReported))
-        thefts.set(kiosk, { kiosk, link: this.get(kiosk)?.link ?? null, recoveredAt, isReported });
-    }
-    this.thefts = [...thefts.values()];
+    const { recoveredAt, currentThefts } = this;
+    const isKnown = (kiosk: KioskId) => currentThefts.some((theft) => theft.kiosk === kiosk && (theft.isReported || !isReported));
+    const added = [...new Set(kiosks)].filter((kiosk) => !isKnown(kiosk));
+    this.thefts = [
+      ...this.thefts.filter((theft) => theft.isReported || !added.includes(theft.kiosk)),
+      ...added.map((kiosk) => ({ kiosk, link: this.get(kiosk)?.link ?? null, recoveredAt, isReported })),
+    ];
     this.markStolen(kiosks);
   }
 
-  /** Reports whether another generation has other keys under a stolen number. Its log lacks the stolen kiosk, so the theft does not count. */
-  private isNumberReused({ kiosk, link, recoveredAt }: Theft): boolean {
-    return recoveredAt !== this.recoveredAt && link !== null && (this.getPinned(kiosk)?.link ?? link) !== link;
+  /** A theft does not count while another generation has other keys under its number. That log lacks the stolen kiosk. */
+  private get currentThefts(): readonly Theft[] {
+    const isNumberReused = ({ kiosk, link, recoveredAt }: Theft) =>
+      recoveredAt !== this.recoveredAt && link !== null && (this.getPinned(kiosk)?.link ?? link) !== link;
+    return this.thefts.filter((theft) => !isNumberReused(theft));
   }
 
   /** The keys at which the chains end never come from a log, so no log may change them. */
@@ -334,12 +335,12 @@ export class Keyring {
   }
 
   private hasLeft(kiosk: KioskId): boolean {
-    return this.isRetired(kiosk) || this.isDropped(kiosk);
+    return this.isRetired(kiosk) || this.countsAsDropped(kiosk);
   }
 
   /** A kiosk that is replaying may be undoing a needless recovery, or have yet to read that the dropped kiosk was added again. */
-  private isDropped(kiosk: KioskId): boolean {
-    return !this.isReplaying && this.wasDropped(kiosk);
+  private countsAsDropped(kiosk: KioskId): boolean {
+    return !this.isReplaying && this.isDropped(kiosk);
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {

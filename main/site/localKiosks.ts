@@ -50,7 +50,7 @@ export function mergeKeyrings(saved: readonly SavedKeyring[]): SavedKeyring {
     inherited: byKiosk(saved.flatMap(({ inherited = [] }) => inherited)),
     stolen: [...new Set(saved.flatMap(({ stolen }) => stolen))],
     lost: [...new Set(saved.flatMap(({ lost }) => lost))],
-    thefts: byKiosk(saved.flatMap(({ thefts = [] }) => thefts).sort((a, b) => Number(a.isReported) - Number(b.isReported))),
+    thefts: [...new Map(saved.flatMap(({ thefts = [] }) => thefts).map((theft) => [JSON.stringify(theft), theft])).values()],
     stolenKeys: [...new Set(saved.flatMap(({ stolenKeys = [] }) => stolenKeys))].slice(-KIOSK_ID_MAX),
     retired: [...new Set(current.flatMap(({ retired = [] }) => retired))],
     dropped: [...new Set(current.flatMap(({ dropped = [] }) => dropped))],

@@ -52,7 +52,7 @@ export interface Departures {
   readonly stolen: Iterable<KioskId>;
   readonly retired?: readonly KioskId[] | undefined;
   readonly epochs?: readonly Epoch[] | undefined;
-  /** The keys that its log had, and the spares too if the restore makes new keys. Those that a restored log lacks are dropped like its members, because they may still be selling. */
+  /** The old kiosks' keys. Those that a restored log lacks are dropped like its members, because they may still be selling. */
   readonly enrolled?: readonly Enrolment[];
 }
 
