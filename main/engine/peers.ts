@@ -156,9 +156,10 @@ export class Peers {
    */
   private isClearedBy(epochs: Tickets['epochs'], sender: KioskId): boolean {
     const { keyring } = this.deps.config;
-    const knownSlot = this.goesByKeyring ? findCommonSlot({ epochs }, keyring) : this.deps.tickets().applied;
+    // The last epoch that the keyring shares counts too, because the keyring lets a dropped kiosk link.
+    const firstSlot = this.goesByKeyring ? findCommonSlot({ epochs }, keyring) : this.deps.tickets().applied + 1;
     const isPinned = (kiosk: KioskId) => keyring.trustLevel(kiosk) === 'pinned';
-    const isNeverBarred = (kiosk: KioskId) => !epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(kiosk));
+    const isNeverBarred = (kiosk: KioskId) => !epochs.some(({ slot, barred }) => slot >= firstSlot && barred.includes(kiosk));
     const isWitness = ([kiosk, link]: [KioskId, Link]) =>
       isPinned(kiosk) && !this.isRetired(kiosk) && isNeverBarred(kiosk) && countCommonEpochs({ epochs }, link.epochs) === epochs.length;
     return isPinned(sender) && (isNeverBarred(sender) || (!epochs.at(-1)!.barred.includes(sender) && [...this.links].some(isWitness)));

@@ -65,6 +65,24 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     expect([...readable]).toEqual([false]);
   });
 
+  it('takes no snapshot at an emptied kiosk from a dropped kiosk that its epochs bar', () => {
+    const site = openSite(seed);
+    awaitConvergence(site);
+    for (const kiosk of [2, 3]) site.crash(kiosk);
+    site.run(3_000);
+    site.recover(1);
+    site.wipe(2, true);
+    site.start(2);
+    addKiosks(site, 1, [2]);
+    awaitConvergence(site);
+    site.crash(2);
+    site.wipe(2, true);
+    site.isolate(2, true);
+    site.start(2);
+    const { peers } = site.kiosk(2).engine!;
+    expect([1, 3].map((sender) => peers.acceptsSnapshot(site.kiosk(1).tickets, sender))).toEqual([true, false]);
+  });
+
   it('undoes a needless recovery with the log of kiosks that an earlier recovery had dropped too', () => {
     const site = openSite(seed, { snapshotEvery: 1_000 });
     awaitConvergence(site);
