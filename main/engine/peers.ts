@@ -142,7 +142,10 @@ export class Peers {
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
-    if (this.isClearedBy(state.epochs, from)) return true;
+    // The true log could follow a dropped kiosk's snapshot from before the recovery, and no epoch would show that it is false.
+    const { keyring } = this.deps.config;
+    const evadesRecovery = keyring.isDropped(from) && isBehindEpochs(state, keyring.epochs);
+    if (!evadesRecovery && this.isClearedBy(state.epochs, from)) return true;
     // The sender may be honest, and have been added again.
     const link = this.links.get(from);
     if (link !== undefined) link.refusedEpochs = state.epochs;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { Tickets } from '../../tickets';
 import { sellDuringDispute } from './dispute';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
 
@@ -65,9 +66,10 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     expect([...readable]).toEqual([false]);
   });
 
-  it('takes no snapshot at an emptied kiosk from a dropped kiosk that its epochs bar', () => {
+  it('takes no snapshot at an emptied kiosk from a dropped kiosk, if the true log could follow it', () => {
     const site = openSite(seed);
     awaitConvergence(site);
+    const earlier = new Tickets(site.kiosk(1).tickets.snapshot());
     for (const kiosk of [2, 3]) site.crash(kiosk);
     site.run(3_000);
     site.recover(1);
@@ -80,30 +82,34 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     site.isolate(2, true);
     site.start(2);
     const { peers } = site.kiosk(2).engine!;
-    expect([1, 3].map((sender) => peers.acceptsSnapshot(site.kiosk(1).tickets, sender))).toEqual([true, false]);
+    for (const state of [earlier, site.kiosk(1).tickets])
+      expect([1, 3].map((sender) => peers.acceptsSnapshot(state, sender))).toEqual([true, false]);
   });
 
-  it('undoes a needless recovery with the log of kiosks that an earlier recovery had dropped too', () => {
-    const site = openSite(seed, { snapshotEvery: 1_000 });
-    awaitConvergence(site);
-    for (const kiosk of [2, 3]) site.crash(kiosk);
-    site.run(3_000);
-    site.recover(1);
-    for (const kiosk of [2, 3]) {
-      site.wipe(kiosk, true);
-      site.start(kiosk);
-    }
-    addKiosks(site, 1, [2, 3]);
-    awaitConvergence(site);
-    // The checker follows only one log, so the second recovery is left out, and only its keyring is kept.
-    const { keyring, tickets } = site.kiosk(1);
-    site.crash(1);
-    Object.assign(keyring, { dropped: [2, 3], epochs: [...keyring.epochs, { slot: tickets.applied + 1, hash: 'needless' }] });
-    site.wipe(1, true);
-    site.start(1);
-    expect(awaitResult(site, site.changeMembership(2, 'readmit', 1), 20_000)).toMatchObject({ ok: true });
-    expect(awaitResult(site, site.buy(1))).toMatchObject({ ok: true });
-  });
+  it.each([1_000, 5])(
+    'undoes a needless recovery through kiosks that were dropped before too, with a snapshot every %i slots',
+    (snapshotEvery) => {
+      const site = openSite(seed, { snapshotEvery });
+      awaitConvergence(site);
+      for (const kiosk of [2, 3]) site.crash(kiosk);
+      site.run(3_000);
+      site.recover(1);
+      for (const kiosk of [2, 3]) {
+        site.wipe(kiosk, true);
+        site.start(kiosk);
+      }
+      addKiosks(site, 1, [2, 3]);
+      awaitConvergence(site);
+      // The checker follows only one log, so the second recovery is left out, and only its keyring is kept.
+      const { keyring, tickets } = site.kiosk(1);
+      site.crash(1);
+      Object.assign(keyring, { dropped: [2, 3], epochs: [...keyring.epochs, { slot: tickets.applied + 1, hash: 'needless' }] });
+      site.wipe(1, true);
+      site.start(1);
+      expect(awaitResult(site, site.changeMembership(2, 'readmit', 1), 20_000)).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(1), 20_000)).toMatchObject({ ok: true });
+    },
+  );
 
   it('holds back an old majority that returns after a recovery', () => {
     const site = openSite(seed);
