@@ -224,7 +224,9 @@ describe('a reserve', () => {
     const forgedCode = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 }, 3);
     const verifyForged = () => site.ask(1, { op: 'verify', code: forgedCode, gate: 'match' });
     expect(await verifyForged()).toMatchObject({ said: { code: 'not_reported_by' } });
-    expect(await site.runTextCommand(1, 'stolen 3')).toContain(`kiosk 3: locked out, reserve ${reserveId} written off`);
+    await expect
+      .poll(() => site.runTextCommand(1, 'stolen 3 --id theft'))
+      .toContain(`kiosk 3: locked out, reserve ${reserveId} written off`);
     expect(await site.runTextCommand(1, 'status')).toContain(', stolen');
     expect(await site.runTextCommand(1, 'add_kiosk 3')).toContain('is marked as stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });

@@ -7,11 +7,12 @@ import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
+import { unwrap } from '../cli/command';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
 import { HASH_INTERVAL_SLOTS } from '../paxos';
 import { highWaterMarkFolder } from '../site/folders';
-import { writeKeyring } from '../site/keyFiles';
+import { readKeyring, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
@@ -171,6 +172,9 @@ describe('nothing is sold twice', () => {
       await expect.poll(() => site.stderr(1)).toContain(`kiosk ${kiosk} is neither in the site file nor in the log`);
       expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ ok: true });
     }
+    // All three share the site's folder. A keyring that is saved late would bring the keys back.
+    const readEpochs = (kiosk: number) => unwrap(readKeyring(site.siteFolder, kiosk)).epochs;
+    for (const kiosk of [2, 3]) await expect.poll(() => readEpochs(kiosk)).toEqual(readEpochs(1));
     await site.kill(1, 'SIGTERM');
     await hosts.unplug(1);
     await rm(site.dataFolder(1), { recursive: true });
