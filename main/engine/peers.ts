@@ -142,10 +142,7 @@ export class Peers {
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged' || state.roster.isStolen(from)) return false;
     if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
-    // The true log could follow a dropped kiosk's snapshot from before the recovery, and no epoch would show that it is false.
-    const { keyring } = this.deps.config;
-    const evadesRecovery = keyring.isDropped(from) && isBehindEpochs(state, keyring.epochs);
-    if (!evadesRecovery && this.isClearedBy(state.epochs, from)) return true;
+    if (this.isClearedBy(state.epochs, from)) return true;
     // The sender may be honest, and have been added again.
     const link = this.links.get(from);
     if (link !== undefined) link.refusedEpochs = state.epochs;
@@ -159,10 +156,9 @@ export class Peers {
    */
   private isClearedBy(epochs: Tickets['epochs'], sender: KioskId): boolean {
     const { keyring } = this.deps.config;
-    // The last epoch that the keyring shares counts too, because the keyring lets a dropped kiosk link.
-    const firstSlot = this.goesByKeyring ? findCommonSlot({ epochs }, keyring) : this.deps.tickets().applied + 1;
+    const knownSlot = this.goesByKeyring ? findCommonSlot({ epochs }, keyring) : this.deps.tickets().applied;
     const isPinned = (kiosk: KioskId) => keyring.trustLevel(kiosk) === 'pinned';
-    const isNeverBarred = (kiosk: KioskId) => !epochs.some(({ slot, barred }) => slot >= firstSlot && barred.includes(kiosk));
+    const isNeverBarred = (kiosk: KioskId) => !epochs.some(({ slot, barred }) => slot > knownSlot && barred.includes(kiosk));
     const isWitness = ([kiosk, link]: [KioskId, Link]) =>
       isPinned(kiosk) && !this.isRetired(kiosk) && isNeverBarred(kiosk) && countCommonEpochs({ epochs }, link.epochs) === epochs.length;
     return isPinned(sender) && (isNeverBarred(sender) || (!epochs.at(-1)!.barred.includes(sender) && [...this.links].some(isWitness)));
@@ -366,9 +362,7 @@ export class Peers {
     const trust = tickets().roster.isStolen(kiosk) ? 'stolen' : config.keyring.trustLevel(kiosk);
     if (trust === 'stolen' || trust === 'lost' || trust === 'unknown') return trust;
     const isRetired = this.isRetired(kiosk);
-    // A dropped kiosk must not read beyond the recovery. It may still give its log, in which it may have been added again.
-    const isDropped = config.keyring.isDropped(kiosk) && tickets().roster.isDropped(kiosk);
-    if (trust === 'pinned' && !isRetired && !isDropped) return this.isMember(kiosk) ? 'member' : 'learner';
+    if (trust === 'pinned' && !isRetired) return this.isMember(kiosk) ? 'member' : 'learner';
     if (this.isInvited(kiosk)) return 'invited';
     if (!isRetired) return 'vouched';
     return tickets().roster.isDropped(kiosk) && !this.goesByKeyring ? 'dropped' : 'retired';
@@ -426,10 +420,10 @@ export class Peers {
     return log.applied === 0 || isBehindEpochs(log, this.deps.config.keyring.epochs);
   }
 
-  /** A removed kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */
+  /** A removed or dropped kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */
   private isRetired(kiosk: KioskId): boolean {
     const { config, tickets } = this.deps;
-    if (this.goesByKeyring) return config.keyring.isRetired(kiosk);
+    if (this.goesByKeyring) return config.keyring.isRetired(kiosk) || config.keyring.isDropped(kiosk);
     if (config.keyring.isRetired(kiosk) && isBehindEpochs(tickets(), config.keyring.epochs)) return true;
     if (findSignerStanding(tickets(), kiosk) !== 'retired') return false;
     return !this.isMember(kiosk) || tickets().memberships.at(-1)!.kind === 'recovery';

@@ -15,10 +15,7 @@ export const STANDINGS = [
   'rejoining',
   /** It would be `retired` or `vouched`, but a member's request to add it is in flight. */
   'invited',
-  /**
-   * Its key is not pinned, but signed by a kiosk in good standing. Or it is retired, and `add_kiosk` has named it at this cut-off kiosk. Or
-   * it is dropped in the history that this kiosk is replaying.
-   */
+  /** Its key is not pinned, but signed by a kiosk in good standing. Or it is retired, and `add_kiosk` has named it at this cut-off kiosk. */
   'vouched',
   /** It was retired while the link was open. The link closes a moment later. */
   'leaving',

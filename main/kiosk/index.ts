@@ -7,6 +7,7 @@ import type { FencesByKind } from '../../shared/domain/fences';
 import type { SeenMark } from '../../shared/domain/incidents';
 import type { KioskSpec } from '../../shared/domain/site';
 import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { listRivals } from '../../shared/readiness/members';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Driver, type DriverListener, type KioskEffect } from '../driver/driver';
 import { Links } from '../driver/links';
@@ -25,6 +26,7 @@ import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { hashResetCode } from '../site/backupCode';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
+import { writeKeyring } from '../site/keyFiles';
 import { type Failure, toFailure } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { buildRecoverySheet } from '../site/recoverySheet';
@@ -80,11 +82,13 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   const { kiosk: id, sitePath, rejoin, log } = options;
   const files = await readSiteFiles(sitePath, id);
   if (!files.ok) return files;
-  const { site } = files.value;
+  const { site, keyring } = files.value;
   const folder = options.dataPath ?? dataFolder(site.site, id);
   let store: Store | null = null;
   try {
     const joinsLater = !site.members.includes(id);
+    // The keyring comes first, because the fences are set aside with the data.
+    if (rejoin && keyring.undoRecovery(await readRivals(folder))) await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
     store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
     await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
@@ -245,8 +249,10 @@ class Kiosk implements DriverListener {
   }
 
   /** Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation. @throws StorageError */
-  markDataUnusable(): Promise<void> {
-    return this.store.retire('a manager asked for it');
+  async markDataUnusable(): Promise<void> {
+    const rivals = await readRivals(this.dataFolder);
+    await this.files.updateKeyring((keyring) => keyring.undoRecovery(rivals));
+    await this.store.retire('a manager asked for it');
   }
 
   /** Marks incidents as seen by a manager, here and at the other kiosks. */
@@ -480,6 +486,11 @@ class Kiosk implements DriverListener {
     await Promise.all([driver.flushFences(), this.files.flushKeyring(), this.pins.flush(), this.incidents.flush()]);
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
+}
+
+/** A data folder that can't be read names no rivals, because it must not keep the kiosk from rejoining. */
+function readRivals(folder: string): Promise<readonly KioskId[]> {
+  return readFences(folder).then(listRivals, () => []);
 }
 
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {

@@ -38,7 +38,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
   const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], fellows: [] };
-  return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, isReplaying: false, ...empty, ...kiosks };
+  return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, ...empty, ...kiosks };
 }
 
 /** Shows a machine's key to a keyring, and returns its number and its trust, or null. */
@@ -228,11 +228,20 @@ describe('a key that a dropped kiosk has let in', () => {
     expect(identify()).toEqual([null, false]);
   });
 
-  it('is vouched for at a kiosk that rejoins, where the dropped kiosk is still not in good standing', () => {
-    const keyring = makeKeyring();
-    keyring.copyLog(recovered);
-    keyring.copyLog(makeLog({ applied: 0, epochs: [], isReplaying: true }));
-    expect([show(keyring, five), keyring.isInGoodStanding(2)]).toEqual(['5 vouched', false]);
+  it.each([
+    { fellows: [3], rivals: [], stolen: [], isUndone: true },
+    { fellows: [3, 6], rivals: [1], stolen: [], isUndone: true },
+    { fellows: [3, 6], rivals: [], stolen: [], isUndone: false },
+    { fellows: [], rivals: [], stolen: [], isUndone: false },
+    { fellows: [3, 6], rivals: [6], stolen: [], isUndone: false },
+    { fellows: [3, 6], rivals: [7], stolen: [7], isUndone: false },
+  ])('is vouched for again only if a rejoin undoes the recovery: %j', ({ fellows, rivals, stolen, isUndone }) => {
+    const before = makeKeyring();
+    before.copyLog(makeLog({ dropped: [1, 2, 7], fellows, stolen }));
+    const keyring = makeKeyring(before.serialize());
+    expect(keyring.undoRecovery(rivals)).toBe(isUndone);
+    keyring.copyLog(makeLog({ applied: 0, epochs: [] }));
+    expect(keyring.identify(five.enrolment.link, five.chain)?.kiosk).toBe(isUndone ? 5 : 2);
   });
 });
 

@@ -32,8 +32,10 @@ export const savedKeyringSchema = z.object({
   stolenKeys: z.array(enrolmentSchema.shape.link).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that were removed or withdrawn. They vouch for nobody. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The kiosks that a recovery has removed. They vouch for nobody either, except to a kiosk that rejoins. */
+  /** The kiosks that a recovery has removed. They vouch for nobody either. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** Whether this kiosk is the only member in the copied log, and nobody is joining. */
+  isAlone: z.literal(true).optional(),
   /** When the copied log was last recovered, in ms since 1970. Its generation would not do, because a restore can set that back. */
   recoveredAt: z.int().min(0).optional(),
   epochs: epochListSchema.shape.epochs.optional(),
@@ -45,7 +47,7 @@ export const savedKeyringSchema = z.object({
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 
 /** A keyring in a backup. Its `enrolments` are all pins, wherever they came from. */
-export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true });
+export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true, isAlone: true });
 export type ExportedKeyring = z.infer<typeof exportedKeyringSchema>;
 
 export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
@@ -62,8 +64,6 @@ export interface LoggedKiosks extends EpochList {
   readonly dropped: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
-  /** Whether the kiosk is still replaying history. */
-  readonly isReplaying: boolean;
 }
 
 /** The kiosk to which a peer's key belongs. */
@@ -93,8 +93,7 @@ export class Keyring {
   private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  /** Whether this kiosk has set its data aside, or is new, and has not yet caught up with the site. */
-  private isReplaying = false;
+  private isAlone: boolean;
   recoveredAt: number;
   /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
@@ -113,6 +112,7 @@ export class Keyring {
     this.stolenKeys = saved.stolenKeys ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
+    this.isAlone = saved.isAlone ?? false;
     this.recoveredAt = saved.recoveredAt ?? 0;
     this.epochs = saved.epochs ?? [];
   }
@@ -125,7 +125,7 @@ export class Keyring {
   /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
   mayHaveOldLog(kiosk: KioskId): boolean {
     const trust = this.trustLevel(kiosk);
-    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.countsAsDropped(kiosk)));
+    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDropped(kiosk)));
   }
 
   isRetired(kiosk: KioskId): boolean {
@@ -139,12 +139,12 @@ export class Keyring {
 
   /** Reports whether the site has or had a kiosk with this number. A restore can lose the keys of one that has left. */
   isNumberUsed(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) !== 'unknown' || this.isRetired(kiosk) || this.isDropped(kiosk);
+    return this.trustLevel(kiosk) !== 'unknown' || this.hasLeft(kiosk);
   }
 
   /** Reports whether a kiosk's signature is enough by itself: its key is pinned, and it is not retired, dropped, lost or stolen. */
   isInGoodStanding(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.isDropped(kiosk);
+    return this.trustLevel(kiosk) === 'pinned' && !this.hasLeft(kiosk);
   }
 
   /** Returns a kiosk's enrolment, whether or not it is still trusted. */
@@ -203,7 +203,7 @@ export class Keyring {
     const pinnedSigner = signers.at(-1)!;
     // The number of a kiosk that is known as stolen or retired is never given again.
     const isBarred = unpinned.some(({ kiosk }) => this.stolen.has(kiosk) || this.isRetired(kiosk));
-    if (this.lost.has(pinnedSigner) || this.countsAsDropped(pinnedSigner))
+    if (this.lost.has(pinnedSigner) || this.isDropped(pinnedSigner))
       return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [], isFormer: true };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
@@ -232,7 +232,6 @@ export class Keyring {
    * theft, so a theft stays unless its number is among the `fellows`, or has been given again.
    */
   copyLog(log: LoggedKiosks): void {
-    this.isReplaying = log.isReplaying;
     // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
     if (log.epochs.length === 0 || isBehindEpochs(log, this.epochs)) return;
     const previous = this.logPins;
@@ -247,12 +246,26 @@ export class Keyring {
     }
     this.retired = log.retired;
     this.dropped = log.dropped;
+    this.isAlone = log.fellows.length === 1;
     this.recoveredAt = log.recoveredAt;
     // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
     this.epochs = log.epochs.slice(0, EPOCHS_MAX);
     for (const { kiosk } of this.thefts) this.stolen.delete(kiosk);
     this.forget([], log.fellows);
     this.addThefts(log.stolen, false);
+  }
+
+  /**
+   * Call it when an operator orders a rejoin, and never for one that a peer or a disk has caused. The order undoes a recovery if it can
+   * only mean that: nobody else is a member, or the kiosk has stopped for a dropped kiosk's log. The dropped kiosks are then believed again.
+   * @param rivals the kiosks for whose log this one has stopped selling
+   * @returns whether the keyring has changed
+   */
+  undoRecovery(rivals: readonly KioskId[]): boolean {
+    const candidates = this.isAlone ? this.dropped : rivals;
+    if (!candidates.some((kiosk) => this.isDropped(kiosk) && !this.stolen.has(kiosk))) return false;
+    this.dropped = [];
+    return true;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -291,6 +304,7 @@ export class Keyring {
       ...(stolenKeys.length === 0 ? {} : { stolenKeys: [...stolenKeys] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
+      ...(this.isAlone ? { isAlone: true } : {}),
       ...(recoveredAt === 0 ? {} : { recoveredAt }),
       ...(epochs.length === 0 ? {} : { epochs }),
     };
@@ -298,7 +312,7 @@ export class Keyring {
 
   /** Like `serialize`, but with all pins in one list. The result is stored in a backup. */
   export(): ExportedKeyring {
-    const { inherited: _, ...saved } = this.serialize();
+    const { inherited: _, isAlone: __, ...saved } = this.serialize();
     return { ...saved, enrolments: [...this.listPinned()] };
   }
 
@@ -335,12 +349,7 @@ export class Keyring {
   }
 
   private hasLeft(kiosk: KioskId): boolean {
-    return this.isRetired(kiosk) || this.countsAsDropped(kiosk);
-  }
-
-  /** A kiosk that is replaying may be undoing a needless recovery, or have yet to read that the dropped kiosk was added again. */
-  private countsAsDropped(kiosk: KioskId): boolean {
-    return !this.isReplaying && this.isDropped(kiosk);
+    return this.isRetired(kiosk) || this.isDropped(kiosk);
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {

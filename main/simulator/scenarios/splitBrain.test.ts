@@ -1,7 +1,34 @@
 import { describe, expect, it } from 'vitest';
-import { Tickets } from '../../tickets';
+import { CUT_OFF_MS } from '../../engine/progress';
+import type { Standing } from '../../engine/rights';
+import type { Site } from '../site';
 import { sellDuringDispute } from './dispute';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
+
+/** Opens a site, loses all kiosks but kiosk 1, and recovers that one. The kiosks in `added` then rejoin it. */
+function openRecoveredSite(seed: number, options: Parameters<typeof openSite>[1], added: readonly number[]): Site {
+  const site = openSite(seed, options);
+  awaitConvergence(site);
+  for (const kiosk of site.kiosks.keys()) if (kiosk !== 1) site.crash(kiosk);
+  site.run(3_000);
+  site.recover(1);
+  for (const kiosk of added) {
+    site.wipe(kiosk, true);
+    site.start(kiosk);
+  }
+  addKiosks(site, 1, added);
+  awaitConvergence(site);
+  return site;
+}
+
+/** Restarts a kiosk without its data and its network, and waits until it is cut off. */
+function emptyAlone(site: Site, kiosk: number): void {
+  site.crash(kiosk);
+  site.wipe(kiosk, true);
+  site.isolate(kiosk, true);
+  site.start(kiosk);
+  site.run(CUT_OFF_MS + 1_000);
+}
 
 describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
   it('stops offline sales during a dispute, and after a restart without a network', () => {
@@ -42,68 +69,45 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     expect(awaitResult(site, site.buy(5))).toMatchObject({ ok: true });
   });
 
-  it('lets a dropped kiosk read nothing beyond the recovery at a kiosk that replays the log', () => {
-    const site = openSite(seed, { kiosks: 4, snapshotEvery: 1_000 });
-    awaitConvergence(site);
-    for (const kiosk of [2, 3, 4]) site.crash(kiosk);
-    site.run(3_000);
-    site.recover(1);
-    for (const kiosk of [2, 4]) {
-      site.wipe(kiosk, true);
-      site.start(kiosk);
-    }
-    addKiosks(site, 1, [2, 4]);
-    awaitConvergence(site);
-    site.crash(2);
-    site.wipe(2, true);
-    const readable = new Set<boolean>();
-    site.onApplied = (id) => {
-      const { engine, tickets } = site.kiosk(id);
-      if (id === 2 && tickets.roster.isDropped(3)) readable.add(engine!.peers.mayTell(3, 'log-page'));
-    };
-    site.start(2);
+  it('gives a dropped kiosk no more rights than a retired one at an emptied kiosk, cut off or at any slot of its replay', () => {
+    const site = openRecoveredSite(seed, { kiosks: 4, snapshotEvery: 1_000 }, [2, 4]);
+    const standings = new Set<Standing>();
+    const note = () => standings.add(site.kiosk(2).engine!.peers.standing(3, site.kiosk(1).engine!.peers.epochs));
+    emptyAlone(site, 2);
+    note();
+    site.onApplied = (id) => id === 2 && note();
+    site.heal();
     waitUntil(site, () => site.kiosk(2).tickets.applied === site.kiosk(1).tickets.applied);
-    expect([...readable]).toEqual([false]);
+    expect([...standings]).toEqual(['retired', 'dropped']);
   });
 
-  it('takes no snapshot at an emptied kiosk from a dropped kiosk, if the true log could follow it', () => {
-    const site = openSite(seed);
-    awaitConvergence(site);
-    const earlier = new Tickets(site.kiosk(1).tickets.snapshot());
-    for (const kiosk of [2, 3]) site.crash(kiosk);
-    site.run(3_000);
-    site.recover(1);
-    site.wipe(2, true);
-    site.start(2);
-    addKiosks(site, 1, [2]);
-    awaitConvergence(site);
+  it('lets an emptied kiosk load the log from a dropped kiosk that was added again, once add_kiosk has named it there', () => {
+    const site = openRecoveredSite(seed, { kiosks: 4, snapshotEvery: 1_000 }, [2, 4]);
     site.crash(2);
-    site.wipe(2, true);
-    site.isolate(2, true);
-    site.start(2);
-    const { peers } = site.kiosk(2).engine!;
-    for (const state of [earlier, site.kiosk(1).tickets])
-      expect([1, 3].map((sender) => peers.acceptsSnapshot(state, sender))).toEqual([true, false]);
+    site.wipe(3, true);
+    site.start(3);
+    addKiosks(site, 1, [3]);
+    site.run(1_000);
+    for (const kiosk of [1, 4]) site.crash(kiosk);
+    site.run(3_000);
+    site.recover(3);
+    emptyAlone(site, 2);
+    site.heal();
+    site.changeMembership(3, 'add', 2);
+    site.run(5_000);
+    expect(site.kiosk(2).tickets.applied).toBe(0);
+    site.changeMembership(2, 'add', 3).retries = false;
+    waitUntil(site, () => site.view(2).members.length === 2 && site.view(2).canPropose, 20_000);
   });
 
   it.each([1_000, 5])(
     'undoes a needless recovery through kiosks that were dropped before too, with a snapshot every %i slots',
     (snapshotEvery) => {
-      const site = openSite(seed, { snapshotEvery });
-      awaitConvergence(site);
-      for (const kiosk of [2, 3]) site.crash(kiosk);
-      site.run(3_000);
-      site.recover(1);
-      for (const kiosk of [2, 3]) {
-        site.wipe(kiosk, true);
-        site.start(kiosk);
-      }
-      addKiosks(site, 1, [2, 3]);
-      awaitConvergence(site);
-      // The checker follows only one log, so the second recovery is left out, and only its keyring is kept.
+      const site = openRecoveredSite(seed, { snapshotEvery }, [2, 3]);
+      // The checker follows only one log, so the second recovery is left out, and only the keyring is kept that the undo leaves.
       const { keyring, tickets } = site.kiosk(1);
       site.crash(1);
-      Object.assign(keyring, { dropped: [2, 3], epochs: [...keyring.epochs, { slot: tickets.applied + 1, hash: 'needless' }] });
+      keyring.epochs = [...keyring.epochs, { slot: tickets.applied + 1, hash: 'needless' }];
       site.wipe(1, true);
       site.start(1);
       expect(awaitResult(site, site.changeMembership(2, 'readmit', 1), 20_000)).toMatchObject({ ok: true });
