@@ -58,7 +58,7 @@ export class Peers {
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
   /** Whether this kiosk is a member, or has caught up with a leader and its own keyring. Until then it is replaying history. */
-  isLogCurrent = false;
+  private isLogCurrent = false;
 
   constructor(private readonly deps: EngineDeps) {}
 
@@ -121,13 +121,18 @@ export class Peers {
   }
 
   /** Returns the kiosks that have left, and those that this member is in a site with, for the keyring to copy. */
-  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'fellows', readonly KioskId[]>> {
-    const { roster, members } = this.deps.tickets();
+  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'leftBehind' | 'fellows', readonly KioskId[]>> {
+    const { roster, members, memberships, epochs } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
+    const dropped = kiosks.filter((kiosk) => roster.isDropped(kiosk));
+    const isSelfMember = isMember(members, this.deps.config.self);
+    const recoverySlot = memberships.findLast(({ kind }) => kind === 'recovery')?.slot ?? 0;
+    const barredBefore = epochs.findLast(({ slot }) => slot < recoverySlot)?.barred ?? [];
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
-      dropped: kiosks.filter((kiosk) => roster.isDropped(kiosk)),
-      fellows: isMember(members, this.deps.config.self) ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
+      dropped,
+      leftBehind: isSelfMember && members.length === 1 ? dropped.filter((kiosk) => !barredBefore.includes(kiosk)) : [],
+      fellows: isSelfMember ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
     };
   }
 

@@ -87,9 +87,15 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   let store: Store | null = null;
   try {
     const joinsLater = !site.members.includes(id);
-    // The keyring comes first, because the fences are set aside with the data.
-    if (rejoin && keyring.undoRecovery(await readRivals(folder))) await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
-    store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
+    const beforeOrderedRejoin = async () => {
+      // A folder that can't be read must not keep the kiosk from rejoining.
+      const rivals = await readFences(folder).then(listRivals, () => []);
+      if (keyring.undoRecovery(rivals)) await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
+    };
+    store = await openStore(
+      { folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, beforeOrderedRejoin, joinsLater },
+      log,
+    );
     await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
     const [fences, backOffFile, incidentFile] = await Promise.all([
@@ -249,10 +255,8 @@ class Kiosk implements DriverListener {
   }
 
   /** Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation. @throws StorageError */
-  async markDataUnusable(): Promise<void> {
-    const rivals = await readRivals(this.dataFolder);
-    await this.files.updateKeyring((keyring) => keyring.undoRecovery(rivals));
-    await this.store.retire('a manager asked for it');
+  markDataUnusable(): Promise<void> {
+    return this.store.retire();
   }
 
   /** Marks incidents as seen by a manager, here and at the other kiosks. */
@@ -486,11 +490,6 @@ class Kiosk implements DriverListener {
     await Promise.all([driver.flushFences(), this.files.flushKeyring(), this.pins.flush(), this.incidents.flush()]);
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
-}
-
-/** A data folder that can't be read names no rivals, because it must not keep the kiosk from rejoining. */
-function readRivals(folder: string): Promise<readonly KioskId[]> {
-  return readFences(folder).then(listRivals, () => []);
 }
 
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {

@@ -37,7 +37,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
-  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], fellows: [] };
+  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], leftBehind: [], fellows: [] };
   return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, ...empty, ...kiosks };
 }
 
@@ -229,19 +229,19 @@ describe('a key that a dropped kiosk has let in', () => {
   });
 
   it.each([
-    { fellows: [3], rivals: [], stolen: [], isUndone: true },
-    { fellows: [3, 6], rivals: [1], stolen: [], isUndone: true },
-    { fellows: [3, 6], rivals: [], stolen: [], isUndone: false },
-    { fellows: [], rivals: [], stolen: [], isUndone: false },
-    { fellows: [3, 6], rivals: [6], stolen: [], isUndone: false },
-    { fellows: [3, 6], rivals: [7], stolen: [7], isUndone: false },
-  ])('is vouched for again only if a rejoin undoes the recovery: %j', ({ fellows, rivals, stolen, isUndone }) => {
+    { leftBehind: [2], rivals: [], dropped: [1] },
+    { leftBehind: [], rivals: [2, 6], dropped: [1] },
+    { leftBehind: [], rivals: [1], dropped: [2] },
+    { leftBehind: [], rivals: [], dropped: [1, 2] },
+  ])('is vouched for again only if a rejoin sends this kiosk to its signer: %j', ({ leftBehind, rivals, dropped }) => {
     const before = makeKeyring();
-    before.copyLog(makeLog({ dropped: [1, 2, 7], fellows, stolen }));
+    before.copyLog({ ...recovered, leftBehind });
+    expect(before.exportForJoiner(4, []).leftBehind).toBeUndefined();
     const keyring = makeKeyring(before.serialize());
-    expect(keyring.undoRecovery(rivals)).toBe(isUndone);
+    expect(keyring.undoRecovery(rivals)).toBe(dropped.length < 2);
     keyring.copyLog(makeLog({ applied: 0, epochs: [] }));
-    expect(keyring.identify(five.enrolment.link, five.chain)?.kiosk).toBe(isUndone ? 5 : 2);
+    expect(keyring.serialize().dropped).toEqual(dropped);
+    expect(keyring.identify(five.enrolment.link, five.chain)?.kiosk).toBe(dropped.includes(2) ? 2 : 5);
   });
 });
 

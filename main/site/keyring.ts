@@ -34,8 +34,8 @@ export const savedKeyringSchema = z.object({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** Whether this kiosk is the only member in the copied log, and nobody is joining. */
-  isAlone: z.literal(true).optional(),
+  /** The kiosks that the last recovery has dropped, while this kiosk is the only member; see `Keyring.undoRecovery`. */
+  leftBehind: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** When the copied log was last recovered, in ms since 1970. Its generation would not do, because a restore can set that back. */
   recoveredAt: z.int().min(0).optional(),
   epochs: epochListSchema.shape.epochs.optional(),
@@ -47,7 +47,7 @@ export const savedKeyringSchema = z.object({
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 
 /** A keyring in a backup. Its `enrolments` are all pins, wherever they came from. */
-export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true, isAlone: true });
+export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true, leftBehind: true });
 export type ExportedKeyring = z.infer<typeof exportedKeyringSchema>;
 
 export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
@@ -62,6 +62,7 @@ export interface LoggedKiosks extends EpochList {
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
   readonly dropped: readonly KioskId[];
+  readonly leftBehind: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
 }
@@ -93,7 +94,7 @@ export class Keyring {
   private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  private isAlone: boolean;
+  private leftBehind: readonly KioskId[];
   recoveredAt: number;
   /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
@@ -112,7 +113,7 @@ export class Keyring {
     this.stolenKeys = saved.stolenKeys ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
-    this.isAlone = saved.isAlone ?? false;
+    this.leftBehind = saved.leftBehind ?? [];
     this.recoveredAt = saved.recoveredAt ?? 0;
     this.epochs = saved.epochs ?? [];
   }
@@ -246,7 +247,7 @@ export class Keyring {
     }
     this.retired = log.retired;
     this.dropped = log.dropped;
-    this.isAlone = log.fellows.length === 1;
+    this.leftBehind = log.leftBehind;
     this.recoveredAt = log.recoveredAt;
     // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
     this.epochs = log.epochs.slice(0, EPOCHS_MAX);
@@ -256,16 +257,15 @@ export class Keyring {
   }
 
   /**
-   * Call it when an operator orders a rejoin, and never for one that a peer or a disk has caused. The order undoes a recovery if it can
-   * only mean that: nobody else is a member, or the kiosk has stopped for a dropped kiosk's log. The dropped kiosks are then believed again.
-   * @param rivals the kiosks for whose log this one has stopped selling
+   * Believes the dropped kiosks again to which an operator's rejoin sends this kiosk: the rivals and, if no other member is left to give it
+   * a log, those that the last recovery has dropped. Never call it for a rejoin that a peer or a disk has caused.
+   * @param rivals the kiosks for whose log this one has stopped selling, as named on its screen
    * @returns whether the keyring has changed
    */
   undoRecovery(rivals: readonly KioskId[]): boolean {
-    const candidates = this.isAlone ? this.dropped : rivals;
-    if (!candidates.some((kiosk) => this.isDropped(kiosk) && !this.stolen.has(kiosk))) return false;
-    this.dropped = [];
-    return true;
+    const previous = this.dropped;
+    this.dropped = previous.filter((kiosk) => !rivals.includes(kiosk) && !this.leftBehind.includes(kiosk));
+    return this.dropped.length < previous.length;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -294,7 +294,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, thefts, stolenKeys, retired, dropped, recoveredAt, epochs } = this;
+    const { inherited, thefts, stolenKeys, retired, dropped, leftBehind, recoveredAt, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -304,7 +304,7 @@ export class Keyring {
       ...(stolenKeys.length === 0 ? {} : { stolenKeys: [...stolenKeys] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
-      ...(this.isAlone ? { isAlone: true } : {}),
+      ...(leftBehind.length === 0 ? {} : { leftBehind: [...leftBehind] }),
       ...(recoveredAt === 0 ? {} : { recoveredAt }),
       ...(epochs.length === 0 ? {} : { epochs }),
     };
@@ -312,7 +312,7 @@ export class Keyring {
 
   /** Like `serialize`, but with all pins in one list. The result is stored in a backup. */
   export(): ExportedKeyring {
-    const { inherited: _, isAlone: __, ...saved } = this.serialize();
+    const { inherited: _, leftBehind: __, ...saved } = this.serialize();
     return { ...saved, enrolments: [...this.listPinned()] };
   }
 
@@ -322,7 +322,8 @@ export class Keyring {
    */
   exportForJoiner(joiner: KioskId, firstMembers: readonly KioskId[]): SavedKeyring {
     const needed = [...this.chain(joiner).map(({ kiosk }) => kiosk), ...firstMembers, ...this.lost, ...this.stolen];
-    return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(({ kiosk }) => needed.includes(kiosk)) };
+    const { leftBehind: _, ...saved } = this.serialize();
+    return { ...saved, inherited: [...this.sitePins.values()].filter(({ kiosk }) => needed.includes(kiosk)) };
   }
 
   private addThefts(kiosks: readonly KioskId[], isReported: boolean): void {

@@ -81,6 +81,17 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     expect([...standings]).toEqual(['retired', 'dropped']);
   });
 
+  it('lets a rejoin undo only the last recovery, and only until there is another member', () => {
+    const site = openRecoveredSite(seed, { kiosks: 4 }, [2, 4]);
+    const listKiosks = () => site.kiosk(1).engine!.peers.listKiosks();
+    expect(listKiosks()).toMatchObject({ dropped: [3], leftBehind: [] });
+    for (const kiosk of [2, 4]) site.crash(kiosk);
+    site.run(3_000);
+    site.recover(1);
+    waitUntil(site, () => listKiosks().dropped.length === 3);
+    expect(listKiosks().leftBehind.toSorted()).toEqual([2, 4]);
+  });
+
   it('lets an emptied kiosk load the log from a dropped kiosk that was added again, once add_kiosk has named it there', () => {
     const site = openRecoveredSite(seed, { kiosks: 4, snapshotEvery: 1_000 }, [2, 4]);
     site.crash(2);
