@@ -285,6 +285,32 @@ test('a forgotten PIN and a theft without a majority lead on to a recovery, and 
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
+test('a needless recovery is undone by a rejoin that says whom it will trust', async ({ cluster }) => {
+  await cluster.startAll([1, 2, 3]);
+  await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'first' });
+  await cluster.waitForConvergence([1, 2, 3]);
+  await cluster.killKiosks([2, 3]);
+  await expect.poll(() => cluster.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
+  await cluster.kill(1);
+  await cluster.startAll([2, 3]);
+  await cluster.askUntilOk(2, { op: 'buy', items: [{ n: 1 }], id: 'old-log' });
+  // Kiosks that have only just come back would give way, unless they find a later sale in their logs when they start.
+  await cluster.waitForConvergence([2, 3]);
+  await cluster.killKiosks([2, 3], 'SIGTERM');
+  await cluster.startAll([2, 3]);
+  const { app, page } = await cluster.open(1);
+  await expect(page.locator('.notices')).toContainText('are still selling');
+  await openFlowFromNotice(page, 'Rejoin', null);
+  await expect(flowDialog(page)).toContainText('It undoes the recovery');
+  await tick(page, 'Kiosk 2 is in our hands');
+  const exited = once(app.process(), 'exit');
+  await tapInFlow(page, 'Set aside and restart');
+  await exited;
+  await cluster.start(1);
+  await cluster.askUntilOk(2, { op: 'change', change: 'readmit', kiosk: 1, id: 'readmit' });
+  await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'undone' });
+});
+
 test('a kiosk from before a restore stops the sales until it is marked as stolen', async ({ cluster }) => {
   await cluster.editSite((site) => ({ ...site, members: [1] }));
   await writeKeyring(cluster.siteFolder, 1, { ...EMPTY_KEYRING, lost: [2] });

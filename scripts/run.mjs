@@ -52,10 +52,11 @@ async function runWithWindow(kiosk, siteFile) {
 /** Returns the kiosk to open a window for. It returns null for `--headless`, `--help` and wrong arguments, which cli.js handles. */
 function findWindowKiosk() {
   const text = /** @type {const} */ ({ type: 'string' });
+  const flag = /** @type {const} */ ({ type: 'boolean' });
   try {
     const { values, positionals } = parseArgs({
       args,
-      options: { site: text, data: text, metrics: text, join: text, 'code-file': text, name: text, rejoin: { type: 'boolean' } },
+      options: { site: text, data: text, metrics: text, join: text, 'code-file': text, name: text, rejoin: flag, 'undo-recovery': flag },
       allowPositionals: true,
     });
     const joinedFile = path.join(appHomeFolder(), 'joined.json');

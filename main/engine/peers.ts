@@ -120,19 +120,20 @@ export class Peers {
     return { standing, notice: standing === 'stolen' ? { isStolen: true } : removedFrom === null ? {} : { removedFrom } };
   }
 
-  /** Returns the kiosks that have left, and those that this member is in a site with, for the keyring to copy. */
-  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'leftBehind' | 'fellows', readonly KioskId[]>> {
+  /** Returns what the keyring copies about the log's kiosks; see `LoggedKiosks`. */
+  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'lastDropped' | 'members' | 'fellows', readonly KioskId[]>> {
     const { roster, members, memberships, epochs } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     const dropped = kiosks.filter((kiosk) => roster.isDropped(kiosk));
-    const isSelfMember = isMember(members, this.deps.config.self);
+    const memberIds = members.map(({ node }) => node);
     const recoverySlot = memberships.findLast(({ kind }) => kind === 'recovery')?.slot ?? 0;
     const barredBefore = epochs.findLast(({ slot }) => slot < recoverySlot)?.barred ?? [];
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
       dropped,
-      leftBehind: isSelfMember && members.length === 1 ? dropped.filter((kiosk) => !barredBefore.includes(kiosk)) : [],
-      fellows: isSelfMember ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
+      lastDropped: dropped.filter((kiosk) => !barredBefore.includes(kiosk)),
+      members: memberIds,
+      fellows: isMember(members, this.deps.config.self) ? [...memberIds, ...roster.joiningKiosks] : [],
     };
   }
 

@@ -233,10 +233,7 @@ describe('an attacker', () => {
     );
   });
 
-  it.for([
-    ['as usual', false],
-    ['because he says that he is still selling', true],
-  ] as const)('with a dropped key links with an emptied kiosk only if its rejoin undoes the recovery: %s', async ([, isUndone]) => {
+  it('with a dropped key links with an emptied kiosk only after an operator has undone the recovery, whatever he claims', async () => {
     const site = await LiveSite.create({ kiosks: 4, members: 3 });
     await site.startSelling();
     await site.sellWithRetry(1);
@@ -245,20 +242,20 @@ describe('an attacker', () => {
     await site.start(4);
     expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
     const dropped = await readDisk(site, 3);
-    if (isUndone) {
-      const logStatus = { generation: 1, recovery: '', openMs: 1e9, soldMs: 0, sellingWith: [3], recoveries: [] };
-      const rival = await Attacker.dial(site, dropped, 1, { ...NO_EPOCHS, ...logStatus });
-      await site.expectStatus(1, { problem: expect.stringContaining('kiosk 3 and others are still selling') });
-      await rival.leave();
-    }
+    const logStatus = { generation: 1, recovery: '', openMs: 1e9, soldMs: 0, sellingWith: [3], recoveries: [] };
+    const rival = await Attacker.dial(site, dropped, 1, { ...NO_EPOCHS, ...logStatus });
+    await site.expectStatus(1, { problem: expect.stringContaining('kiosk 3 and others are still selling') });
+    await rival.leave();
     await site.kill(4);
-    await site.kill(1, 'SIGTERM');
-    await site.start(1, { args: ['--rejoin'] });
     const ahead = claimToBeAhead(NO_EPOCHS);
-    // Once it is cut off, it takes the log from any key that may have joined meanwhile.
     const vouched = await enrol(99, await readDisk(site, 4));
-    await expect.poll(() => links(site, vouched, 1, ahead)).toBe(true);
-    for (const keys of [dropped, await enrol(98, dropped)]) expect(await links(site, keys, 1, ahead)).toBe(isUndone);
+    for (const flag of ['--rejoin', '--undo-recovery']) {
+      await site.kill(1, 'SIGTERM');
+      await site.start(1, { args: [flag] });
+      // Once it is cut off, it takes the log from any key that may have joined meanwhile.
+      await expect.poll(() => links(site, vouched, 1, ahead)).toBe(true);
+      for (const keys of [dropped, await enrol(98, dropped)]) expect(await links(site, keys, 1, ahead)).toBe(flag === '--undo-recovery');
+    }
   });
 
   it('deceives a kiosk that has missed the theft; it passes nothing on, rejoins, and keeps its unreported sale', async () => {

@@ -7,7 +7,6 @@ import type { FencesByKind } from '../../shared/domain/fences';
 import type { SeenMark } from '../../shared/domain/incidents';
 import type { KioskSpec } from '../../shared/domain/site';
 import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import { listRivals } from '../../shared/readiness/members';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Driver, type DriverListener, type KioskEffect } from '../driver/driver';
 import { Links } from '../driver/links';
@@ -62,6 +61,8 @@ export interface KioskArguments {
   readonly dataPath: string | null;
   /** Whether to quarantine the existing data and join the site as a new incarnation. */
   readonly rejoin: boolean;
+  /** Whether the rejoin goes back to the kiosks that the last recovery has dropped. */
+  readonly undoRecovery?: true;
   /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
 }
@@ -87,15 +88,12 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   let store: Store | null = null;
   try {
     const joinsLater = !site.members.includes(id);
-    const beforeOrderedRejoin = async () => {
-      // A folder that can't be read must not keep the kiosk from rejoining.
-      const rivals = await readFences(folder).then(listRivals, () => []);
-      if (keyring.undoRecovery(rivals)) await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
-    };
-    store = await openStore(
-      { folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, beforeOrderedRejoin, joinsLater },
-      log,
-    );
+    store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
+    // The only member has nobody else to rejoin.
+    if (rejoin && (options.undoRecovery || keyring.onlyMember === id)) {
+      keyring.undoRecovery();
+      await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
+    }
     await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
     const [fences, backOffFile, incidentFile] = await Promise.all([
@@ -254,9 +252,17 @@ class Kiosk implements DriverListener {
     return listAddresses({ self: this.self, files: this.files, links: this.links });
   }
 
-  /** Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation. @throws StorageError */
-  markDataUnusable(): Promise<void> {
-    return this.store.retire();
+  /**
+   * Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation.
+   * @param undoRecovery as in `KioskArguments`
+   * @throws StorageError, or AppError if the keyring can't be saved
+   */
+  async markDataUnusable(undoRecovery: boolean): Promise<void> {
+    if (undoRecovery) {
+      await this.files.updateKeyring((keyring) => keyring.undoRecovery());
+      if (!this.files.isKeyringSaved) throw appError('keyring_not_saved');
+    }
+    await this.store.retire('a manager asked for it');
   }
 
   /** Marks incidents as seen by a manager, here and at the other kiosks. */

@@ -113,7 +113,7 @@ describe('nothing is sold twice', () => {
     await hosts.plugIn(3);
     await site.expectStatus(3, {
       role: 'faulty',
-      problem: expect.stringMatching(/kiosks 1 and 2 are still selling.*--rejoin, then use change readmit 3 at kiosk 1/),
+      problem: expect.stringMatching(/kiosks 1 and 2 are still selling.*--undo-recovery, then use change readmit 3 at kiosk 1/),
     });
     for (const kiosk of [1, 2]) await site.sell(kiosk, 2);
     expectNoTicketSoldTwice(site);

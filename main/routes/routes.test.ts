@@ -143,7 +143,7 @@ it.each<[string, object | null, LocalizedMessage | null, boolean]>([
   const view = () => ({ memberCount: members.length, kiosks, notSellingCause: said && { kind: 'problem', said } });
   const kiosk = { service: { view }, session: { requireManager() {} }, markDataUnusable: vi.fn() };
   const routes = createRunningRoutes({ kiosk, lifecycle: { restart() {} } } as unknown as RouteDeps);
-  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
+  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null, undoRecovery: false })).toMatchObject({ ok: isAllowed });
   expect(kiosk.markDataUnusable).toHaveBeenCalledTimes(Number(isAllowed));
 });
 

@@ -37,7 +37,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
-  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], leftBehind: [], fellows: [] };
+  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], lastDropped: [], members: [], fellows: [] };
   return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, ...empty, ...kiosks };
 }
 
@@ -229,19 +229,15 @@ describe('a key that a dropped kiosk has let in', () => {
   });
 
   it.each([
-    { leftBehind: [2], rivals: [], dropped: [1] },
-    { leftBehind: [], rivals: [2, 6], dropped: [1] },
-    { leftBehind: [], rivals: [1], dropped: [2] },
-    { leftBehind: [], rivals: [], dropped: [1, 2] },
-  ])('is vouched for again only if a rejoin sends this kiosk to its signer: %j', ({ leftBehind, rivals, dropped }) => {
+    { lastDropped: [2], dropped: [1], kiosk: 5 },
+    { lastDropped: [1], dropped: [2], kiosk: 2 },
+  ])('is vouched for again only if the recovery that dropped its signer is undone: %j', ({ lastDropped, dropped, kiosk }) => {
     const before = makeKeyring();
-    before.copyLog({ ...recovered, leftBehind });
-    expect(before.exportForJoiner(4, []).leftBehind).toBeUndefined();
+    before.copyLog({ ...recovered, lastDropped });
     const keyring = makeKeyring(before.serialize());
-    expect(keyring.undoRecovery(rivals)).toBe(dropped.length < 2);
+    keyring.undoRecovery();
     keyring.copyLog(makeLog({ applied: 0, epochs: [] }));
-    expect(keyring.serialize().dropped).toEqual(dropped);
-    expect(keyring.identify(five.enrolment.link, five.chain)?.kiosk).toBe(dropped.includes(2) ? 2 : 5);
+    expect([keyring.serialize().dropped, keyring.identify(five.enrolment.link, five.chain)?.kiosk]).toEqual([dropped, kiosk]);
   });
 });
 

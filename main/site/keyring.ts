@@ -34,8 +34,10 @@ export const savedKeyringSchema = z.object({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The kiosks that the last recovery has dropped, while this kiosk is the only member; see `Keyring.undoRecovery`. */
-  leftBehind: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** Those of them that the last recovery has removed; see `Keyring.undoRecovery`. */
+  lastDropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
+  /** The kiosk that is the only member in the copied log, if there is just one. */
+  onlyMember: kioskIdSchema.optional(),
   /** When the copied log was last recovered, in ms since 1970. Its generation would not do, because a restore can set that back. */
   recoveredAt: z.int().min(0).optional(),
   epochs: epochListSchema.shape.epochs.optional(),
@@ -47,7 +49,7 @@ export const savedKeyringSchema = z.object({
 export type SavedKeyring = z.infer<typeof savedKeyringSchema>;
 
 /** A keyring in a backup. Its `enrolments` are all pins, wherever they came from. */
-export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true, leftBehind: true });
+export const exportedKeyringSchema = savedKeyringSchema.omit({ inherited: true });
 export type ExportedKeyring = z.infer<typeof exportedKeyringSchema>;
 
 export const EMPTY_KEYRING: SavedKeyring = { enrolments: [], stolen: [], lost: [] };
@@ -62,7 +64,8 @@ export interface LoggedKiosks extends EpochList {
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
   readonly dropped: readonly KioskId[];
-  readonly leftBehind: readonly KioskId[];
+  readonly lastDropped: readonly KioskId[];
+  readonly members: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
 }
@@ -94,7 +97,8 @@ export class Keyring {
   private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  private leftBehind: readonly KioskId[];
+  private lastDropped: readonly KioskId[];
+  onlyMember: KioskId | undefined;
   recoveredAt: number;
   /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
@@ -113,7 +117,8 @@ export class Keyring {
     this.stolenKeys = saved.stolenKeys ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
-    this.leftBehind = saved.leftBehind ?? [];
+    this.lastDropped = saved.lastDropped ?? [];
+    this.onlyMember = saved.onlyMember;
     this.recoveredAt = saved.recoveredAt ?? 0;
     this.epochs = saved.epochs ?? [];
   }
@@ -247,7 +252,8 @@ export class Keyring {
     }
     this.retired = log.retired;
     this.dropped = log.dropped;
-    this.leftBehind = log.leftBehind;
+    this.lastDropped = log.lastDropped;
+    this.onlyMember = log.members.length === 1 ? log.members[0] : undefined;
     this.recoveredAt = log.recoveredAt;
     // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
     this.epochs = log.epochs.slice(0, EPOCHS_MAX);
@@ -257,15 +263,11 @@ export class Keyring {
   }
 
   /**
-   * Believes the dropped kiosks again to which an operator's rejoin sends this kiosk: the rivals and, if no other member is left to give it
-   * a log, those that the last recovery has dropped. Never call it for a rejoin that a peer or a disk has caused.
-   * @param rivals the kiosks for whose log this one has stopped selling, as named on its screen
-   * @returns whether the keyring has changed
+   * Believes the kiosks again that the last recovery has dropped, so that this kiosk can load their log when it rejoins. Only an operator
+   * may decide that. It must not follow from a fence or from anything else that such a kiosk can cause.
    */
-  undoRecovery(rivals: readonly KioskId[]): boolean {
-    const previous = this.dropped;
-    this.dropped = previous.filter((kiosk) => !rivals.includes(kiosk) && !this.leftBehind.includes(kiosk));
-    return this.dropped.length < previous.length;
+  undoRecovery(): void {
+    this.dropped = this.dropped.filter((kiosk) => !this.lastDropped.includes(kiosk));
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -294,7 +296,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, thefts, stolenKeys, retired, dropped, leftBehind, recoveredAt, epochs } = this;
+    const { inherited, thefts, stolenKeys, retired, dropped, lastDropped, onlyMember, recoveredAt, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -304,7 +306,8 @@ export class Keyring {
       ...(stolenKeys.length === 0 ? {} : { stolenKeys: [...stolenKeys] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
-      ...(leftBehind.length === 0 ? {} : { leftBehind: [...leftBehind] }),
+      ...(lastDropped.length === 0 ? {} : { lastDropped: [...lastDropped] }),
+      ...(onlyMember === undefined ? {} : { onlyMember }),
       ...(recoveredAt === 0 ? {} : { recoveredAt }),
       ...(epochs.length === 0 ? {} : { epochs }),
     };
@@ -312,7 +315,7 @@ export class Keyring {
 
   /** Like `serialize`, but with all pins in one list. The result is stored in a backup. */
   export(): ExportedKeyring {
-    const { inherited: _, leftBehind: __, ...saved } = this.serialize();
+    const { inherited: _, ...saved } = this.serialize();
     return { ...saved, enrolments: [...this.listPinned()] };
   }
 
@@ -322,8 +325,7 @@ export class Keyring {
    */
   exportForJoiner(joiner: KioskId, firstMembers: readonly KioskId[]): SavedKeyring {
     const needed = [...this.chain(joiner).map(({ kiosk }) => kiosk), ...firstMembers, ...this.lost, ...this.stolen];
-    const { leftBehind: _, ...saved } = this.serialize();
-    return { ...saved, inherited: [...this.sitePins.values()].filter(({ kiosk }) => needed.includes(kiosk)) };
+    return { ...this.serialize(), inherited: [...this.sitePins.values()].filter(({ kiosk }) => needed.includes(kiosk)) };
   }
 
   private addThefts(kiosks: readonly KioskId[], isReported: boolean): void {

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { cp, mkdir, readdir, readFile, realpath, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import type { JournalRecord } from '../log/journal';
@@ -523,23 +523,6 @@ describe('a data folder', () => {
     await store.retire('its disk has lost data');
     await store.close();
     await expectRejoin(store.incarnation, /its disk has lost data/);
-  });
-
-  it.each([
-    { reason: undefined, rejoin: false, isOrdered: true },
-    { reason: 'its disk has lost data', rejoin: true, isOrdered: true },
-    { reason: 'its disk has lost data', rejoin: false, isOrdered: false },
-  ])('is kept until an ordered rejoin has been prepared, and no other is: %j', async ({ reason, rejoin, isOrdered }) => {
-    const store = await Store.open(options);
-    await store.retire(reason);
-    const beforeOrderedRejoin = vi.fn<() => Promise<void>>().mockRejectedValueOnce(new Error('power cut'));
-    const open = () => reopen({ rejoin, beforeOrderedRejoin });
-    await expect(open()).rejects.toMatchObject({ fault: 'locked' });
-    await store.close();
-    if (isOrdered) await expect(open()).rejects.toThrow('power cut');
-    expect(await readdir(options.folder)).not.toContain('aside');
-    expect((await open()).incarnation).not.toBe(store.incarnation);
-    expect(beforeOrderedRejoin).toHaveBeenCalledTimes(isOrdered ? 2 : 0);
   });
 
   it('serves one process at a time, and is free again after kill -9', async () => {

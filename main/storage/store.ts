@@ -42,16 +42,12 @@ const DATA_FOLDER_ENTRIES =
   'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* actions.json fences.json pins.json incidents.json'.split(
     ' ',
   );
-/** The reason with which the data are retired if a person orders a rejoin. */
-const ORDERED = 'the operator asked for it';
 const INCARNATION_BYTES = 8;
 const ARCHIVE_PAGE_BYTES = 512 * 1024;
 
 export interface StoreOptions extends JournalOwner, MarkOptions {
   /** If true, the data are quarantined and the kiosk begins a new incarnation, as `--rejoin` requests. */
   readonly rejoin?: boolean;
-  /** Runs before a rejoin that a person has ordered, while the folder is locked and still has its data. After a crash it runs again. */
-  readonly beforeOrderedRejoin?: () => Promise<void>;
   /** True for a kiosk that is not an initial member. It always starts with an empty folder, and joins the others. */
   readonly joinsLater?: boolean;
 }
@@ -218,12 +214,8 @@ export class Store {
     await previousSegment.close();
   }
 
-  /**
-   * Marks the data as unusable. At its next start, the kiosk quarantines the data and rejoins the site.
-   * @param reason it is omitted if a person has ordered the rejoin
-   * @throws StorageError
-   */
-  async retire(reason = ORDERED): Promise<void> {
+  /** Marks the data as unusable. At its next start, the kiosk quarantines the data and rejoins the site. @throws StorageError */
+  async retire(reason: string): Promise<void> {
     const { folder } = this.options;
     await retire(folder, reason).catch((error: Error) => {
       throw ioError('write', folder, error);
@@ -262,10 +254,9 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
     // Normally, a kiosk that rejoins must not bootstrap a site. Make an exception if its journal has no chosen entry. The site may then
     // still be waiting to bootstrap, which needs every initial member, including this one.
     mayBootstrap = !(await hasChosenEntries(options));
-    await retire(folder, ORDERED);
+    await retire(folder, 'the operator asked for it');
   }
   const retirementReason = await readRetirementReason(folder);
-  if (options.rejoin || retirementReason === ORDERED) await options.beforeOrderedRejoin?.();
   if (retirementReason !== null) return rejoin(options, lock, retirementReason, mayBootstrap);
   try {
     return await loadStore(options, lock);

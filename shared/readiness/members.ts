@@ -1,5 +1,4 @@
 import type { KioskSummary, KioskView } from '../api/service';
-import type { FencesByKind } from '../domain/fences';
 
 /**
  * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal during sales, because the lag is measured from
@@ -27,16 +26,17 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
 /** These message codes mean that the site split after a recovery and this kiosk is on the obsolete side. */
 const SUPERSEDED_CODES: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
 
-/** Returns the kiosks that the fences name as having continued the site without this one. */
-export function listRivals(fences: FencesByKind): number[] {
-  return Object.values(fences).flatMap(({ reason, liftedAt }) =>
-    reason !== undefined && liftedAt === undefined && SUPERSEDED_CODES.includes(reason.code) ? (reason.values[0] as number | number[]) : [],
-  );
-}
-
 /** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */
 export function isSuperseded({ notSellingCause }: KioskView): boolean {
   return notSellingCause !== null && 'said' in notSellingCause && SUPERSEDED_CODES.includes(notSellingCause.said.code);
+}
+
+/** If this kiosk has stopped because its own recovery has lost out, returns a kiosk that has the other log. Otherwise it returns null. */
+export function findRival({ notSellingCause }: KioskView): number | null {
+  const said = notSellingCause !== null && 'said' in notSellingCause ? notSellingCause.said : null;
+  return said?.code === 'recovery_was_needless' || said?.code === 'recovered_twice'
+    ? [said.values[0] as number | number[]].flat()[0]!
+    : null;
 }
 
 /**

@@ -81,15 +81,15 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     expect([...standings]).toEqual(['retired', 'dropped']);
   });
 
-  it('lets a rejoin undo only the last recovery, and only until there is another member', () => {
+  it('tells the kiosks that the last recovery has dropped from those of earlier ones', () => {
     const site = openRecoveredSite(seed, { kiosks: 4 }, [2, 4]);
     const listKiosks = () => site.kiosk(1).engine!.peers.listKiosks();
-    expect(listKiosks()).toMatchObject({ dropped: [3], leftBehind: [] });
+    expect(listKiosks()).toMatchObject({ dropped: [3], lastDropped: [3] });
     for (const kiosk of [2, 4]) site.crash(kiosk);
     site.run(3_000);
     site.recover(1);
     waitUntil(site, () => listKiosks().dropped.length === 3);
-    expect(listKiosks().leftBehind.toSorted()).toEqual([2, 4]);
+    expect(listKiosks().lastDropped.toSorted()).toEqual([2, 4]);
   });
 
   it('lets an emptied kiosk load the log from a dropped kiosk that was added again, once add_kiosk has named it there', () => {

@@ -203,6 +203,8 @@ export const flows: Catalogue['flows'] = {
       'Die anderen Kioske kennen die letzten Verkäufe von hier vielleicht nicht. Vergleichen Sie zuerst unter „Verkäufe“ und notieren Sie die fehlenden Tickets, die nicht ohne Netz verkauft wurden. Senken Sie dort die Kapazität oder schließen Sie die Veranstaltung, damit sie nicht erneut verkauft werden.',
     majorityAtRisk:
       'Ohne die Daten dieses Kiosks hätte der Standort keine Mehrheit und würde nicht mehr verkaufen. Zuerst andere Kioske starten oder aufnehmen.',
+    undo: 'Er nimmt die Wiederherstellung zurück: Er vertraut den dabei ausgeschlossenen Kiosken wieder und lädt ihre Verkäufe.',
+    rivalIsOurs: (id) => `Kiosk ${id} ist in unserer Hand und läuft`,
     othersHaveSales: 'Ein anderer Kiosk dieses Standorts läuft und hat die Verkäufe',
     confirm: 'Beiseitelegen und neu starten',
   },

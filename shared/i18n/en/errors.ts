@@ -502,11 +502,11 @@ export const errors = {
   older_generation: (kiosk: number, generation: number, self: number) =>
     `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
   recovery_was_needless: (runningKiosks: readonly number[], self: number) =>
-    `kiosk ${self} was recovered, but ${runningKiosks.length === 1 ? `kiosk ${runningKiosks[0]} and others` : `kiosks ${runningKiosks.join(' and ')}`} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --rejoin, then use change readmit ${self} at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
+    `kiosk ${self} was recovered, but ${runningKiosks.length === 1 ? `kiosk ${runningKiosks[0]} and others` : `kiosks ${runningKiosks.join(' and ')}`} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --undo-recovery, then use change readmit ${self} at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
   states_differ: (self: number, others: readonly number[]) =>
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
   recovered_twice: (kiosk: number, self: number) =>
-    `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If kiosk ${kiosk} is not in your hands, mark it as stolen instead`,
+    `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: restart it with --undo-recovery, then add it again at kiosk ${kiosk}. If kiosk ${kiosk} is not in your hands, mark it as stolen instead`,
 
   // Warnings.
   clock_ahead: (seconds: number, time: string, siteTime: string) =>
