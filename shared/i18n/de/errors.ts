@@ -497,7 +497,7 @@ export const errors: Catalogue['errors'] = {
     `${formatMessage(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
 
   older_generation: (kiosk, generation, self) =>
-    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
+    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst; ist Kiosk ${kiosk} in fremden Händen, ihn als gestohlen eintragen`,
   recovery_was_needless: (runningKiosks, self) =>
     `Kiosk ${self} wurde wiederhergestellt, aber ${runningKiosks.length === 1 ? `Kiosk ${runningKiosks[0]} und andere` : `die Kioske ${runningKiosks.join(' und ')}`} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${runningKiosks[0]} wieder zulassen; sind sie in fremden Händen, sie stattdessen als gestohlen eintragen`,
   states_differ: (self, others) =>

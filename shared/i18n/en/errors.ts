@@ -500,7 +500,7 @@ export const errors = {
     `${formatMessage(why)}; restart it: it sets its data aside, joins as a new kiosk, and votes again after change readmit ${kiosk}`,
 
   older_generation: (kiosk: number, generation: number, self: number) =>
-    `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
+    `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again. If kiosk ${kiosk} is not in your hands, mark it as stolen`,
   recovery_was_needless: (runningKiosks: readonly number[], self: number) =>
     `kiosk ${self} was recovered, but ${runningKiosks.length === 1 ? `kiosk ${runningKiosks[0]} and others` : `kiosks ${runningKiosks.join(' and ')}`} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --undo-recovery, then use change readmit ${self} at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
   states_differ: (self: number, others: readonly number[]) =>
