@@ -302,7 +302,7 @@ test('a needless recovery is undone by a rejoin that says whom it will trust', a
   await expect(page.locator('.notices')).toContainText('are still selling');
   await openFlowFromNotice(page, 'Rejoin', null);
   await expect(flowDialog(page)).toContainText('It undoes the recovery');
-  await tick(page, 'Kiosk 2 is in our hands');
+  await tick(page, 'Kiosk 2 is running');
   const exited = once(app.process(), 'exit');
   await tapInFlow(page, 'Set aside and restart');
   await exited;

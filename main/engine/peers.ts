@@ -58,7 +58,7 @@ export class Peers {
   private epochCount = 0;
   private announcedAt = Number.NEGATIVE_INFINITY;
   /** Whether this kiosk is a member, or has caught up with a leader and its own keyring. Until then it is replaying history. */
-  private isLogCurrent = false;
+  isLogCurrent = false;
 
   constructor(private readonly deps: EngineDeps) {}
 
@@ -426,7 +426,7 @@ export class Peers {
     return log.applied === 0 || isBehindEpochs(log, this.deps.config.keyring.epochs);
   }
 
-  /** A removed or dropped kiosk is retired once its vote is no longer needed. After a power cut, only the keyring may still know that. */
+  /** A kiosk that has left is retired once its vote is no longer needed. After a power cut, only the keyring may still know of a removal. */
   private isRetired(kiosk: KioskId): boolean {
     const { config, tickets } = this.deps;
     if (this.goesByKeyring) return config.keyring.isRetired(kiosk) || config.keyring.isDropped(kiosk);

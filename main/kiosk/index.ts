@@ -89,12 +89,11 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   try {
     const joinsLater = !site.members.includes(id);
     store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
-    // The only member has nobody else to rejoin.
-    if (rejoin && (options.undoRecovery || keyring.onlyMember === id)) {
-      keyring.undoRecovery();
-      await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
-    }
+    // At the only member, a rejoin can only mean an undo, because no other kiosk of its log could readmit it.
+    const trusted = rejoin && (options.undoRecovery || keyring.onlyMember === id) ? keyring.undoRecovery() : [];
+    if (trusted.length > 0) await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
     await options.onFolderLocked(folder);
+    if (trusted.length > 0) log(`the last recovery is undone, so these kiosks are trusted again: ${trusted.join(', ')}`);
     for (const note of store.notes) log(note);
     const [fences, backOffFile, incidentFile] = await Promise.all([
       readFences(folder),
@@ -258,11 +257,15 @@ class Kiosk implements DriverListener {
    * @throws StorageError, or AppError if the keyring can't be saved
    */
   async markDataUnusable(undoRecovery: boolean): Promise<void> {
-    if (undoRecovery) {
-      await this.files.updateKeyring((keyring) => keyring.undoRecovery());
-      if (!this.files.isKeyringSaved) throw appError('keyring_not_saved');
+    try {
+      if (undoRecovery) await this.files.updateKeyring((keyring) => keyring.undoRecovery());
+      if (undoRecovery && !this.files.isKeyringSaved) throw appError('keyring_not_saved');
+      await this.store.retire('a manager asked for it');
+    } catch (error) {
+      // The kiosk stays with its log, so the keyring must too.
+      this.syncRoster();
+      throw error;
     }
-    await this.store.retire('a manager asked for it');
   }
 
   /** Marks incidents as seen by a manager, here and at the other kiosks. */

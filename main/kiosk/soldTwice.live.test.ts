@@ -118,7 +118,7 @@ describe('nothing is sold twice', () => {
     for (const kiosk of [1, 2]) await site.sell(kiosk, 2);
     expectNoTicketSoldTwice(site);
     await site.kill(3, 'SIGTERM');
-    await site.start(3, { args: ['--rejoin'] });
+    await site.start(3, { args: ['--undo-recovery'] });
     expect(await site.runClient(1, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
     await site.sellWithRetry(3);
     expectNoTicketSoldTwice(site);

@@ -38,7 +38,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
   const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], lastDropped: [], members: [], fellows: [] };
-  return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, ...empty, ...kiosks };
+  return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, isReplaying: false, ...empty, ...kiosks };
 }
 
 /** Shows a machine's key to a keyring, and returns its number and its trust, or null. */
@@ -226,6 +226,15 @@ describe('a key that a dropped kiosk has let in', () => {
     expect(identify()).toEqual([{ kiosk: 2, unpinnedChain: [], isFormer: true }, true]);
     keyring.reportStolen([2]);
     expect(identify()).toEqual([null, false]);
+  });
+
+  it('is vouched for during a replay only if the recovery is news, and only until the kiosk has caught up', () => {
+    const keyring = makeKeyring();
+    const identifyAfter = (isReplaying: boolean) => {
+      keyring.copyLog({ ...recovered, isReplaying });
+      return keyring.identify(five.enrolment.link, five.chain)?.kiosk;
+    };
+    expect([true, true, false, true].map(identifyAfter)).toEqual([5, 5, 2, 2]);
   });
 
   it.each([

@@ -34,7 +34,7 @@ export const savedKeyringSchema = z.object({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** Those of them that the last recovery has removed; see `Keyring.undoRecovery`. */
+  /** The kiosks that the last recovery has removed; see `Keyring.undoRecovery`. */
   lastDropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosk that is the only member in the copied log, if there is just one. */
   onlyMember: kioskIdSchema.optional(),
@@ -68,6 +68,8 @@ export interface LoggedKiosks extends EpochList {
   readonly members: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
+  /** Whether the kiosk is still replaying history. */
+  readonly isReplaying: boolean;
 }
 
 /** The kiosk to which a peer's key belongs. */
@@ -97,6 +99,8 @@ export class Keyring {
   private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
+  /** The dropped kiosks of which this one has only learned in the replay that it is still in. It may yet read that they were added again. */
+  private droppedInReplay: readonly KioskId[] = [];
   private lastDropped: readonly KioskId[];
   onlyMember: KioskId | undefined;
   recoveredAt: number;
@@ -131,7 +135,7 @@ export class Keyring {
   /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
   mayHaveOldLog(kiosk: KioskId): boolean {
     const trust = this.trustLevel(kiosk);
-    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDropped(kiosk)));
+    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDroppedSigner(kiosk)));
   }
 
   isRetired(kiosk: KioskId): boolean {
@@ -145,12 +149,12 @@ export class Keyring {
 
   /** Reports whether the site has or had a kiosk with this number. A restore can lose the keys of one that has left. */
   isNumberUsed(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) !== 'unknown' || this.hasLeft(kiosk);
+    return this.trustLevel(kiosk) !== 'unknown' || this.isRetired(kiosk) || this.isDropped(kiosk);
   }
 
   /** Reports whether a kiosk's signature is enough by itself: its key is pinned, and it is not retired, dropped, lost or stolen. */
   isInGoodStanding(kiosk: KioskId): boolean {
-    return this.trustLevel(kiosk) === 'pinned' && !this.hasLeft(kiosk);
+    return this.trustLevel(kiosk) === 'pinned' && !this.isRetired(kiosk) && !this.isDropped(kiosk);
   }
 
   /** Returns a kiosk's enrolment, whether or not it is still trusted. */
@@ -209,7 +213,7 @@ export class Keyring {
     const pinnedSigner = signers.at(-1)!;
     // The number of a kiosk that is known as stolen or retired is never given again.
     const isBarred = unpinned.some(({ kiosk }) => this.stolen.has(kiosk) || this.isRetired(kiosk));
-    if (this.lost.has(pinnedSigner) || this.isDropped(pinnedSigner))
+    if (this.lost.has(pinnedSigner) || this.isDroppedSigner(pinnedSigner))
       return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [], isFormer: true };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
@@ -238,6 +242,7 @@ export class Keyring {
    * theft, so a theft stays unless its number is among the `fellows`, or has been given again.
    */
   copyLog(log: LoggedKiosks): void {
+    if (!log.isReplaying) this.droppedInReplay = [];
     // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
     if (log.epochs.length === 0 || isBehindEpochs(log, this.epochs)) return;
     const previous = this.logPins;
@@ -251,6 +256,7 @@ export class Keyring {
       if (isVerified && !this.isRoot(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
     }
     this.retired = log.retired;
+    if (log.isReplaying) this.droppedInReplay = log.dropped.filter((kiosk) => !this.isDroppedSigner(kiosk));
     this.dropped = log.dropped;
     this.lastDropped = log.lastDropped;
     this.onlyMember = log.members.length === 1 ? log.members[0] : undefined;
@@ -265,9 +271,12 @@ export class Keyring {
   /**
    * Believes the kiosks again that the last recovery has dropped, so that this kiosk can load their log when it rejoins. Only an operator
    * may decide that. It must not follow from a fence or from anything else that such a kiosk can cause.
+   * @returns those kiosks
    */
-  undoRecovery(): void {
-    this.dropped = this.dropped.filter((kiosk) => !this.lastDropped.includes(kiosk));
+  undoRecovery(): readonly KioskId[] {
+    const trusted = this.dropped.filter((kiosk) => this.lastDropped.includes(kiosk));
+    this.dropped = this.dropped.filter((kiosk) => !trusted.includes(kiosk));
+    return trusted;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -352,7 +361,12 @@ export class Keyring {
   }
 
   private hasLeft(kiosk: KioskId): boolean {
-    return this.isRetired(kiosk) || this.isDropped(kiosk);
+    return this.isRetired(kiosk) || this.isDroppedSigner(kiosk);
+  }
+
+  /** A replay must not cut off the kiosk that it reads from, whose key the log may pin only later. */
+  private isDroppedSigner(kiosk: KioskId): boolean {
+    return this.isDropped(kiosk) && !this.droppedInReplay.includes(kiosk);
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {

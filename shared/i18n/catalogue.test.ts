@@ -196,7 +196,7 @@ describe('refusals', () => {
 describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
   const { errors, formatMessage } = CATALOGUES[language];
   const commandPattern =
-    /--rejoin|write-off|add_kiosk|change (readmit|remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
+    /--rejoin|--undo-recovery|write-off|add_kiosk|change (readmit|remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
 
   it('send nobody to the command line, except from the console', () => {
     const codes = Object.entries(errors)

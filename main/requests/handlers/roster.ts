@@ -74,6 +74,7 @@ export function syncKeyringWithLog({ self, files, engine }: Pick<HandlerDeps, 's
     keyring.copyLog({
       ...engine.peers.epochs,
       ...engine.peers.listKiosks(),
+      isReplaying: !engine.peers.isLogCurrent,
       recoveredAt: memberships.findLast(({ kind }) => kind === 'recovery')?.at ?? 0,
       enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
       // This kiosk's own keys are in its site file. Among the log's keys they would mean that it has joined with a code. A key that names

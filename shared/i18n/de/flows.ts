@@ -204,7 +204,7 @@ export const flows: Catalogue['flows'] = {
     majorityAtRisk:
       'Ohne die Daten dieses Kiosks hätte der Standort keine Mehrheit und würde nicht mehr verkaufen. Zuerst andere Kioske starten oder aufnehmen.',
     undo: 'Er nimmt die Wiederherstellung zurück: Er vertraut den dabei ausgeschlossenen Kiosken wieder und lädt ihre Verkäufe.',
-    rivalIsOurs: (id) => `Kiosk ${id} ist in unserer Hand und läuft`,
+    rivalIsOurs: (id) => `Kiosk ${id} läuft, und alle ausgeschlossenen Kioske sind in unserer Hand oder als gestohlen eingetragen`,
     othersHaveSales: 'Ein anderer Kiosk dieses Standorts läuft und hat die Verkäufe',
     confirm: 'Beiseitelegen und neu starten',
   },

@@ -193,7 +193,7 @@ export const flows = {
       'The other kiosks may not know the latest sales of this one. First compare them under Sales, and write down the missing tickets that were not sold offline. Lower the capacity or close the event there, so that they are not sold again.',
     majorityAtRisk: 'The site would have no majority without this kiosk’s data, and would stop selling. Start or add other kiosks first.',
     undo: 'It undoes the recovery: it trusts the kiosks again that the recovery has left out, and loads their sales.',
-    rivalIsOurs: (id: number) => `Kiosk ${id} is in our hands, and is running`,
+    rivalIsOurs: (id: number) => `Kiosk ${id} is running, and all that the recovery has left out are in our hands or marked as stolen`,
     othersHaveSales: 'Another kiosk of this site is running and has the sales',
     confirm: 'Set aside and restart',
   },
