@@ -312,8 +312,15 @@ export class Links {
     const { standing, notice } = bar;
     if (standing === 'stolen')
       return { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, ...notice };
-    if (standing !== 'vouched')
-      return { reason: 'retired', message: `kiosk ${kiosk} was removed from the site; add it again with add_kiosk ${kiosk}`, ...notice };
+    if (standing !== 'vouched') {
+      const mayWantUndo = engine.tickets.applied === 0 && this.deps.files.keyring.isDropped(kiosk);
+      const hint = mayWantUndo ? `. To go back to its log instead, restart kiosk ${self.id} with --undo-recovery` : '';
+      return {
+        reason: 'retired',
+        message: `kiosk ${kiosk} was removed from the site; add it again with add_kiosk ${kiosk}${hint}`,
+        ...notice,
+      };
+    }
     this.addresses.noteCaller(hello);
     this.deps.onChange();
     return {

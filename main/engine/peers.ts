@@ -121,19 +121,17 @@ export class Peers {
   }
 
   /** Returns what the keyring copies about the log's kiosks; see `LoggedKiosks`. */
-  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'lastDropped' | 'members' | 'fellows', readonly KioskId[]>> {
+  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'lastDropped' | 'fellows', readonly KioskId[]>> {
     const { roster, members, memberships, epochs } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
     const dropped = kiosks.filter((kiosk) => roster.isDropped(kiosk));
-    const memberIds = members.map(({ node }) => node);
     const recoverySlot = memberships.findLast(({ kind }) => kind === 'recovery')?.slot ?? 0;
     const barredBefore = epochs.findLast(({ slot }) => slot < recoverySlot)?.barred ?? [];
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
       dropped,
       lastDropped: dropped.filter((kiosk) => !barredBefore.includes(kiosk)),
-      members: memberIds,
-      fellows: isMember(members, this.deps.config.self) ? [...memberIds, ...roster.joiningKiosks] : [],
+      fellows: isMember(members, this.deps.config.self) ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
     };
   }
 

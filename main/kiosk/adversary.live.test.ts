@@ -255,6 +255,7 @@ describe('an attacker', () => {
       // Once it is cut off, it takes the log from any key that may have joined meanwhile.
       await expect.poll(() => links(site, vouched, 1, ahead)).toBe(true);
       for (const keys of [dropped, await enrol(98, dropped)]) expect(await links(site, keys, 1, ahead)).toBe(flag === '--undo-recovery');
+      expect(site.stderr(1)).toContain(flag === '--rejoin' ? 'restart kiosk 1 with --undo-recovery' : 'trusted again: 2, 3');
     }
   });
 

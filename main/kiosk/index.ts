@@ -89,8 +89,7 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   try {
     const joinsLater = !site.members.includes(id);
     store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
-    // At the only member, a rejoin can only mean an undo, because no other kiosk of its log could readmit it.
-    const trusted = rejoin && (options.undoRecovery || keyring.onlyMember === id) ? keyring.undoRecovery() : [];
+    const trusted = rejoin && options.undoRecovery ? keyring.undoRecovery() : [];
     if (trusted.length > 0) await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
     await options.onFolderLocked(folder);
     if (trusted.length > 0) log(`the last recovery is undone, so these kiosks are trusted again: ${trusted.join(', ')}`);

@@ -148,7 +148,7 @@ describe('nothing is sold twice', () => {
     await hosts.plugIn(3);
     await site.expectStatus(3, { problem: expect.stringMatching(problem) });
     await site.kill(3, 'SIGTERM');
-    await site.start(3, { args: ['--site', oldFile, '--rejoin'] });
+    await site.start(3, { args: ['--site', oldFile, '--undo-recovery'] });
     expect(await site.runClient(4, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
     for (const kiosk of [3, 4]) await site.sellWithRetry(kiosk);
     expectNoTicketSoldTwice(site);
@@ -186,7 +186,7 @@ describe('nothing is sold twice', () => {
     await hosts.plugIn(1);
     await site.expectStatus(1, { problem: expect.stringMatching(problem) });
     await site.kill(1, 'SIGTERM');
-    await site.start(1, { args: [...paths, '--rejoin'] });
+    await site.start(1, { args: [...paths, '--undo-recovery'] });
     expect(await site.runClient(2, ['change', 'readmit', '1'])).toMatchObject({ status: 0 });
     for (const kiosk of [1, 2]) await site.sellWithRetry(kiosk);
     expectNoTicketSoldTwice(site);

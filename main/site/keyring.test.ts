@@ -37,7 +37,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
-  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], lastDropped: [], members: [], fellows: [] };
+  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], lastDropped: [], fellows: [] };
   return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, isReplaying: false, ...empty, ...kiosks };
 }
 

@@ -36,8 +36,6 @@ export const savedKeyringSchema = z.object({
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that the last recovery has removed; see `Keyring.undoRecovery`. */
   lastDropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The kiosk that is the only member in the copied log, if there is just one. */
-  onlyMember: kioskIdSchema.optional(),
   /** When the copied log was last recovered, in ms since 1970. Its generation would not do, because a restore can set that back. */
   recoveredAt: z.int().min(0).optional(),
   epochs: epochListSchema.shape.epochs.optional(),
@@ -65,7 +63,6 @@ export interface LoggedKiosks extends EpochList {
   readonly retired: readonly KioskId[];
   readonly dropped: readonly KioskId[];
   readonly lastDropped: readonly KioskId[];
-  readonly members: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
   /** Whether the kiosk is still replaying history. */
@@ -102,7 +99,6 @@ export class Keyring {
   /** The dropped kiosks of which this one has only learned in the replay that it is still in. It may yet read that they were added again. */
   private droppedInReplay: readonly KioskId[] = [];
   private lastDropped: readonly KioskId[];
-  onlyMember: KioskId | undefined;
   recoveredAt: number;
   /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
@@ -122,7 +118,6 @@ export class Keyring {
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
     this.lastDropped = saved.lastDropped ?? [];
-    this.onlyMember = saved.onlyMember;
     this.recoveredAt = saved.recoveredAt ?? 0;
     this.epochs = saved.epochs ?? [];
   }
@@ -259,7 +254,6 @@ export class Keyring {
     if (log.isReplaying) this.droppedInReplay = log.dropped.filter((kiosk) => !this.isDroppedSigner(kiosk));
     this.dropped = log.dropped;
     this.lastDropped = log.lastDropped;
-    this.onlyMember = log.members.length === 1 ? log.members[0] : undefined;
     this.recoveredAt = log.recoveredAt;
     // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
     this.epochs = log.epochs.slice(0, EPOCHS_MAX);
@@ -305,7 +299,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, thefts, stolenKeys, retired, dropped, lastDropped, onlyMember, recoveredAt, epochs } = this;
+    const { inherited, thefts, stolenKeys, retired, dropped, lastDropped, recoveredAt, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -316,7 +310,6 @@ export class Keyring {
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
       ...(lastDropped.length === 0 ? {} : { lastDropped: [...lastDropped] }),
-      ...(onlyMember === undefined ? {} : { onlyMember }),
       ...(recoveredAt === 0 ? {} : { recoveredAt }),
       ...(epochs.length === 0 ? {} : { epochs }),
     };
