@@ -313,8 +313,8 @@ export class Links {
     if (standing === 'stolen')
       return { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, ...notice };
     if (standing !== 'vouched') {
-      const mayWantUndo = engine.tickets.applied === 0 && this.deps.files.keyring.isDropped(kiosk);
-      const hint = mayWantUndo ? `. To go back to its log instead, restart kiosk ${self.id} with --undo-recovery` : '';
+      const mayWantUndo = engine.tickets.applied === 0 && this.deps.files.keyring.lastDropped.includes(kiosk);
+      const hint = mayWantUndo ? `. If you have that machine and want its log, restart kiosk ${self.id} with --undo-recovery` : '';
       return {
         reason: 'retired',
         message: `kiosk ${kiosk} was removed from the site; add it again with add_kiosk ${kiosk}${hint}`,

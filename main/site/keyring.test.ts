@@ -228,13 +228,14 @@ describe('a key that a dropped kiosk has let in', () => {
     expect(identify()).toEqual([null, false]);
   });
 
-  it('is vouched for during a replay only if the recovery is news, and only until the kiosk has caught up', () => {
+  it.each([true, false])('stays vouched for until a replay ends, only if it has called before the recovery was known: %s', (hasCalled) => {
     const keyring = makeKeyring();
+    if (hasCalled) keyring.markVouched(keyring.identify(five.enrolment.link, five.chain)!);
     const identifyAfter = (isReplaying: boolean) => {
       keyring.copyLog({ ...recovered, isReplaying });
-      return keyring.identify(five.enrolment.link, five.chain)?.kiosk;
+      return `${keyring.identify(five.enrolment.link, five.chain)?.kiosk} ${keyring.trustLevel(5)}`;
     };
-    expect([true, true, false, true].map(identifyAfter)).toEqual([5, 5, 2, 2]);
+    expect([true, false].map(identifyAfter)).toEqual([hasCalled ? '5 vouched' : '2 unknown', '2 unknown']);
   });
 
   it.each([

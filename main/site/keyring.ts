@@ -96,9 +96,9 @@ export class Keyring {
   private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  /** The dropped kiosks of which this one has only learned in the replay that it is still in. It may yet read that they were added again. */
-  private droppedInReplay: readonly KioskId[] = [];
-  private lastDropped: readonly KioskId[];
+  lastDropped: readonly KioskId[];
+  /** Whether this kiosk has set its data aside, or is new, and has not yet caught up with the site. */
+  private isReplaying = false;
   recoveredAt: number;
   /** The epochs of the log that was copied. */
   epochs: readonly Epoch[];
@@ -130,7 +130,7 @@ export class Keyring {
   /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
   mayHaveOldLog(kiosk: KioskId): boolean {
     const trust = this.trustLevel(kiosk);
-    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDroppedSigner(kiosk)));
+    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDropped(kiosk)));
   }
 
   isRetired(kiosk: KioskId): boolean {
@@ -164,7 +164,8 @@ export class Keyring {
     if (this.getPinned(kiosk) !== undefined) return 'pinned';
     const chain = this.chain(kiosk).map((enrolment) => enrolment.kiosk);
     const anchorIndex = chain.findIndex((signer) => this.getPinned(signer) !== undefined);
-    const breaksChain = (signer: KioskId) => this.stolen.has(signer) || this.lost.has(signer) || this.hasLeft(signer);
+    const breaksChain = (signer: KioskId) =>
+      this.stolen.has(signer) || this.lost.has(signer) || this.isRetired(signer) || this.isDroppedSigner(signer, this.get(kiosk)!);
     // Only the signers count. A retired kiosk whose pin a restore has lost must still be recognized, so that it can be added again.
     return anchorIndex < 0 || chain.slice(1, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
   }
@@ -208,12 +209,12 @@ export class Keyring {
     const pinnedSigner = signers.at(-1)!;
     // The number of a kiosk that is known as stolen or retired is never given again.
     const isBarred = unpinned.some(({ kiosk }) => this.stolen.has(kiosk) || this.isRetired(kiosk));
-    if (this.lost.has(pinnedSigner) || this.isDroppedSigner(pinnedSigner))
+    if (this.lost.has(pinnedSigner) || this.isDroppedSigner(pinnedSigner, own))
       return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [], isFormer: true };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
-    if (repeatsNumber || signers.some((signer) => this.hasLeft(signer)) || unpinned.some((enrolment) => this.isNumberTaken(enrolment)))
-      return null;
+    const hasLeft = (signer: KioskId) => this.isRetired(signer) || this.isDroppedSigner(signer, own);
+    if (repeatsNumber || signers.some(hasLeft) || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
     return { kiosk: own.kiosk, unpinnedChain: unpinned };
   }
 
@@ -237,7 +238,7 @@ export class Keyring {
    * theft, so a theft stays unless its number is among the `fellows`, or has been given again.
    */
   copyLog(log: LoggedKiosks): void {
-    if (!log.isReplaying) this.droppedInReplay = [];
+    this.isReplaying = log.isReplaying;
     // A false log without an epoch contradicts nothing, so the true one could follow it, with the false keys still pinned.
     if (log.epochs.length === 0 || isBehindEpochs(log, this.epochs)) return;
     const previous = this.logPins;
@@ -251,7 +252,6 @@ export class Keyring {
       if (isVerified && !this.isRoot(enrolment.kiosk)) this.logPins.set(enrolment.kiosk, enrolment);
     }
     this.retired = log.retired;
-    if (log.isReplaying) this.droppedInReplay = log.dropped.filter((kiosk) => !this.isDroppedSigner(kiosk));
     this.dropped = log.dropped;
     this.lastDropped = log.lastDropped;
     this.recoveredAt = log.recoveredAt;
@@ -353,13 +353,12 @@ export class Keyring {
     return this.getPinned(kiosk)?.by === null;
   }
 
-  private hasLeft(kiosk: KioskId): boolean {
-    return this.isRetired(kiosk) || this.isDroppedSigner(kiosk);
-  }
-
-  /** A replay must not cut off the kiosk that it reads from, whose key the log may pin only later. */
-  private isDroppedSigner(kiosk: KioskId): boolean {
-    return this.isDropped(kiosk) && !this.droppedInReplay.includes(kiosk);
+  /**
+   * Reports whether a recovery has ended a signer's word for a peer. A replay must not cut off the kiosk that it reads from, whose key the
+   * log may pin only later. So a peer that was vouched for before the replay came to the recovery stays so until it ends.
+   */
+  private isDroppedSigner(signer: KioskId, peer: Enrolment): boolean {
+    return this.isDropped(signer) && !(this.isReplaying && isSameEnrolment(this.vouched.get(peer.kiosk), peer));
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
