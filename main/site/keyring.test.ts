@@ -238,6 +238,17 @@ describe('a key that a dropped kiosk has let in', () => {
     expect([true, false].map(identifyAfter)).toEqual([hasCalled ? '5 vouched' : '2 unknown', '2 unknown']);
   });
 
+  it('gains nothing during a replay by signing a chain that was accepted under another signer', () => {
+    const keyring = makeKeyring();
+    keyring.copyLog({ ...recovered, isReplaying: true });
+    const middle = enrol(80, three);
+    const caller = enrol(81, middle);
+    expect(show(keyring, caller)).toBe('81 vouched');
+    keyring.reportStolen([3]);
+    const { chain } = enrol(80, four, { keys: middle.keys });
+    expect(keyring.identify(caller.enrolment.link, [caller.enrolment, ...chain])).toMatchObject({ kiosk: 2, isFormer: true });
+  });
+
   it.each([
     { lastDropped: [2], dropped: [1], kiosk: 5 },
     { lastDropped: [1], dropped: [2], kiosk: 2 },

@@ -162,12 +162,12 @@ export class Keyring {
     if (this.stolen.has(kiosk)) return 'stolen';
     if (this.lost.has(kiosk)) return 'lost';
     if (this.getPinned(kiosk) !== undefined) return 'pinned';
-    const chain = this.chain(kiosk).map((enrolment) => enrolment.kiosk);
-    const anchorIndex = chain.findIndex((signer) => this.getPinned(signer) !== undefined);
-    const breaksChain = (signer: KioskId) =>
-      this.stolen.has(signer) || this.lost.has(signer) || this.isRetired(signer) || this.isDroppedSigner(signer, this.get(kiosk)!);
+    const chain = this.chain(kiosk);
+    const anchorIndex = chain.findIndex((enrolment) => this.getPinned(enrolment.kiosk) !== undefined);
+    const breaksChain = (enrolment: Enrolment) =>
+      this.stolen.has(enrolment.by!) || this.lost.has(enrolment.by!) || this.hasSignerLeft(enrolment);
     // Only the signers count. A retired kiosk whose pin a restore has lost must still be recognized, so that it can be added again.
-    return anchorIndex < 0 || chain.slice(1, anchorIndex + 1).some(breaksChain) ? 'unknown' : 'vouched';
+    return anchorIndex < 0 || chain.slice(0, anchorIndex).some(breaksChain) ? 'unknown' : 'vouched';
   }
 
   /**
@@ -209,12 +209,11 @@ export class Keyring {
     const pinnedSigner = signers.at(-1)!;
     // The number of a kiosk that is known as stolen or retired is never given again.
     const isBarred = unpinned.some(({ kiosk }) => this.stolen.has(kiosk) || this.isRetired(kiosk));
-    if (this.lost.has(pinnedSigner) || this.isDroppedSigner(pinnedSigner, own))
+    if (this.lost.has(pinnedSigner) || this.isSignerDropped(unpinned.at(-1)!))
       return isBarred ? null : { kiosk: pinnedSigner, unpinnedChain: [], isFormer: true };
 
     const repeatsNumber = indexByKiosk(unpinned).size < unpinned.length;
-    const hasLeft = (signer: KioskId) => this.isRetired(signer) || this.isDroppedSigner(signer, own);
-    if (repeatsNumber || signers.some(hasLeft) || unpinned.some((enrolment) => this.isNumberTaken(enrolment))) return null;
+    if (repeatsNumber || unpinned.some((enrolment) => this.hasSignerLeft(enrolment) || this.isNumberTaken(enrolment))) return null;
     return { kiosk: own.kiosk, unpinnedChain: unpinned };
   }
 
@@ -353,12 +352,16 @@ export class Keyring {
     return this.getPinned(kiosk)?.by === null;
   }
 
+  private hasSignerLeft(enrolment: Enrolment): boolean {
+    return this.isRetired(enrolment.by!) || this.isSignerDropped(enrolment);
+  }
+
   /**
-   * Reports whether a recovery has ended a signer's word for a peer. A replay must not cut off the kiosk that it reads from, whose key the
-   * log may pin only later. So a peer that was vouched for before the replay came to the recovery stays so until it ends.
+   * A replay must not cut off the kiosk that it reads from, whose key the log may pin only later. So an enrolment that was accepted before
+   * its signer was known as dropped counts until the replay ends.
    */
-  private isDroppedSigner(signer: KioskId, peer: Enrolment): boolean {
-    return this.isDropped(signer) && !(this.isReplaying && isSameEnrolment(this.vouched.get(peer.kiosk), peer));
+  private isSignerDropped(enrolment: Enrolment): boolean {
+    return this.isDropped(enrolment.by!) && !(this.isReplaying && isSameEnrolment(this.vouched.get(enrolment.kiosk), enrolment));
   }
 
   private getPinned(kiosk: KioskId | null): Enrolment | undefined {
