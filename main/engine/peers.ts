@@ -291,8 +291,10 @@ export class Peers {
     const wasLogCurrent = this.isLogCurrent;
     this.epochCount = epochs.length;
     if (replica.route !== null) this.vouchedAt.clear();
+    // A barred peer's link stays open for a moment, and its claims must not prolong the replay.
+    const hasMore = ([kiosk, { relation }]: [KioskId, Link]) => relation.kind === 'ahead' && this.believes(kiosk, 'forward');
     this.isLogCurrent ||=
-      (replica.canPropose && !this.goesByKeyring && [...this.links.values()].every(({ relation }) => relation.kind !== 'ahead')) ||
+      (replica.canPropose && !this.goesByKeyring && ![...this.links].some(hasMore)) ||
       memberships.some(({ members }) => members.some(({ incarnation }) => incarnation === config.self.incarnation));
     if (hasNewEpoch || this.isLogCurrent !== wasLogCurrent) emit({ type: 'standings' });
     for (const [kiosk, link] of this.links) {

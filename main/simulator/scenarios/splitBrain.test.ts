@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CUT_OFF_MS } from '../../engine/progress';
 import type { Standing } from '../../engine/rights';
+import { claimToBeAhead } from '../attacks';
 import type { Site } from '../site';
 import { sellDuringDispute } from './dispute';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
@@ -79,6 +80,15 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     site.heal();
     waitUntil(site, () => site.kiosk(2).tickets.applied === site.kiosk(1).tickets.applied);
     expect([...standings]).toEqual(['retired', 'dropped']);
+  });
+
+  it('ends a replay even if a dropped kiosk claims to have more of the log', () => {
+    const site = openRecoveredSite(seed, { kiosks: 4 }, [2]);
+    emptyAlone(site, 4);
+    const peer = { ...site.kiosk(3).member, supports: 1, observedVote: null };
+    site.kiosk(4).input({ type: 'connected', peer, epochs: claimToBeAhead(site.kiosk(1).engine!.peers.epochs) });
+    site.heal();
+    waitUntil(site, () => site.kiosk(4).engine!.peers.isLogCurrent);
   });
 
   it('tells the kiosks that the last recovery has dropped from those of earlier ones', () => {
