@@ -27,7 +27,7 @@ function startGuard(savedFences: FencesByKind, members: readonly number[], membe
       },
     },
     progress: { isOnline: false },
-    tickets: () => ({ memberships, isMember: () => true }),
+    tickets: () => ({ memberships, isMember: () => members.includes(1) }),
     now: () => clock.now,
     enqueueInput: (input: Input) => inputs.push(input),
     emit: (effect: Effect) => effects.push(effect),
@@ -93,6 +93,7 @@ it('a kiosk that was offline during a recovery stops its offline sales as soon a
 it.each([
   { reason: localized('older_generation', 2, 2, 1), members: [1], isFinal: false },
   { reason: localized('recovery_was_needless', [2, 3], 1), members: [1, 4, 5], isFinal: false },
+  { reason: localized('recovery_was_needless', [2, 3], 1), members: [4], isFinal: false },
   { reason: localized('recovery_was_needless', [2, 3], 1), members: [1], isFinal: true },
   { reason: localized('recovered_twice', 2, 1), members: [1], isFinal: true },
 ])('holding back for $reason.code survives a restart; with members $members it is final: $isFinal', ({ reason, members, isFinal }) => {

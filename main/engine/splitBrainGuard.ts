@@ -153,7 +153,9 @@ export class SplitBrainGuard {
     const formatClock = () => formatClockTime(config.clock(), (this.deps.tickets().venueSettings ?? config.venueSettings).timeZone);
     this.evaluatedAt = now;
     if (isOnline) this.onlineAt = now;
-    const otherLogReason = this.findSavedSuspensionReason(members.length) ?? this.otherLogs.findReasonToStop(localLog, now);
+    const otherLogReason =
+      this.findSavedSuspensionReason(members.length === 1 && this.deps.tickets().isMember(config.self.incarnation)) ??
+      this.otherLogs.findReasonToStop(localLog, now);
     const newerLogReason = this.raiseFence('newer_generation', isOnline ? null : this.otherLogs.findNewerLog(localLog, now));
     this.problem =
       this.raiseFence('other_log', otherLogReason) ??
@@ -186,12 +188,12 @@ export class SplitBrainGuard {
    * rejoins the site. Such a kiosk is a majority by itself, so it would otherwise resume selling whenever its network failed. The reason
    * also ends if the kiosks that reported the other log are marked as stolen.
    */
-  private findSavedSuspensionReason(memberCount: number): LocalizedMessage | null {
+  private findSavedSuspensionReason(isOnlyMember: boolean): LocalizedMessage | null {
     const reason = this.fences.reasonFor('other_log');
     if (reason === null) return null;
     const reporters = [reason.values[0] as KioskId | KioskId[]].flat();
     if (reporters.every((kiosk) => this.deps.config.keyring.trustLevel(kiosk) === 'stolen')) return null;
-    const isFinal = memberCount === 1 && reason.code !== 'older_generation';
+    const isFinal = isOnlyMember && reason.code !== 'older_generation';
     return isFinal || this.deps.now() < this.suspendedUntil ? reason : null;
   }
 
