@@ -111,7 +111,7 @@ it('two kiosks that were recovered separately never mix their logs', async () =>
   await site.start(2);
   expect(await site.buy(2, 'restarted')).toMatchObject({ ok: false, said: { code: 'recovered_twice' } });
   await site.kill(2);
-  await Promise.all([site.start(1), site.start(2, { args: ['--rejoin'] })]);
+  await Promise.all([site.start(1), site.start(2, { args: ['--undo-recovery'] })]);
   await expect.poll(() => site.ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
   expect(await site.buy(2, 'one-log')).toMatchObject({ ok: true, tickets: [98] });
 });
