@@ -17,14 +17,18 @@ function toNumber({ slot, index }: Position): number {
   return slot * SLOT_SIZE + index;
 }
 
-/** Returns a write for each command that took effect. The write spans the time from the command's first request to its first response. */
+/**
+ * Returns a write for each command that took effect. The write spans the time from the command's first request to its first response. One
+ * from a ledger has no end: it is logged later, under an id of its own, so a response from the log to the client's id is about another entry.
+ */
 export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<Attempt>[] {
   return replay.executed.map(({ command, position }) => {
-    const attempts = attemptsById.get(('offline' in command && command.offline) || command.requestId)!;
+    const offlineId = 'offline' in command && command.offline;
+    const attempts = attemptsById.get(offlineId || command.requestId)!;
     const matchingAttempts = attempts.filter(({ call, kiosk }) => fingerprint(toCommand(call, kiosk)) === fingerprint(command));
     const first = matchingAttempts.sort((a, b) => a.start - b.start)[0]!;
     const end = Math.min(...attempts.filter((attempt) => isFromLog(attempt, attemptsById, replay)).map((attempt) => attempt.end));
-    return { position: toNumber(position), start: first.start, end, subject: first };
+    return { position: toNumber(position), start: first.start, end: offlineId ? Infinity : end, subject: first };
   });
 }
 
