@@ -19,7 +19,7 @@ function toNumber({ slot, index }: Position): number {
 
 /**
  * Returns a write for each command that took effect. The write spans the time from the command's first request to its first response. One
- * from a ledger has no end: it is logged later, under an id of its own, so a response from the log to the client's id is about another entry.
+ * from a ledger has no end: it is logged later, under an id of its own, so responses to the client's id are about another entry.
  */
 export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<Attempt>[] {
   return replay.executed.map(({ command, position }) => {

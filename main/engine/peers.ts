@@ -426,7 +426,7 @@ export class Peers {
     return log.applied === 0 || isBehindEpochs(log, this.deps.config.keyring.epochs);
   }
 
-  /** A kiosk that has left is retired once its vote is no longer needed. After a power cut, only the keyring may still know of a removal. */
+  /** A kiosk that has left is retired once its vote is no longer needed. After a power cut, only the keyring may know of a removal. */
   private isRetired(kiosk: KioskId): boolean {
     const { config, tickets } = this.deps;
     if (this.goesByKeyring) return config.keyring.isRetired(kiosk) || config.keyring.isDropped(kiosk);

@@ -15,7 +15,7 @@ export const STANDINGS = [
   'rejoining',
   /** It would be `retired` or `vouched`, but a member's request to add it is in flight. */
   'invited',
-  /** Its key is not pinned, but signed by a kiosk in good standing. Or it is retired, and `add_kiosk` has named it at this cut-off kiosk. */
+  /** Its key is not pinned, but signed by a kiosk in good standing. Or it is retired, and `add_kiosk` at this cut-off kiosk names it. */
   'vouched',
   /** It was retired while the link was open. The link closes a moment later. */
   'leaving',
