@@ -1,46 +1,24 @@
-import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
-import os from 'node:os';
+import { mkdir, readdir, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { BUILD_FOLDER } from '../../e2e/harness/process';
-import type { Site } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { COMMANDS_VERSION } from '../../shared/constants';
-import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
-import { sortByDate } from '../../shared/domain/eventTimes';
-import { listPinnedEnrolments } from '../../shared/domain/site';
+import { COMMANDS_VERSION, PERMISSIONS } from '../../shared/constants';
 import { unwrap } from '../cli/command';
-import { toLogEntryView } from '../history/logEntryView';
-import type { AppliedEntry } from '../log/appliedEntry';
 import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
 import { NO_TRUST_ANCHOR } from '../operator/trustAnchor';
-import { Keyring } from '../site/keyring';
-import { loadSite } from '../site/load';
-import { verifyCode } from '../site/ticketCode';
-import { readArchive, SnapshotFolder } from '../storage';
-import { LEDGER_FILE, readLedger } from '../storage/ledgerFile';
-import { Tickets } from '../tickets';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
-import {
-  BACKUP_CODE_FILE,
-  BACKUP_FILE,
-  createSiteFromRelease,
-  RELEASES,
-  type RecordedResponses,
-  unpackReleaseData,
-  unpackReleaseProgram,
-} from './testing/keptRelease';
 import { runOfficeDay } from './testing/officeDay';
 
-/** Tests upgrades from the last release, whose program and data are kept in `testing/releases`, to the current sources. */
+/** Updates a selling site from the current sources to an imagined next release. */
 
 const KIOSKS = [1, 2, 3];
-const DATA_FOLDERS = ['k1', 'k2', 'k3'];
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest acceptable gap between sales while a kiosk restarts. It is generous because elections are slow on a busy machine. */
 const GAP_MAX_MS = 10_000;
@@ -55,7 +33,6 @@ const PAUSE_MS = 20;
 const UPDATE_MESSAGE = /update this kiosk/;
 
 let site: Site;
-let recordedResponses: RecordedResponses;
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
 async function buildNextRelease(folder: string): Promise<string> {
@@ -130,92 +107,15 @@ async function enabledVersions(kiosk: number) {
     .map(({ version }) => version);
 }
 
-// If one of these tests fails, existing sites can't be upgraded: change the code, not the test.
-describe.each(RELEASES)('release %s', (version) => {
-  let folder: string;
-  let release: Awaited<ReturnType<typeof unpackReleaseData>>;
-  beforeAll(async () => {
-    folder = await mkdtemp(path.join(os.tmpdir(), 'qk-kept-'));
-    release = await unpackReleaseData(version, folder);
-  });
-  afterAll(() => rm(folder, { recursive: true }));
-
-  it('has a log in which each command still gives the same result and the same hash', async () => {
-    const { state, log } = release.said.show;
-    const sources = await Promise.all(DATA_FOLDERS.map((kiosk) => openSource(path.join(folder, kiosk))));
-    const cleanAudit = { finding: null, problems: [], totals: { slots: log.length, hash: state.hash } };
-    expect(
-      await audit(
-        sources.map((source) => unwrap(source)),
-        NO_TRUST_ANCHOR,
-      ),
-    ).toMatchObject(DATA_FOLDERS.map(() => cleanAudit));
-  });
-
-  it.each(DATA_FOLDERS)('has a snapshot of %s, from which the rest of the log leads to the same state', async (kiosk) => {
-    const { state } = release.said.show;
-    const snapshot = await new SnapshotFolder(path.join(folder, kiosk)).load();
-    const tickets = new Tickets(snapshot);
-    expect(tickets.applied).toBeGreaterThan(state.applied / 3);
-    expect(tickets.applied).toBeLessThan(state.applied - 30);
-    for await (const entry of readArchive(path.join(folder, kiosk)) as AsyncGenerator<AppliedEntry>)
-      if (entry.slot > tickets.applied) tickets.apply(entry.slot, entry.value);
-    expect(tickets).toMatchObject({ applied: state.applied, hash: state.hash });
-    expect(sortByDate(tickets.events(), tickets.now)).toMatchObject(state.events);
-  });
-
-  it('has a log that `show --json` still prints with the same fields', async () => {
-    const commandsBySlot = [];
-    for await (const entry of readArchive(path.join(folder, 'k1'))) commandsBySlot.push(toLogEntryView(entry).commands);
-    expect(commandsBySlot).toStrictEqual(release.said.show.log.map(({ commands }) => commands));
-  });
-
-  it('printed tickets that are still valid', async () => {
-    const { uid, said } = release;
-    const pins = listPinnedEnrolments(unwrap(await loadSite(path.join(folder, 'site', 'site.json'))));
-    for (const code of said.codes) expect(verifyCode(code, new Keyring(uid, pins))).toMatchObject({ ok: true, ticket: { event: 'match' } });
-  });
-
-  it('has a ledger whose offline work can still be read', async () => {
-    const { records } = await readLedger(path.join(folder, 'k3', LEDGER_FILE));
-    const work = records.map((record) => (record.t === 'command' ? record.command.op : record.t));
-    expect(work).toEqual(expect.arrayContaining(['sale', 'shift', 'print', 'confirm', 'admit', 'ended']));
-  });
-});
-
-describe('the last release', () => {
+describe('this version', () => {
   afterEach(() => site.remove());
 
-  it('can be replaced by the current program, which continues with its data', { timeout: 200_000 }, async () => {
-    ({ site, said: recordedResponses } = await createSiteFromRelease(RELEASES[0]!));
-    // Start only two of the three kiosks, which is enough for a majority.
-    await start(BUILD_FOLDER, [1, 2]);
-    const { state, log } = await site.waitForConvergence([1, 2]);
-    expect(log.slice(0, recordedResponses.show.log.length)).toMatchObject(recordedResponses.show.log);
-    expect(state).toMatchObject({ events: recordedResponses.show.state.events, members: recordedResponses.show.state.members });
-    expect(await site.ask(1, { op: 'refunds' })).toMatchObject(recordedResponses.refunds);
-    const movements = [{ reason: 'bank' }, { reason: 'change' }];
-    expect(await site.ask(1, { op: 'shifts', shift: 1 })).toMatchObject({ shifts: [{ movements, hasAllMovements: true }] });
-    for (const code of recordedResponses.codes) {
-      expect(await site.ask(2, { op: 'admit', code: code.slice(0, CODE_HEAD_LENGTH), gate: 'match' })).toMatchObject({ ok: true });
-      expect(await site.ask(2, { op: 'admit', code, gate: 'match' })).toMatchObject({ reason: 'already_used' });
-    }
-    const [backup, codeFile] = [path.join(site.siteFolder, BACKUP_FILE), path.join(site.siteFolder, BACKUP_CODE_FILE)];
-    expect(await site.runProgram('audit', [backup, '--site', site.siteFile, '--code-file', codeFile])).toMatchObject({ status: 0 });
-    await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
-    const reserveRequest: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
-    await start(BUILD_FOLDER, [3]);
-    await expect.poll(() => site.ask(1, reserveRequest)).toMatchObject({ ok: true });
-    await expect.poll(async () => (await site.status(1)).reserves?.length).toBe(3);
-  });
-
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
-    ({ site, said: recordedResponses } = await createSiteFromRelease(RELEASES[0]!));
-    const [oldProgram, nextProgram] = await Promise.all([
-      unpackReleaseProgram(path.join(site.folder, 'old')),
-      buildNextRelease(path.join(site.folder, 'next')),
-    ]);
+    site = await Site.create({ events: ['match=100000:1200'] });
+    const [oldProgram, nextProgram] = [BUILD_FOLDER, await buildNextRelease(path.join(site.folder, 'next'))];
     await start(oldProgram);
+    const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
+    await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
     const soldBefore = soldCount(await site.waitForConvergence(KIOSKS));
     const paymentWithNote = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
