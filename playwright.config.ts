@@ -31,7 +31,7 @@ export default defineConfig({
   expect: { timeout: 60_000 },
   forbidOnly: Boolean(process.env.CI),
   outputDir: 'test-results/e2e',
-  reporter: [['list'], ['json', { outputFile: 'test-results/e2e.json' }]],
+  reporter: [[process.env.QK_DEPTH === 'quick' ? 'dot' : 'list'], ['json', { outputFile: 'test-results/e2e.json' }]],
   projects: [
     // These tests all build in release/, so only one of them can run at a time.
     { name: 'packages', testMatch: 'packages/*.spec.ts', workers: 1, fullyParallel: false },

@@ -11,6 +11,16 @@ const PLATFORMS = 'e2e/platforms/*.test.ts';
 /** Restores timers, spies, environment variables and globals after each test. */
 const RESTORE = 'shared/testing/restore.ts';
 
+/** Unit tests that `npm test` leaves to `npm test -- all`, because nearly all their cases start programs, make keys or wait for timeouts. */
+const SLOW_FILES = [
+  'main/mesh/{floods,servers}.test.ts',
+  'main/operator/{newSite,retiredBackup}.test.ts',
+  'main/printing/escpos/profiles.test.ts',
+  'main/storage/diskErrors.test.ts',
+  'scripts/{checkout,dependencies,programs,setup/runtime}.test.ts',
+];
+const LEFT_OUT = process.env.QK_DEPTH === 'quick' ? SLOW_FILES : [];
+
 /**
  * Unit tests that need a process of their own, because they replace modules with `vi.mock`, change the state of the process, or measure
  * coverage from the first import on. All other unit tests share their workers, so that each module is loaded and compiled only once.
@@ -49,12 +59,12 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['{main,preload,shared,renderer,scripts,e2e}/**/*.test.{ts,tsx}'],
-          exclude: [LIVE, RED, PLATFORMS, ...ISOLATED],
+          exclude: [LIVE, RED, PLATFORMS, ...ISOLATED, ...LEFT_OUT],
           isolate: false,
           setupFiles: [RESTORE],
         },
       },
-      { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE], setupFiles: [RESTORE] } },
+      { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE, ...LEFT_OUT], setupFiles: [RESTORE] } },
       { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED], testTimeout: 240_000 } },
       { extends: true, test: { name: 'platforms', include: [PLATFORMS] } },
     ],

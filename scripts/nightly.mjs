@@ -8,8 +8,9 @@ import { startDisplay, windowEnvironment } from './start/display.mjs';
 
 const HELP = `npm run nightly [-- --minutes 30]
 
-Long versions of the tests and the benches, one after another. They take up to 205 minutes, of which 90 are simulation:
+Long versions of the tests and the benches, one after another. They take up to 250 minutes, of which 90 are simulation:
 
+  all tests   as npm test -- all, but with every seed and every case of each matrix
   simulation  random seeds for this many minutes, then as long with reserves, and as long with gray failures
   spec        every state of the specifications in large bounds, for at most an hour
   nemesis     20 runs of 20 s with real kiosks, cuts of every minority of three and of five kiosks, and 10 runs with reserves
@@ -25,6 +26,7 @@ Long versions of the tests and the benches, one after another. They take up to 2
  */
 function listParts(minutes) {
   return [
+    ['all tests', path.join(ROOT, 'scripts', 'test.mjs'), 'all'],
     ['simulation', builtProgramPath('simulate'), '--minutes', minutes],
     ['simulation with reserves', builtProgramPath('simulate'), '--reserves', '--minutes', minutes],
     ['simulation of gray failures', builtProgramPath('simulate'), '--gray', '--minutes', minutes],
@@ -53,7 +55,7 @@ async function main() {
   for (const [name, ...command] of parts) {
     log(`\n== ${name}`);
     const startedAt = performance.now();
-    const status = await runNode(command, windowEnvironment(display));
+    const status = await runNode(command, { ...windowEnvironment(display), QK_DEPTH: 'nightly' });
     log(`== ${name}: ${status === 0 ? 'good' : `ended with ${status}`}, ${((performance.now() - startedAt) / 60_000).toFixed(1)} min`);
     if (status !== 0) failedParts.push(name);
   }

@@ -14,9 +14,9 @@ import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCo
 
 const RESULTS_FOLDER = path.join(ROOT, 'test-results');
 
-const HELP = `npm test                      install everything and run the quick tests: lint, types, unit, selling
+const HELP = `npm test                      install everything and run the quick tests: lint, types, a sample of unit, selling
 npm test -- all               run all tests: lint, types, unit, live, platforms, e2e, nemesis
-npm test -- lint types        run only these
+npm test -- lint types        run only these, as deep as in all
 
   unit      every folder, with the simulator
   live      real kiosks without windows, and the red variants of the simulator
@@ -101,10 +101,19 @@ const WINDOW_WORKERS = 3;
 const QUICK_RUNNERS = ['lint', 'types', 'unit', 'selling'];
 const ALL_RUNNERS = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
+/** Without arguments, `npm test` runs few seeds and a sample of each matrix, and prints little. See shared/testing/depth.ts. */
+const isQuick = process.argv.length === 2;
+if (isQuick) process.env.QK_DEPTH = 'quick';
+
 /** Runs the projects of vitest.config.ts whose names begin with `project`. @param {string} project */
 async function runVitest(project) {
   const file = path.join(RESULTS_FOLDER, `${project}.json`);
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
+  const reporters = [
+    `--reporter=${isQuick ? 'minimal' : 'default'}`,
+    '--silent=passed-only',
+    '--reporter=json',
+    `--outputFile.json=${file}`,
+  ];
   const args = [modulePath('vitest', 'vitest.mjs'), 'run', '--project', `${project}*`, ...reporters];
   return runWithRetry((files) => runWithReport([...args, ...files], file, countVitest));
 }

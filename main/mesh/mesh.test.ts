@@ -2,6 +2,7 @@ import net from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
+import { slowIt } from '../../shared/testing/slow';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
@@ -41,7 +42,7 @@ describe('links', () => {
     expect(two.messages).toEqual(messages);
   });
 
-  it('form one link when two kiosks dial each other at the same moment', async () => {
+  slowIt('form one link when two kiosks dial each other at the same moment', async () => {
     const pairs = await Promise.all(
       Array.from({ length: 24 }, async () => [await network.startMesh(1, keys[0]), await network.startMesh(2, keys[1])] as const),
     );
@@ -209,7 +210,7 @@ describe('links', () => {
 });
 
 describe('start and end', () => {
-  it('waits for a port in use, and dials others meanwhile', async () => {
+  slowIt('waits for a port in use, and dials others meanwhile', async () => {
     const blocker = net.createServer();
     const port = await listen(blocker);
     network.onCleanup(() => blocker.close());
@@ -254,7 +255,7 @@ describe('start and end', () => {
 
 // These tests spend their time waiting for heartbeats, so they run side by side.
 describe.concurrent('over several heartbeats, links', () => {
-  it('last on a network where an answer takes two seconds', { timeout: 60_000 }, async () => {
+  slowIt('last on a network where an answer takes two seconds', async () => {
     const { one, two } = await linkThroughProxy(1_000);
     await setTimeout(2 * PING_INTERVAL_MS + PING_TIMEOUT_MS);
     one.mesh.send(2, makeMessage(1));
@@ -263,7 +264,7 @@ describe.concurrent('over several heartbeats, links', () => {
     expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
   });
 
-  it('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
+  slowIt('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
     const { one, two, proxy } = await linkThroughProxy();
     const heldAt = performance.now();
     proxy.hold();

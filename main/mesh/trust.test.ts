@@ -5,6 +5,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { io, Manager } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
+import { slowIt } from '../../shared/testing/slow';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
 import type { Hello } from '../log/messages';
@@ -264,7 +265,7 @@ describe.concurrent('after a time limit', () => {
     await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
   });
 
-  it('an unfinished request or hello is closed, even if the peer has a key of the site', async () => {
+  slowIt('an unfinished request or hello is closed, even if the peer has a key of the site', async () => {
     const listener = await network.startMesh(2, keys2);
     const { port } = listener.mesh;
     const startedAt = performance.now();

@@ -4,6 +4,7 @@ import { HOUR_MS } from '../../shared/constants';
 import { toDateInput } from '../../shared/domain/day';
 import { SHIFT_PAYMENT_KINDS, type TotalsByPaymentKind } from '../../shared/domain/shifts';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
+import { sample } from '../../shared/testing/depth';
 import { toLogEntryView } from '../history/logEntryView';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { Random } from '../simulator/random';
@@ -196,25 +197,28 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   expect(verifier.totals.taken - verifier.totals.givenBack).toBe(revenue);
 }
 
-it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of what the clerks did: seed %i', async (seed) => {
-  const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
-  const reports = new Reports({
-    site: 'ucsb',
-    tickets: () => evening.tickets,
-    now: () => evening.now,
-    history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
-    venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE }),
-    kioskName: String,
-  } as unknown as ReportsDeps);
-  for (let step = 1; step <= STEP_COUNT; step += 1) {
-    evening.step();
-    // An open screen updates its figures instead of computing them anew.
-    if (step % 10 === 0) await checkReport(evening, reports, {});
-  }
-  for (const query of QUERIES) await checkReport(evening, reports, query);
-  await checkShifts(evening, reports);
-  await checkSalesAndAudit(evening, reports);
-});
+it.each(sample(SEEDS, { quick: 7 }))(
+  'reports, exports, Z reports and the audit agree with a tally of what the clerks did: seed %i',
+  async (seed) => {
+    const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
+    const reports = new Reports({
+      site: 'ucsb',
+      tickets: () => evening.tickets,
+      now: () => evening.now,
+      history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
+      venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE }),
+      kioskName: String,
+    } as unknown as ReportsDeps);
+    for (let step = 1; step <= STEP_COUNT; step += 1) {
+      evening.step();
+      // An open screen updates its figures instead of computing them anew.
+      if (step % 10 === 0) await checkReport(evening, reports, {});
+    }
+    for (const query of QUERIES) await checkReport(evening, reports, query);
+    await checkShifts(evening, reports);
+    await checkSalesAndAudit(evening, reports);
+  },
+);
 
 it('the evenings have everything that moves money or tickets', () => {
   const happenings = SEEDS.flatMap((seed) => {

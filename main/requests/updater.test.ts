@@ -6,6 +6,7 @@ import type { UpdateCommand, UpdateRequest } from '../../shared/commands/update'
 import { TURN_MS } from '../../shared/domain/updates';
 import { localized } from '../../shared/i18n/messages';
 import { AWAY, createSite } from '../../shared/readiness/fixtures';
+import { slowIt } from '../../shared/testing/slow';
 import type { Value } from '../log/values';
 import { Random } from '../simulator/random';
 import { readUpdates, Tickets } from '../tickets';
@@ -91,7 +92,7 @@ async function playRound(seed: number): Promise<string> {
   return state;
 }
 
-it('idle kiosks restart one at a time, while the rest are a majority, until all have or one is late', async () => {
+slowIt('idle kiosks restart one at a time, while the rest are a majority, until all have or one is late', async () => {
   const outcomes = new Set<string>();
   for (let seed = 0; seed < 60; seed += 1) outcomes.add(await playRound(seed));
   expect(outcomes).toEqual(new Set(['old', 'new', 'ended']));

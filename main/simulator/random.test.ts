@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { byDepth, DEPTH } from '../../shared/testing/depth';
+import { slowIt } from '../../shared/testing/slow';
 import { messageSchema } from '../log/messages';
 import { BranchCoverage } from './coverage';
 import type { CrashPoint } from './kiosk';
 import { Random } from './random';
 
-const SEED_COUNT = Number(process.env.QK_SEEDS ?? 100);
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 4, all: 32, nightly: 100 }));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /**
  * The number of message types, except the four for the history, the printers and the addresses, which only real kiosks have, and except
@@ -30,32 +32,30 @@ async function runSeeds(count: number, reserves: boolean) {
 }
 
 describe('random runs', () => {
-  it(`keep every rule in ${SEED_COUNT} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
+  // Too few seeds to cover everything.
+  if (DEPTH === 'quick')
+    it.each([false, true])('keep every rule, with reserves: %s', async (reserves) => {
+      await runSeeds(reserves ? 1 : SEED_COUNT, reserves);
+    });
+
+  slowIt(`keep every rule in ${SEED_COUNT} seeds from ${FIRST_SEED}, and cover the protocol`, async () => {
     // Start before importing the code under test. For code that is already loaded, V8 counts only whole functions, not branches.
     const coverage = new BranchCoverage();
     await coverage.start();
     const { CRASH_POINTS } = await import('./kiosk');
     const { results, sum, countCrashes } = await runSeeds(SEED_COUNT, false);
-    const steps = sum((result) => result.steps);
     const slots = sum((result) => result.slots);
     const seenTypes = new Set(results.flatMap(({ messages }) => [...messages.keys()]));
-    console.log(
-      `simulated ${SEED_COUNT} seeds from ${FIRST_SEED}: ${steps} steps, ${slots} slots chosen; messages seen: ${[...seenTypes].sort().join(' ')}`,
-    );
     const branches = await coverage.take('/main/paxos/');
-    console.log(
-      `crash points used: ${CRASH_POINTS.map((point) => `${point} ${countCrashes(point)}`).join(', ')}\n` +
-        `branches of main/paxos run: ${branches.run} of ${branches.total}; functions never run: ${branches.uncalledFunctions.join(', ') || 'none'}`,
-    );
     for (const point of CRASH_POINTS) expect(countCrashes(point), `no crash at "${point}"`).toBeGreaterThan(0);
     expect(branches.total).toBeGreaterThan(250);
-    expect(branches.run / branches.total).toBeGreaterThan(0.75);
+    expect(branches.run / branches.total, `never run: ${branches.uncalledFunctions.join(', ')}`).toBeGreaterThan(0.75);
     expect(slots).toBeGreaterThan(SEED_COUNT * 10);
     seenTypes.delete('archive-request');
     expect(seenTypes.size).toBe(MESSAGE_TYPE_COUNT);
   });
 
-  it(`keep every rule with reserves in ${SEED_COUNT / 4} seeds from ${FIRST_SEED}`, { timeout: 1_200_000 }, async () => {
+  slowIt(`keep every rule with reserves in ${SEED_COUNT / 4} seeds from ${FIRST_SEED}, and sell offline`, async () => {
     const { LEDGER_CRASH_POINTS } = await import('./kiosk');
     const { results, sum, countCrashes } = await runSeeds(SEED_COUNT / 4, true);
     expect(sum(({ soldOffline }) => soldOffline)).toBeGreaterThan(2 * results.length);
@@ -63,7 +63,7 @@ describe('random runs', () => {
     for (const point of LEDGER_CRASH_POINTS) expect(countCrashes(point), point).toBeGreaterThan(0);
   });
 
-  it('repeat exactly with the same seed', async () => {
+  slowIt('repeat exactly with the same seed', async () => {
     const { runRandomSimulation } = await import('./run');
     const traces = [0, 1].map(() => {
       const lines: string[] = [];

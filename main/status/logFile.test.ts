@@ -66,6 +66,7 @@ describe('the log file', () => {
   });
 
   it("keeps growing while the older files can't be moved", async () => {
+    vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     const file = new LogFile(tempPath());
     file.write('x'.repeat(LOG_BYTES_MAX + 1));
     await waitForSuffix('x\n');

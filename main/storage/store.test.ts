@@ -6,6 +6,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
+import { slowIt } from '../../shared/testing/slow';
 import type { JournalRecord } from '../log/journal';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
@@ -85,7 +86,7 @@ describe('the journal', () => {
     expect(await reopen()).toEqual({ records, incarnation, notes: [], snapshot: null, isRejoining: false });
   });
 
-  it('continues over several segments, and checks that none is missing', async () => {
+  slowIt('continues over several segments, and checks that none is missing', async () => {
     const groups = Array.from({ length: 12 }, (_, group) => Array.from({ length: 1_000 }, (_, index) => accept(group * 1_000 + index + 1)));
     const records = await writeJournal(groups);
     expect((await readdir(options.folder)).filter((name) => name.endsWith('.db'))).toHaveLength(3);
@@ -190,7 +191,7 @@ describe('a damaged journal', () => {
     await expectRejoin(await readIncarnation(), /is damaged at byte/);
   });
 
-  it('of 300 records is refused after any single bit flip', { timeout: 120_000 }, async () => {
+  slowIt('of 300 records is refused after any single bit flip', async () => {
     await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     expect(scan(bytes).payloads.length).toBeGreaterThan(300);
@@ -211,7 +212,7 @@ describe('a damaged journal', () => {
     expect(undetectedBits).toEqual([]);
   });
 
-  it('of 300 records, cut at any byte, has only complete records and is recognized as torn', async () => {
+  slowIt('of 300 records, cut at any byte, has only complete records and is recognized as torn', async () => {
     await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     const allPayloads = scan(bytes).payloads;

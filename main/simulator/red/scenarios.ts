@@ -7,7 +7,7 @@ import { ZERO_BALLOT } from '../../../shared/ballot';
 import { ALPHA } from '../../paxos';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
 import { ballot, command, configuration } from '../../paxos/fixtures';
-import { awaitResult, execute, openSite, restartOffline, SEEDS, sell } from '../scenarios/harness';
+import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
 import { reconnect, sellThree } from '../scenarios/offline';
 
 export { runRandomSimulation } from '../run';
@@ -117,7 +117,7 @@ function isolateWithReserve() {
  * seed decides whether the ledger's `ended` record has reached the disk.
  */
 export function cutPowerAfterSettle(): void {
-  for (const seed of SEEDS) {
+  for (const seed of ALL_SEEDS) {
     const site = openSite(seed, { keep: 10 });
     site.run(2_000);
     site.onApplied = (kiosk) => {

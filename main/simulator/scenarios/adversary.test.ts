@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
+import { sample } from '../../../shared/testing/depth';
 import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
 import { CUT_OFF_MS } from '../../engine/progress';
@@ -14,7 +15,7 @@ import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import type { Site } from '../site';
 import { ABSENT, Attack, checkRule, endAdditionWithoutLeader, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
-import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil, withRandomSeed } from './harness';
 
 it('every attack is a valid message, so that it gets past the mesh', () => {
   const self = { node: 9, incarnation: '0123456789abcdef' };
@@ -22,11 +23,9 @@ it('every attack is a valid message, so that it gets past the mesh', () => {
   for (const message of Object.values(attacks).flat()) expect(messageSchema.safeParse(message).error, message.t).toBeUndefined();
 });
 
-describe.each(TARGETS)('at %s', (target) => {
+describe.each(sample(TARGETS, { quick: 3 }))('at %s', (target) => {
   it.each(Object.keys(KEYS) as Key[])('the %s key says everything, and gets only what its standing allows', (key) => {
-    const seed = Number(process.env.SEED ?? Math.floor(Math.random() * 1e6));
-    console.log(`SEED=${seed}`);
-    checkRule(new Attack(key, target), seed);
+    withRandomSeed((seed) => checkRule(new Attack(key, target), seed));
   });
 });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { slowIt } from '../../../shared/testing/slow';
 import { ALPHA } from '../../paxos';
 import { NO_FAULTS } from '../faults';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
@@ -141,47 +142,43 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
   });
 });
 
-describe('choosing values, much later', () => {
-  it('all messages of three elections and two restarts, repeated 10,000 slots later, change nothing', {
-    timeout: 600_000,
-  }, () => {
-    const site = openSite(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });
-    site.recordMessages();
-    for (let round = 0; round < 3; round += 1) {
-      for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1));
-      const leader = site.leader()!;
-      if (round === 1) addKiosks(site, leader, [4]);
-      if (round === 2) awaitResult(site, site.changeMembership(leader, 'leader', (leader % 3) + 1));
-      else {
-        site.crash(leader);
-        site.awaitLeader();
-        site.start(leader);
-        awaitConvergence(site);
-      }
+slowIt('all messages of three elections and two restarts, repeated 10,000 slots later, change nothing', () => {
+  const site = openSite(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });
+  site.recordMessages();
+  for (let round = 0; round < 3; round += 1) {
+    for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1));
+    const leader = site.leader()!;
+    if (round === 1) addKiosks(site, leader, [4]);
+    if (round === 2) awaitResult(site, site.changeMembership(leader, 'leader', (leader % 3) + 1));
+    else {
+      site.crash(leader);
+      site.awaitLeader();
+      site.start(leader);
+      awaitConvergence(site);
     }
-    const targetLength = site.checker.length + 10_000;
-    while (site.checker.length < targetLength) {
-      for (let sale = 0; sale < ALPHA; sale += 1) site.buy(site.leader() ?? 1, 1);
-      site.run(15);
-    }
-    awaitConvergence(site);
-    site.run(500);
-    const kiosks = [1, 2, 3, 4];
-    const readState = () =>
-      kiosks.map((kiosk) => {
-        const { role, ballot, leader, members } = site.view(kiosk);
-        const promiseCount = site.kiosk(kiosk).disk.records.filter(({ t }) => t === 'promise').length;
-        return { role, ballot, leader, members, promises: promiseCount, events: site.kiosk(kiosk).tickets.events() };
-      });
-    const stateBefore = readState();
-    const { length } = site.checker;
-    expect(site.replayMessages()).toBeGreaterThan(5_000);
-    expect(readState()).toEqual(stateBefore);
-    expect(site.checker.length).toBe(length);
-    // The replayed requests may enter the log again, but only as duplicates, which have no effect.
-    site.run(1_000);
-    awaitConvergence(site);
-    expect(readState()).toEqual(stateBefore);
-    expect(awaitResult(site, site.buy(1, 1), 100)).toMatchObject({ ok: true });
-  });
+  }
+  const targetLength = site.checker.length + 10_000;
+  while (site.checker.length < targetLength) {
+    for (let sale = 0; sale < ALPHA; sale += 1) site.buy(site.leader() ?? 1, 1);
+    site.run(15);
+  }
+  awaitConvergence(site);
+  site.run(500);
+  const kiosks = [1, 2, 3, 4];
+  const readState = () =>
+    kiosks.map((kiosk) => {
+      const { role, ballot, leader, members } = site.view(kiosk);
+      const promiseCount = site.kiosk(kiosk).disk.records.filter(({ t }) => t === 'promise').length;
+      return { role, ballot, leader, members, promises: promiseCount, events: site.kiosk(kiosk).tickets.events() };
+    });
+  const stateBefore = readState();
+  const { length } = site.checker;
+  expect(site.replayMessages()).toBeGreaterThan(5_000);
+  expect(readState()).toEqual(stateBefore);
+  expect(site.checker.length).toBe(length);
+  // The replayed requests may enter the log again, but only as duplicates, which have no effect.
+  site.run(1_000);
+  awaitConvergence(site);
+  expect(readState()).toEqual(stateBefore);
+  expect(awaitResult(site, site.buy(1, 1), 100)).toMatchObject({ ok: true });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sample } from '../../../shared/testing/depth';
 import { EPOCH_MS } from '../kiosk';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell, waitUntil } from './harness';
 import { fromNow, HOUR_MS, jumpAndReturn, sellOfflineWithWrongClock, YEAR_MS } from './wrongClocks';
@@ -32,7 +33,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
   });
 });
 
-describe.each([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 * HOUR_MS, 10 * YEAR_MS, 100 * YEAR_MS])(
+describe.each(sample([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 * HOUR_MS, 10 * YEAR_MS, 100 * YEAR_MS], { quick: 4 }))(
   'a clock that is off by %i ms',
   (errorMs) => {
     const isPossible = errorMs >= -YEAR_MS && errorMs <= 10 * YEAR_MS;

@@ -1,9 +1,22 @@
 import { expect } from 'vitest';
+import { byDepth } from '../../../shared/testing/depth';
 import type { CommandBody } from '../../engine';
 import { type ClientRequest, Site, type SiteOptions } from '../site';
 
-/** Every scenario runs with several seeds, which change the delays. */
-export const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
+/** The seeds of a scenario, which change the delays. A red variant that shows with only some of them tries all. */
+export const ALL_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
+/** The seeds that each scenario runs with. */
+export const SEEDS = ALL_SEEDS.slice(0, byDepth({ quick: 1, all: 2, nightly: ALL_SEEDS.length }));
+
+/** Runs a scenario with a random seed, or with `$SEED`. An error names the seed. */
+export function withRandomSeed(run: (seed: number) => void): void {
+  const seed = Number(process.env.SEED ?? Math.floor(Math.random() * 1e6));
+  try {
+    run(seed);
+  } catch (cause) {
+    throw new Error(`with SEED=${seed}: ${(cause as Error).message}`, { cause });
+  }
+}
 
 export function openSite(seed: number, options: Partial<SiteOptions> = {}): Site {
   const site = new Site({ seed, initialMembers: 3, ...options });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
-import { awaitResult, restartOffline } from './harness';
+import { awaitResult, restartOffline, SEEDS } from './harness';
 import { loseCounter } from './lostCounter';
 
 const escrow = (site: Site) => site.kiosk(3).engine!.escrow;
@@ -10,7 +10,7 @@ function writeOff(site: Site, upTo: number): void {
   site.run(5_000);
 }
 
-describe.each([1, 2, 3])('a kiosk without its ledger counter, seed %i', (seed) => {
+describe.each(SEEDS)('a kiosk without its ledger counter, seed %i', (seed) => {
   it('votes, reports its sales, and sells offline again after the write-off and a restart', () => {
     const { site, highest } = loseCounter(seed, 'intact');
     expect(site.soldCount(1)).toBe(3);

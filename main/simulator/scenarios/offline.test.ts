@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import { sample } from '../../../shared/testing/depth';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
-import { awaitResult, openSite, restartOffline, sell } from './harness';
+import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
 import { printAroundPowerCut, reconnect, scanTwiceAtOnce, sellThree } from './offline';
 
-it.each(FLAP_PATTERNS)('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
+it.each(sample(FLAP_PATTERNS, { quick: 5 }))('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
   expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, 60_000)).toBe(1);
 });
 
-describe.each([1, 2])('an offline kiosk, seed %i', (seed) => {
+describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
   it('prints the originals of its sales once, and other kiosks print copies', () => {
     const { site, print } = sellThree(seed);
     expect(print(3)).toMatchObject({ copies: [0] });

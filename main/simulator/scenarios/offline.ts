@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { GateAction } from '../../../shared/commands/admit';
 import type { Site, SiteOptions } from '../site';
-import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
+import { ALL_SEEDS, awaitResult, openSite, restartOffline, sell } from './harness';
 
 /** Opens a site of three up-to-date kiosks, and sells tickets 1 to 3 at kiosk 3. There are no reserves unless `options` sets `keep`. */
 export function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
@@ -24,7 +24,7 @@ export function reconnect(site: Site): void {
 
 /** Prints a ticket through the log while the kiosk's disk is slow, and again offline after a power cut. */
 export function printAroundPowerCut(): void {
-  for (const seed of SEEDS) {
+  for (const seed of ALL_SEEDS) {
     const { site, print } = sellThree(seed);
     site.slowDisk(3, 300);
     print(3);

@@ -6,7 +6,7 @@ function listPending(site: Site, kiosk: number): string[] {
   return site.view(kiosk).pending.map(({ requestId }) => requestId);
 }
 
-describe.each(SEEDS.slice(0, 3))('pending commands, seed %i', (seed) => {
+describe.each(SEEDS)('pending commands, seed %i', (seed) => {
   it('after a restart, are only those that the journal does not show as committed', () => {
     const site = openSite(seed);
     const [, kiosk] = leaderFirst(site);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { NO_FAULTS } from '../faults';
 import { EPOCH_MS } from '../kiosk';
 import type { Site, SiteOptions } from '../site';
-import { awaitConvergence, awaitResult, openSite, restartOffline, sell, waitUntil } from './harness';
+import { awaitConvergence, awaitResult, openSite, restartOffline, SEEDS, sell, waitUntil } from './harness';
 
 const reserves = (site: Site, id = 1) => site.kiosk(id).tickets.reserves;
 const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
@@ -24,7 +24,7 @@ function reconnect(site: Site, id: number): void {
   waitUntil(site, () => escrowView(site, id).unreported.length === 0 && escrowView(site, id).left.length > 0 && site.hasConverged());
 }
 
-describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
+describe.each(SEEDS)('reserves, seed %i', (seed) => {
   it('are off by default', () => {
     const site = openSite(seed, { keep: 0 });
     site.run(5_000);

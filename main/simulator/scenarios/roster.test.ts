@@ -19,7 +19,7 @@ function recordCommands(site: Site): readonly string[] {
   return commands;
 }
 
-describe.each(SEEDS.slice(0, 3))('with seed %i', (seed) => {
+describe.each(SEEDS)('with seed %i', (seed) => {
   it('machines that are enrolled together add themselves with one command each, also to a site of one', () => {
     const site = openSite(seed, { initialMembers: 1 });
     const commands = recordCommands(site);

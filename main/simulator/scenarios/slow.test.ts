@@ -30,7 +30,7 @@ describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
   });
 });
 
-it.each(SEEDS.slice(0, 3))('short pauses of every kiosk do not unseat the leader when a round trip takes 2 s, seed %i', (seed) => {
+it.each(SEEDS)('short pauses of every kiosk do not unseat the leader when a round trip takes 2 s, seed %i', (seed) => {
   const site = new Site({ seed, initialMembers: 3, faults: { ...NO_FAULTS, delayMin: 1_000, delayMax: 1_005 } });
   site.awaitLeader(25_000);
   site.run(10_000);

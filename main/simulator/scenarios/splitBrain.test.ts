@@ -31,7 +31,7 @@ function emptyAlone(site: Site, kiosk: number): void {
   site.run(CUT_OFF_MS + 1_000);
 }
 
-describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
+describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
   it('stops offline sales during a dispute, and after a restart without a network', () => {
     const { site, sale } = sellDuringDispute(seed);
     expect(site.kiosk(1).engine!.problem?.code).toBe('states_differ');

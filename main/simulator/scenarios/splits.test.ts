@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { byDepth, sample } from '../../../shared/testing/depth';
 import { NO_FAULTS } from '../faults';
 import { type ClientRequest, Site } from '../site';
 import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
@@ -18,7 +19,7 @@ function expectNoSales(site: Site, group: readonly number[], requests: readonly 
   for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
 }
 
-describe.each([3, 5])('every split of %i', (n) => {
+describe.each(sample([3, 5], { quick: 2 }))('every split of %i', (n) => {
   const half = n / 2;
 
   it.each(['both ways', 'one way'])('cut %s: a majority sells, and every request is sold once when it heals', (direction) => {
@@ -42,10 +43,10 @@ describe.each([3, 5])('every split of %i', (n) => {
 });
 
 describe('a duel', () => {
-  it('ends with one leader within a few election timeouts, for three and five kiosks, with loss and jitter, 1,000 seeds', {
+  it('ends with one leader within a few election timeouts, for three and five kiosks, with loss and jitter', {
     timeout: 600_000,
   }, () => {
-    for (let seed = 1; seed <= 1_000; seed += 1) {
+    for (let seed = 1; seed <= byDepth({ quick: 20, all: 200, nightly: 1_000 }); seed += 1) {
       const n = seed % 2 === 0 ? 3 : 5;
       const site = new Site({
         seed,

@@ -1,7 +1,7 @@
 /** The bounds within which the specifications are explored. docs/testing.md lists the number of states in each. */
 import type { PaxosBounds } from './paxosModel';
 
-/** `npm test` explores these completely. */
+/** `npm test -- all` explores these completely, and `npm test` all but the last. */
 export const QUICK_PAXOS_BOUNDS: readonly PaxosBounds[] = [
   // Competing leaders.
   { members: 'abc', changes: [], slots: 1, ballots: 4, alpha: 1 },

@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { QUICK_PAXOS_BOUNDS } from './bounds';
 import { explore, replaceRules } from './explore';
 import { configurationOf, isMajority, isSafe, PAXOS, promiseOf, proposalsIn, type State, type Step, savedBy } from './paxos';
 import { createPaxosModel } from './paxosModel';
 
-it.each(QUICK_PAXOS_BOUNDS.map(createPaxosModel))('keeps its invariants in every state of $name', (model) => {
-  const { states, ...result } = explore(model);
-  console.log(`${model.name}: ${states} states`);
-  expect(result).toMatchObject({ isComplete: true, counterExample: null });
-});
+it.each(QUICK_PAXOS_BOUNDS.slice(0, DEPTH === 'quick' ? -1 : undefined).map(createPaxosModel))(
+  'keeps its invariants in every state of $name',
+  (model) => {
+    const { states, ...result } = explore(model);
+    console.log(`${model.name}: ${states} states`);
+    expect(result).toMatchObject({ isComplete: true, counterExample: null });
+  },
+);
 
 const ONE_SLOT = createPaxosModel({ members: 'abc', changes: [], slots: 1, ballots: 2, alpha: 1 });
 const THREE_BALLOTS = createPaxosModel({ members: 'abc', changes: [], slots: 1, ballots: 3, alpha: 1 });

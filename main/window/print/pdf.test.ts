@@ -33,6 +33,7 @@ class FakeContents extends EventEmitter {
   };
 }
 
+vi.mock('../../kiosk/failStop', () => ({ log: () => undefined }));
 vi.mock('../electron', () => ({
   BrowserWindow: class {
     webContents = new FakeContents();
