@@ -10,7 +10,7 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
   const blocked = { canPropose: true, isOnline: false, problem: localized('lost_kiosk_runs', 2) };
   const deps = {
     engine: { ...blocked, tickets: new Tickets(), escrow: { ledger }, config: { dataFolder: '.' } },
-    driver: { view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },
+    driver: { now: () => 0, view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },
     history: { firstSlot: 1 },
     backups: { state: { target: null } },
     incidents: { report: () => ({ rows: [], marks: [] }) },

@@ -10,12 +10,14 @@ import type { Driver } from '../driver/driver';
 import type { Links } from '../driver/links';
 import { DISK_STALL_MS, type Engine } from '../engine';
 import type { History } from '../history/history';
+import { isLoopback } from '../mesh/addresses';
 import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { SiteFiles } from '../site/siteFiles';
 import { DiskSpace, readFreeSpace } from '../storage/diskSpace';
 import { findStalledWrite } from '../storage/files';
 import { APP_VERSION } from '../version';
 import { findClockWarning } from './clockWarning';
+import { FaultFilter } from './faults';
 import type { Incidents } from './incidents';
 import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 import { buildClusterView, listFaults } from './view';
@@ -74,11 +76,14 @@ export class Status {
   private printer: PrinterSummary | null = null;
   private failure: Failure | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
+  private readonly faultFilter: FaultFilter;
 
   constructor(
     private readonly deps: StatusDeps,
     private readonly requests: RequestsStatus,
-  ) {}
+  ) {
+    this.faultFilter = new FaultFilter((kiosk) => isLoopback(deps.links.addresses.get(kiosk)?.host ?? ''), deps.driver.now());
+  }
 
   onOpen(): void {
     this.startingUntil = Math.min(this.startingUntil, this.deps.driver.now() + STARTUP_GRACE_MS);
@@ -146,7 +151,7 @@ export class Status {
   /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
   tick(): void {
     // A kiosk that is switched off is no news, and every start would log one.
-    const faults = listFaults(this.deps.driver.view(), this.deps.links.reports).filter(({ kind }) => kind !== 'silent');
+    const faults = this.listFaults().filter(({ kind }) => kind !== 'silent');
     const warnings = [...this.listWarnings(), ...faults.map(describeFault)];
     // A warning about clocks shows times, and so changes every minute.
     const identify = (warning: LocalizedMessage) => (warning.code.startsWith('clock') ? warning.code : toEnglish(warning));
@@ -160,6 +165,7 @@ export class Status {
     const { self, files, engine, driver, links } = this.deps;
     const cluster = buildClusterView({
       replica: driver.view(),
+      faults: this.listFaults(),
       isStarting: driver.now() < this.startingUntil,
       isInJoinGrace: driver.now() < this.joinGraceUntil,
       self,
@@ -187,6 +193,16 @@ export class Status {
       isSlowMotion: links.isSlowMotion,
       update: this.requests.updater.view(),
     };
+  }
+
+  private listFaults(): readonly Fault[] {
+    const { driver, links } = this.deps;
+    const replica = driver.view();
+    return this.faultFilter.filter(
+      listFaults(replica, links.reports),
+      replica.peers.map(({ node }) => node),
+      driver.now(),
+    );
   }
 
   /**

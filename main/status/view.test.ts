@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { FAILURES } from '../../shared/domain/faults';
+import { FAILURES, type Fault } from '../../shared/domain/faults';
 import type { SiteFile } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
@@ -9,7 +9,7 @@ import { AddressBook } from '../mesh/addresses';
 import { Keyring } from '../site/keyring';
 import { Tickets } from '../tickets';
 import { fakeEnrolment } from '../tickets/fixtures';
-import { buildClusterView, classifyConnection, type ViewSources } from './view';
+import { buildClusterView, classifyConnection, listFaults, type ViewSources } from './view';
 
 /** A kiosk in a site of three that has not heard from the others yet. */
 const ISOLATED_KIOSK = {
@@ -77,6 +77,7 @@ describe('the list of kiosks', () => {
   /** Builds the view of kiosk 1, one of three members. Kiosk 2 leads, 3 is unreachable, 4 is a learner, and 5 has never been seen. */
   function view(overrides: Partial<ViewSources> = {}, replica: object = {}) {
     return buildClusterView({
+      faults: [],
       replica: {
         role: 'follower',
         canPropose: true,
@@ -196,11 +197,14 @@ describe('the list of kiosks', () => {
 
   it.each(FAILURES)('names the failure %s of a silent member, until it answers again', (failure) => {
     const reports = { get: () => ({ ...GOOD_REPORT, failure }) };
-    const faults = [
+    const faults: Fault[] = [
       { kiosk: 2, kind: 'behind' },
       { kiosk: 3, kind: 'silent' },
     ];
-    const { kiosks, notSellingCause } = view({ reports }, { faults, canPropose: true, isStalled: true });
+    const { kiosks, notSellingCause } = view(
+      { reports, faults: listFaults({ faults }, reports) },
+      { faults, canPropose: true, isStalled: true },
+    );
     expect(kiosks.slice(0, 3).map(({ fault }) => fault)).toEqual([null, 'behind', failure]);
     expect(notSellingCause).toEqual({ kind: 'stalled', faults: [faults[0], { kiosk: 3, kind: failure }] });
   });

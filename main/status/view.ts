@@ -17,6 +17,8 @@ const RUNTIME = process.versions.electron === undefined ? `node ${process.versio
 export interface ViewSources {
   readonly replica: EngineView;
   readonly self: KioskSpec;
+  /** The faults that are worth a warning. */
+  readonly faults: readonly Fault[];
   readonly addresses: AddressBook;
   readonly keyring: Keyring;
   readonly roster: Tickets['roster'];
@@ -141,8 +143,7 @@ function explainNotSelling(sources: ViewSources, reached: readonly number[]): No
 }
 
 function listKiosks(sources: ViewSources): readonly KioskSummary[] {
-  const { replica, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
-  const faults = listFaults(replica, reports);
+  const { replica, faults, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.allWithCallers().map(({ kiosk, name, host, port }) => {
     const movedMember = replica.members.find((member) => member.node === kiosk && (member.host !== host || member.port !== port));

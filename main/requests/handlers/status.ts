@@ -5,7 +5,6 @@ import { describeIncident } from '../../../shared/i18n/incidentText';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listLocalChecks } from '../../../shared/readiness/readiness';
 import { describeFault } from '../../status/status';
-import { listFaults } from '../../status/view';
 import type { HandlerDeps } from './handler';
 
 /** Returns this kiosk's local view of its status. It contacts no other kiosk, so it also works without a majority. */
@@ -18,7 +17,8 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     return { ...incident, text: detail === null ? title : `${title}. ${detail}` };
   });
   // A kiosk that has failed or was removed has no links, which says nothing about the others.
-  const faults = role === 'faulty' || role === 'removed' ? [] : listFaults(replica, deps.links.reports);
+  const faults =
+    role === 'faulty' || role === 'removed' ? [] : kiosks.flatMap(({ id, fault }) => (fault === null ? [] : { kiosk: id, kind: fault }));
   return {
     ok: true,
     op: 'status',

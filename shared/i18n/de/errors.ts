@@ -73,7 +73,7 @@ function joinNames(names: readonly string[], more: number): string {
 }
 
 const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
-  silent: { what: 'antwortet nicht', remedy: 'ihn starten oder sein Netzwerkkabel prüfen' },
+  silent: { what: 'antwortet nicht', remedy: 'ihn starten oder seine Verbindung prüfen' },
   suspended: { what: 'stimmt nicht mehr mit ab', remedy: 'sein Bildschirm nennt den Grund und was zu tun ist' },
   disk_full: { what: 'hat angehalten, weil seine Festplatte voll ist', remedy: 'dort Platz schaffen und ihn neu starten' },
   disk_error: { what: 'hat angehalten, weil seine Festplatte einen Fehler meldet', remedy: 'sie prüfen oder ersetzen und ihn neu starten' },

@@ -47,7 +47,7 @@ export const ready: Catalogue['ready'] = {
       'Schalten Sie ihn ein, starten Sie Quorum Kiosk und prüfen Sie sein Netzwerkkabel. Ist er defekt, wählen Sie unter „Kioske“ „Mehr“, dann „Ersetzen“.',
     none: 'Mit keinem anderen Kiosk verbunden',
     missing: (kiosks) => `Keine Verbindung mit Kiosk ${kiosks}`,
-    missingRemedy: 'Prüfen Sie die Kabel, und ob alle Kioske im selben Netzwerk sind.',
+    missingRemedy: 'Prüfen Sie, ob alle Kioske laufen und mit demselben Netzwerk verbunden sind.',
     stolen: 'Als gestohlen eingetragen, aber noch Mitglied',
     stolenRemedy: 'Lassen Sie die anderen Kioske eingeschaltet. Sie entfernen ihn, sobald mehr als die Hälfte aller Kioske verbunden ist.',
     lost: 'Er hat seine Daten verloren und stimmt nicht mit ab',

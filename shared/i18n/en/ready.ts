@@ -46,7 +46,7 @@ export const ready = {
       'Switch it on, start Quorum Kiosk and check its network cable. If it is broken, choose More, then Replace, on the Kiosks screen.',
     none: 'Linked with no other kiosk',
     missing: (kiosks: string) => `No link with kiosk ${kiosks}`,
-    missingRemedy: 'Check the cables, and that all kiosks are on the same network.',
+    missingRemedy: 'Check that all kiosks are running, and connected to the same network.',
     stolen: 'Marked as stolen, but still a member',
     stolenRemedy: 'Leave the other kiosks on. They remove it as soon as more than half of all kiosks are linked.',
     lost: 'It has lost its data, and has no vote',
