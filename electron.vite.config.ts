@@ -33,6 +33,7 @@ export default defineConfig({
           window: entry('main/window/index.ts'),
           worker: entry('main/window/worker.ts'),
           cli: entry('main/cli/index.ts'),
+          prompt: entry('main/cli/prompt.ts'),
           simulate: entry('main/simulator/index.ts'),
           bench: entry('e2e/bench/index.ts'),
           flooder: entry('e2e/bench/flooder.ts'),

@@ -117,8 +117,8 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.sell-button')).toBeDisabled();
   await goToScreen(page, 'Console');
-  expect(await runInConsole(page, 'buy 1')).toContain('buy: no_majority: nothing was sold');
-  expect(await runInConsole(page, 'show')).toContain('last known, not confirmed');
+  expect(await runInConsole(page, 'buy 1')).toContain('nothing was sold');
+  expect(await runInConsole(page, 'show')).toContain('not confirmed');
   cluster.launchHeadless(2);
   await cluster.waitUntilSelling(3);
   await goToScreen(page, 'Sell');

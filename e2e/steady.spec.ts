@@ -195,7 +195,7 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'undone');
   await expect(page.getByTestId('refund-due')).toContainText('$15.00');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(eventTile(page, 'UCLA')).toContainText('1,198 of 1,200 left');
+  await expect(eventTile(page, 'UCLA')).toContainText('98 of 100 left');
 });
 
 test('a touch on Sell during a change of leader waits, and sells once', async ({ cluster }) => {
@@ -209,5 +209,5 @@ test('a touch on Sell during a change of leader waits, and sells once', async ({
   // The old leader may still hold the first attempt, which must not sell a second time.
   cluster.signal(leader, 'SIGCONT');
   await expect(page.getByTestId('majority-bar')).toContainText('3 of 3 kiosks');
-  await expect(eventTile(page, 'UCLA')).toContainText('1,197 of 1,200 left');
+  await expect(eventTile(page, 'UCLA')).toContainText('97 of 100 left');
 });

@@ -309,7 +309,7 @@ test('the log describes every kind of entry, and shows its age without a majorit
   await goToScreen(page, 'Log');
   await expect(row(`Refund sale ${sale}`)).toContainText('(wrong day) → $24.00 in cash refunded: tickets 1-2 (match)');
   await goToScreen(page, 'Console');
-  expect(await runInConsole(page, 'change address 3 127.0.0.1:1')).toContain('kiosk 3: done');
+  expect(await runInConsole(page, 'change address 3 127.0.0.1:1')).toContain('kiosk 3 has the new address');
   const inForce = /in force from slot (\d+)/.exec((await page.locator('.console-entry').last().textContent()) ?? '')![1];
   await goToScreen(page, 'Log');
   await page.getByRole('textbox', { name: 'Go to slot' }).fill(String(Number(inForce) - ALPHA));

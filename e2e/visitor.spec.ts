@@ -102,7 +102,7 @@ test(
 
     await sell(buyPage, 2);
     await expect(logPage.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
-    await expect(logPage.locator('.log-state')).toContainText('1,198 of 1,200 left');
+    await expect(logPage.locator('.log-state')).toContainText('98 of 100 left');
     const dialog = buyPage.getByRole('dialog');
     const printButton = dialog.getByRole('button', { name: 'Print', exact: true });
     const printBox = await printButton.boundingBox();
@@ -133,7 +133,7 @@ test(
     await demoButton(kiosksPage, 'Restart').click();
     const restartedPage = await windowOf(2);
     await demoButton(restartedPage, 'Show').click();
-    await expect(restartedPage.locator('.log-state')).toContainText('1,197 of 1,200 left');
+    await expect(restartedPage.locator('.log-state')).toContainText('97 of 100 left');
     const windows = [buyPage, restartedPage, kiosksPage];
 
     for (const kiosk of [4, 5]) {
@@ -260,7 +260,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
   await expectTicks(4);
   await expect(guide).toContainText(/All have caught up, to slot \d+/);
-  await expect(thirdPage.locator('.log-state')).toContainText('1,195 of 1,200 left');
+  await expect(thirdPage.locator('.log-state')).toContainText('95 of 100 left');
   // A window that has restarted finds the ticks and the switch as they are.
   await demoButton(firstPage, 'Watch').click();
   await expect(firstPage.locator('.guide [data-done=true]')).toHaveCount(4);

@@ -42,7 +42,7 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   await expect(script('ConsoleScreen')).not.toBeAttached();
   await goToScreen(page, 'Console');
   await expect(script('ConsoleScreen')).toBeAttached();
-  expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 match/adult -> sale');
+  expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 for match, $24.00 (sale ');
   expect(await runInConsole(page, 'buy two')).toContain('the number of tickets is a whole number from 1 to 100, not "two"');
   expect(await runInConsole(page, 'status')).toContain('kiosk 1 is leader');
   // The console must print the same text as `npm run client`, so run each line in both. Commands that change the state carry a request id,
@@ -62,6 +62,14 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
     const output = await runInConsole(page, line);
     expect(output.trimEnd(), line).toBe((await soloSite.runClient(1, line.split(' '), { json: false })).stdout.trimEnd());
   }
+  // A log that is longer than the console does not scroll the state away.
+  for (let sale = 0; sale < 40; sale += 1) await soloSite.askUntilOk(1, { op: 'buy', items: [{ n: 1 }] });
+  await runInConsole(page, 'show');
+  const shown = page.locator('.console-entry').last();
+  await expect(shown.locator('.console-row').last()).toBeInViewport();
+  await expect(shown.locator('.console-row').first()).not.toBeInViewport();
+  await expect(shown.locator('.console-summary')).toBeInViewport({ ratio: 0.9 });
+  await runInConsole(page, 'nonsense');
   // The Up key recalls earlier lines without losing the current one, and the Tab key completes a word.
   const field = page.getByRole('textbox', { name: 'Command' });
   await field.fill('buy 1 ma');

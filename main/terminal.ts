@@ -13,7 +13,22 @@ export function escapeLines(text: string): string {
   return text.split('\n').map(escapeControls).join('\n');
 }
 
+/** Moves the cursor to the first column, and erases the screen from there on. */
+const ERASE_LINE = '\r\x1b[J';
+
+/** The prompt that waits for input, if there is one. */
+let prompt: { readonly output: NodeJS.WritableStream; readonly draw: () => void } | null = null;
+
+/** Draws a prompt, and from now on again below whatever is written. Null says that there is no prompt any more. */
+export function setPrompt(next: typeof prompt): void {
+  prompt = next;
+  prompt?.draw();
+}
+
 /** Writes the escaped lines and a final newline. Returns false if the stream is full, as `write` does. */
 export function writeLines(stream: NodeJS.WritableStream, text: string): boolean {
-  return stream.write(`${escapeLines(text)}\n`);
+  prompt?.output.write(ERASE_LINE);
+  const hasRoom = stream.write(`${escapeLines(text)}\n`);
+  prompt?.draw();
+  return hasRoom;
 }

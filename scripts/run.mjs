@@ -1,13 +1,15 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { hasDisplay } from './setup/libraries.mjs';
-import { builtProgramPath, resolveFromInitCwd } from './setup/paths.mjs';
+import { builtProgramPath, readJson, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
-import { appHomeFolder, demoFolder } from './start/demo.mjs';
+import { appHomeFolder, demoFolder, makeDemoSite } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -25,23 +27,27 @@ async function runInProcess() {
   await import(pathToFileURL(file).href);
 }
 
-/**
- * @param {string} kiosk
- * @param {string} siteFile
- */
-async function runWithWindow(kiosk, siteFile) {
-  await setup({ window: true });
+/** @param {NonNullable<ReturnType<typeof findKiosk>>} kiosk */
+async function runWithWindow({ id, siteFile, paths }) {
   const display = hasDisplay() ? null : await startDisplay({ endsWithLastWindow: true });
-  const picture = pictureFile(siteFile, kiosk);
+  const picture = pictureFile(siteFile, id);
   if (display !== null) log(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
   const { command, args: electronArgs } = electronCommand();
   // A restarted kiosk of the demo site gets its old window position beside the others.
-  const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${kiosk}`] : [];
+  const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${id}`] : [];
+  // Electron can't read a terminal on Windows, so the prompt runs here, and the kiosk's output passes through it.
+  /** @type {typeof import('../main/cli/prompt')} */
+  const { print, printError, runKioskPrompt } = createRequire(import.meta.url)(builtProgramPath('prompt'));
   const child = spawn(command, [...tileArgs, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
-    stdio: ['inherit', 'inherit', 'pipe'],
+    stdio: ['ignore', 'pipe', 'pipe'],
     env: windowEnvironment(display),
   });
-  forwardErrors(child);
+  forwardErrors(child, printError);
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    print(line);
+    if (line.startsWith('ready {'))
+      void runKioskPrompt(JSON.parse(line.slice('ready '.length)).kiosk, paths, (signal) => child.kill(signal));
+  });
   for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => child.kill('SIGTERM'));
   child.on('close', async (code, signal) => {
     await display?.stop();
@@ -49,37 +55,44 @@ async function runWithWindow(kiosk, siteFile) {
   });
 }
 
-/** Returns the kiosk to open a window for. It returns null for `--headless`, `--help` and wrong arguments, which cli.js handles. */
-function findWindowKiosk() {
+/** Returns the kiosk that the arguments name. It returns null for `--help` and wrong arguments, which cli.js handles. */
+function findKiosk() {
   const text = /** @type {const} */ ({ type: 'string' });
   const flag = /** @type {const} */ ({ type: 'boolean' });
+  const options = { site: text, data: text, metrics: text, join: text, 'code-file': text, name: text };
   try {
     const { values, positionals } = parseArgs({
       args,
-      options: { site: text, data: text, metrics: text, join: text, 'code-file': text, name: text, rejoin: flag, 'undo-recovery': flag },
+      options: { ...options, headless: flag, rejoin: flag, 'undo-recovery': flag },
       allowPositionals: true,
     });
+    const { site, data, join, headless = false } = values;
+    const paths = { ...(site && { site: resolveFromInitCwd(site) }), ...(data && { data: resolveFromInitCwd(data) }) };
+    const [id] = positionals;
     const joinedFile = path.join(appHomeFolder(), 'joined.json');
+    const joinedId = existsSync(joinedFile) ? String(readJson(joinedFile).kiosk) : null;
     // A kiosk that joins a site has no id and no site file yet, so its screenshot is saved under the home folder.
-    if (positionals[0] === undefined)
-      return values.join !== undefined || existsSync(joinedFile) ? { id: 'joined', siteFile: joinedFile } : null;
-    return { id: positionals[0], siteFile: resolveFromInitCwd(values.site ?? path.join(demoFolder(), 'site.json')) };
+    if (id === undefined)
+      return join === undefined && joinedId === null ? null : { id: 'joined', siteFile: joinedFile, paths, headless, isDemo: false };
+    const isDemo = site === undefined && id !== joinedId && /^\d+$/.test(id);
+    return { id, siteFile: paths.site ?? path.join(demoFolder(), 'site.json'), paths, headless, isDemo };
   } catch {
     return null;
   }
 }
 
 async function main() {
-  const kiosk = program === 'kiosk' ? findWindowKiosk() : null;
-  if (kiosk !== null) return runWithWindow(kiosk.id, kiosk.siteFile);
+  const kiosk = program === 'kiosk' ? findKiosk() : null;
+  const hasWindow = kiosk?.headless === false;
   // Programs without a window don't need Electron.
-  const needsWindow = program === 'bench' && !args.includes('--help');
+  const isBench = program === 'bench' && !args.includes('--help');
   await setup({
-    window: needsWindow,
-    virtualDisplay: needsWindow,
+    window: hasWindow || isBench,
+    virtualDisplay: isBench || (hasWindow && !hasDisplay()),
     faults: program === 'nemesis' || (program === 'bench' && args.includes('gray')),
   });
-  return runInProcess();
+  if (kiosk?.isDemo) await makeDemoSite();
+  return hasWindow ? runWithWindow(kiosk) : runInProcess();
 }
 
 main().catch(exitWithError);

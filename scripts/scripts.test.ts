@@ -13,6 +13,7 @@ import { chooseTargets } from './dist/targets.mjs';
 import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
+import { log } from './setup/report.mjs';
 import { isDemoOfOtherVersion, lockDemo, setDemoAside } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
@@ -173,7 +174,7 @@ describe('npm start', () => {
     const chromiumLine = '[1:1219/225452.087020:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY';
     const script = `console.error(${JSON.stringify(`${chromiumLine}\n${ownMessage}`)}); process.kill(process.pid, 'SIGKILL')`;
     const child = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'inherit', 'pipe'] });
-    forwardErrors(child, '[kiosk 1] ');
+    forwardErrors(child, (line) => log(`[kiosk 1] ${line}`));
     await once(child, 'close');
     vi.restoreAllMocks();
     expect(stderrLines.filter((line) => line.includes(chromiumLine))).toHaveLength(count);

@@ -33,7 +33,7 @@ npm start -- --help           show this text
 
 While it is running, try in another terminal:
 
-npm run kiosk -- 2            open a closed kiosk again
+npm run kiosk -- 2            open a closed kiosk again, with a prompt for buy, show, add_kiosk, change and exit
 npm run -s client -- 1 buy 2  sell at kiosk 1 from the command line; help lists all commands
 npm run site -- --help        make a site of your own
 npm run demo                  a demo of two minutes that plays by itself
@@ -41,7 +41,7 @@ npm run demo                  a demo of two minutes that plays by itself
 For developers (each has --help):
 
 npm run dev                   like npm start, but the windows follow your edits of the page
-npm test                      run all tests
+npm test                      run the quick tests
 npm run simulate              several kiosks in a simulated world with faults
 npm run nemesis               real kiosks with real faults
 npm run nightly               the long tests and the benches
@@ -92,7 +92,7 @@ function launch(id, site, display, devArgs) {
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: process.platform !== 'win32',
   });
-  forwardErrors(child, `[kiosk ${id}] `);
+  forwardErrors(child, (line) => log(`[kiosk ${id}] ${line}`));
   return {
     id,
     child,
@@ -256,8 +256,7 @@ async function main() {
     log(`Another version made the demo site, and this one can't read it. It was moved to ${setDemoAside()}.`);
     releaseLock = lockDemo();
   }
-  const { site, isNew } = makeDemoSite();
-  if (isNew) log(`Made the demo site in ${demoFolder()}.`);
+  const site = await makeDemoSite();
   await assertPortsFree(site);
   endSlowMotion();
   resetGuide();

@@ -76,10 +76,10 @@ export class LiveSite extends Site {
     return { ...responses.at(-1), exit: status };
   }
 
-  /** Runs a command line with the client program, and returns the human-readable output. */
+  /** Runs a command line with the client program, and returns the text for people, with its broken lines joined again. */
   async runTextCommand(kiosk: number, line: string): Promise<string> {
     const { stdout, stderr } = await this.runClient(kiosk, line.split(' '), { json: false });
-    return stdout + stderr;
+    return (stdout + stderr).replaceAll('\n  ', ' ');
   }
 
   /** Asks the kiosk `at` to add, remove or readmit `kiosk`, or to make it the leader. */

@@ -110,7 +110,11 @@ export class TestProcess {
   }
 
   type(line: string): void {
-    this.child.stdin.write(`${line}\n`);
+    this.write(`${line}\n`);
+  }
+
+  write(text: string): void {
+    this.child.stdin.write(text);
   }
 
   /** Closes standard input, and waits for the process to end by itself. */

@@ -172,12 +172,13 @@ export async function sellAndPrint(page: Page, order: Order): Promise<ShownSale>
 
 export async function sellInConsole(page: Page, { lines, pay, given }: Order): Promise<ShownSale> {
   const items = lines.map(({ event, category, n }) => `${n} ${event.id}/${category.toLowerCase()}`).join(' + ');
-  const answer = await runInConsole(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
-  const [, tickets = '', sale = '', total = ''] = /sold (.*?) -> sale ([\d.]+), total ([\d.]+)/.exec(answer) ?? [];
+  const text = await runInConsole(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
+  const answer = text.replaceAll('\n  ', ' ');
+  const [, tickets = '', total = '', sale = ''] = /sold (.*?), \$([\d.,]+).*\(sale ([\d-]+)\)/.exec(answer) ?? [];
   expect(sale, answer).not.toBe('');
-  const change = /given, ([\d.]+) back/.exec(answer)?.[1] ?? '0';
+  const change = /given, \$([\d.]+) back/.exec(answer)?.[1] ?? '0';
   return {
-    sale,
+    sale: parseId(sale),
     total: parseCents(total),
     change: parseCents(change),
     tickets: tickets.split(' + ').flatMap((part) => parseTicketNumbers(/tickets? ([\d, -]+)/.exec(part)![1]!)),

@@ -88,7 +88,7 @@ export async function runInConsole(page: Page, line: string): Promise<string> {
   await page.keyboard.press('Enter');
   await expect(entries).toHaveCount(entryCount + 1);
   await expect(entries.last().locator('pre')).not.toHaveText('…');
-  return (await entries.last().locator('pre').textContent()) ?? '';
+  return (await entries.last().locator('.console-summary, pre').allTextContents()).join('\n');
 }
 
 export async function openMessages(page: Page) {

@@ -5,6 +5,7 @@ import { armShutdownWatchdog, attachLogFile, flushLog, installFailStop, log } fr
 import { LogFile } from '../status/logFile';
 import { FAILURE_STATUS, print, printError, UsageError, unwrap } from './command';
 import { addKioskOptions, findJoinedKiosk, type KioskOptions, resolveKioskOptions } from './kioskArguments';
+import { runKioskPrompt } from './prompt';
 
 /**
  * Defines the `kiosk` subcommand, which runs a kiosk without a window. `npm run kiosk` uses this subcommand if it is given `--headless`,
@@ -13,19 +14,19 @@ import { addKioskOptions, findJoinedKiosk, type KioskOptions, resolveKioskOption
 export function defineSubcommand(command: Command): void {
   addKioskOptions(command)
     .description(
-      "Runs one kiosk in a window. Ctrl-C stops it, and so does the client's command stop. Closing the window kills the process, " +
+      'Runs one kiosk. In the foreground of a terminal it has a prompt. Ctrl-C and stop shut it down; exit and closing its window kill it, ' +
         'like a power cut. The same command, without --join and its options, starts the kiosk again with its data.',
     )
     .action(async (kiosk: KioskId | undefined, options: KioskOptions) => {
       const args = resolveKioskOptions(kiosk, options);
-      if ('kiosk' in args) return runHeadless(args);
+      if ('kiosk' in args) return runHeadless(args, options);
       const joined = await findJoinedKiosk(args);
       if (joined === null) throw new UsageError("give the kiosk's number, or --join");
-      return runHeadless(unwrap(joined));
+      return runHeadless(unwrap(joined), options);
     });
 }
 
-async function runHeadless(args: KioskArguments): Promise<never> {
+async function runHeadless(args: KioskArguments, options: KioskOptions): Promise<never> {
   installFailStop();
   const onFolderLocked = (folder: string) => attachLogFile(new LogFile(folder));
   const startResult = await startKiosk({ ...args, log, onFolderLocked, onStopping: armShutdownWatchdog });
@@ -37,6 +38,10 @@ async function runHeadless(args: KioskArguments): Promise<never> {
   const { kiosk } = startResult;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void kiosk.stop());
   print(`ready ${JSON.stringify(kiosk.readyInfo)}`);
+  void runKioskPrompt(args.kiosk, { ...options, headless: true }, (signal) =>
+    // On Windows, any signal kills.
+    signal === 'SIGTERM' ? void kiosk.stop() : process.kill(process.pid, signal),
+  );
   const status = await kiosk.stopped;
   flushLog();
   process.exit(status);

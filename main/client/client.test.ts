@@ -9,11 +9,12 @@ import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { ShowRequest } from '../../shared/commands/show';
 import { tempPath } from '../../shared/testing/folder';
+import { slowIt } from '../../shared/testing/slow';
 import { type CliRun, cli } from '../cli/testing/run';
 import { prepareEndpoint } from './address';
 import { startEndpoint } from './endpoint';
 import { type EndpointRequest, LineReader } from './protocol';
-import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
+import { createHealthyService, FakeService, STATUS, showResponse, soldResponse } from './testing/service';
 
 let data: string;
 const clients: TestProcess[] = [];
@@ -76,10 +77,10 @@ describe('a single command', () => {
       status: 0,
       stderr: '',
       stdout: [
-        'match: 99999 of 100000 left | members 1 2 3, leader 2, applied 2, confirmed',
-        'slot  ballot  origin    entry',
-        '1     1.0.2   founding  members 1 2 3, event match (100000)',
-        '2     1.0.2   kiosk 1   buy 1 match -> sale 2.1, ticket 1 (r2)',
+        'Match: 99999 of 100000 left | members 1 2 3, leader 2',
+        'slot  ballot  kiosk  entry',
+        '1     1.0.2          site opened by kiosks 1 2 3',
+        '2     1.0.2   1      buy 1 -> ticket 1 (sale 2-1)',
         '',
       ].join('\n'),
     });
@@ -87,9 +88,7 @@ describe('a single command', () => {
 
   it('sends the command as typed, and adds an id if there is none', async () => {
     const service = await serve(createHealthyService());
-    expect((await run('buy', '1', 'match/adult', '--timeout', '250')).stdout).toMatch(
-      /^sold ticket 1 match\/adult -> sale 2\.1, total 12\.00, 99 of match left \(c-[0-9a-f]{12}:1\)\n$/,
-    );
+    expect((await run('buy', '1', 'match/adult', '--timeout', '250')).stdout).toBe('sold ticket 1 for Match, $12.00 (sale 2-1); 99 left\n');
     await run('buy', '2 + 1 gala', '--id', 'mine', '--clerk', 'ann');
     expect(service.requests).toEqual([
       { op: 'buy', items: [{ n: 1, event: 'match', category: 'adult' }], timeoutMs: 250, id: expect.stringMatching(/^c-[0-9a-f]{12}:1$/) },
@@ -101,7 +100,7 @@ describe('a single command', () => {
   it("has amounts in the kiosk's currency, which it asks for if it needs it", async () => {
     const service = await serve(createHealthyService());
     service.currency = 'KWD';
-    expect((await run('buy', '1', '--given', '12.500', '--id', 'mine')).stdout).toContain('total 1.200, ');
+    expect((await run('buy', '1', '--given', '12.500', '--id', 'mine')).stdout).toContain('KWD\u00a01.200 ');
     expect(service.requests).toEqual([
       { op: 'status' },
       { op: 'buy', items: [{ n: 1 }], payment: { kind: 'cash', given: 12_500 }, id: 'mine' },
@@ -154,33 +153,37 @@ describe('a single command', () => {
     });
     expect(await run('buy', 'two')).toMatchObject({
       status: 2,
-      stdout: expect.stringMatching(/^buy: bad_request: .* not "two" \(c-.*:1\)\n$/),
+      stdout: expect.stringMatching(/^the number of tickets .* not "two"\n$/),
     });
     expect(service.requests).toEqual([]);
   });
 
-  it('reports progress, as text on another stream than the answers', async () => {
+  it('reports progress, as text only if a step lasts, and on another stream than the responses', async () => {
+    let hasReadProgress = () => {};
     await serve(
-      new FakeService((_, onProgress) => {
+      new FakeService(async (request, onProgress) => {
         for (const [progress, percent] of [
-          ['contacting', 0],
           ['catching_up', 80],
           ['voting', 50],
+          ['contacting', 0],
         ] as const)
-          onProgress({ ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, progress, percent });
-        return { ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, members: [1, 2, 3, 4], inForce: 21 };
+          onProgress({ ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, progress, percent, awaited: [4] });
+        if ('id' in request && request.id === 'slow') await new Promise<void>((resolve) => (hasReadProgress = resolve));
+        return { ok: true, op: 'add_kiosk', requestId: 'c', change: 'add', kiosk: 4, members: [1, 2, 3, 4], inForce: 21 };
       }),
     );
-    const textRun = await run('add_kiosk', '4', '--id', 'c');
-    expect(textRun.stderr).toBe(
-      'kiosk 4: waiting for it to answer; if it is not running, start it with: npm run kiosk -- 4\nkiosk 4: catching up 80 %\nkiosk 4: the members vote on the change, 50 %\n',
-    );
-    expect(textRun.stdout).toBe('kiosk 4: done, members 1 2 3 4, in force from slot 21 (c)\n');
+    const client = startClient('add_kiosk', '4', '--id', 'slow');
+    await client.waitForLine(/^waiting/);
+    hasReadProgress();
+    expect(await client.finish()).toMatchObject({
+      stderr: 'waiting for kiosk 4 to answer; to start kiosk 4, run in another terminal: npm run kiosk -- 4\n',
+      stdout: 'kiosk 4 is now a member; members 1 2 3 4\n',
+    });
     const jsonRun = await run('--json', 'add_kiosk', '4', '--id', 'c');
     expect(parseResponses(jsonRun)).toMatchObject([
-      { ok: true, line: 1, op: 'add_kiosk', progress: 'contacting', percent: 0 },
-      { progress: 'catching_up', percent: 80 },
+      { ok: true, line: 1, op: 'add_kiosk', progress: 'catching_up', percent: 80 },
       { progress: 'voting', percent: 50 },
+      { progress: 'contacting', percent: 0 },
       { ok: true, line: 1, op: 'add_kiosk', members: [1, 2, 3, 4], inForce: 21 },
     ]);
     expect(jsonRun.stderr).toBe('');
@@ -228,7 +231,7 @@ describe('no kiosk', () => {
     await writeFile(path.join(data, 'client.sock'), '');
     expect(await run('status')).toMatchObject({
       status: 3,
-      stdout: expect.stringContaining('status: unreachable: no kiosk is running'),
+      stdout: expect.stringContaining('no kiosk is running'),
     });
     expect(await run('help')).toMatchObject({ status: 0, stdout: `${HELP_TEXT}\n` });
   });
@@ -267,12 +270,10 @@ describe('a prompt', () => {
   it('prints answers as they come, with their line numbers, and waits for all at the end of input', async () => {
     const resolvers = new Map<string, (response: Response) => void>();
     const service = await serve(
-      new FakeService((request) =>
-        request.op === 'buy' ? new Promise((resolve) => resolvers.set(request.id!, resolve)) : { ok: true, op: 'stop' },
-      ),
+      new FakeService((request) => (request.op === 'buy' ? new Promise((resolve) => resolvers.set(request.id!, resolve)) : STATUS)),
     );
     const client = startClient('--json');
-    for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'stop', 'buy 0']) client.type(line);
+    for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'status', 'buy 0']) client.type(line);
     await expect.poll(() => client.lines).toHaveLength(2);
     const earlyLines = client.lines;
     expect(earlyLines.map((line) => (JSON.parse(line) as { line: number }).line).sort()).toEqual([5, 6]);
@@ -321,10 +322,21 @@ describe('a prompt', () => {
     );
     const client = startClient();
     client.type('buy 1\nshow');
-    expect((await client.finish()).stdout).toMatch(/^sold ticket 1 .*\nmatch: 99999 of 100000 left/);
+    expect((await client.finish()).stdout).toMatch(/^sold ticket 1 .*\nMatch: 99999 of 100000 left/);
   });
 
-  it('takes thousands of lines', async () => {
+  it.each([['exit'], ['stop'], ['exit', '--json']])(
+    'ends at %s, although its input stays open and a watch runs %s',
+    async (line, ...args) => {
+      const service = await serve(createHealthyService());
+      const client = startClient(...args);
+      client.type(`status --watch\nbuy 1\n${line}\nbuy 2`);
+      expect(await client.ended).toBe(0);
+      expect(service.requests.map(({ op }) => op).filter((op) => op !== 'status')).toEqual(['buy', line]);
+    },
+  );
+
+  slowIt('takes thousands of lines', async () => {
     const count = 3_000;
     const service = await serve(createHealthyService());
     const client = startClient('--json');
@@ -371,14 +383,14 @@ describe('show as text', () => {
     const service = await serve(createGrowingLogService(2_500, 10));
     const result = await run(...command.split(' '));
     expect(result.status).toBe(0);
-    expect(result.stdout).toMatch(/^match: 97501 of 100000 left \| members 1 2 3, leader 2, applied 2500, confirmed\n/);
+    expect(result.stdout).toMatch(/^Match: 97501 of 100000 left \| members 1 2 3, leader 2\n/);
     expect(parseSlots(result)).toEqual(expected);
     for (const request of service.requests)
       expect(request).toMatchObject({ op: 'show', last: expect.toSatisfy((last: number) => last >= 1 && last <= 250) });
   });
 
   it('of one event stays within the requested slots, however few are about it', async () => {
-    // Every tenth slot is about the gala. This fake kiosk pages by entries, so it returns some beyond the requested slots.
+    // Every tenth slot is about the event. This fake kiosk pages by entries, so it returns some beyond the requested slots.
     await serve(
       new FakeService((request) => {
         const { from = 1, last = 1_000 } = request as ShowRequest;
@@ -388,9 +400,9 @@ describe('show as text', () => {
         return { ...fullResponse, log: log.slice(0, last), ...(next === undefined ? {} : { nextSlot: next.slot }) };
       }),
     );
-    expect(parseSlots(await run('show', 'gala', '--from', '95', '--last', '26'))).toEqual([100, 110, 120]);
-    expect(parseSlots(await run('show', 'gala', '--last', '21'))).toEqual([2_480, 2_490, 2_500]);
-    expect(parseSlots(await run('show', 'gala'))).toHaveLength(250);
+    expect(parseSlots(await run('show', 'match', '--from', '95', '--last', '26'))).toEqual([100, 110, 120]);
+    expect(parseSlots(await run('show', 'match', '--last', '21'))).toEqual([2_480, 2_490, 2_500]);
+    expect(parseSlots(await run('show', 'match'))).toHaveLength(250);
   });
 
   it.each<[string, number[], number | undefined]>([
@@ -422,7 +434,7 @@ describe('show as text', () => {
     const { stdout } = await client.finish();
     expect(service.requests.length).toBe(40);
     const lines = stdout.trim().split('\n');
-    const first = lines.findIndex((line) => line.startsWith('match: '));
+    const first = lines.findIndex((line) => line.startsWith('Match: '));
     expect(lines.slice(first + 2, first + 5_002).map((line) => Number(line.split(' ')[0]))).toEqual(range(1, 5_000));
     expect(lines).toHaveLength(5_022);
   });
@@ -435,7 +447,7 @@ describe('show as text', () => {
     const result = await run('show');
     expect(result.status).toBe(3);
     expect(result.stdout.trim().split('\n')).toHaveLength(253);
-    expect(result.stdout).toMatch(/\nshow: unreachable: the kiosk ended before it answered\n$/);
+    expect(result.stdout).toMatch(/\nthe kiosk ended before it answered\n$/);
   });
 });
 

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
-import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/api/commandLine';
+import { type ParsedLine, parseLine, respondToHelp } from '../../shared/api/commandLine';
 import { isMutating, type Request } from '../../shared/api/requests';
-import { getExitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
+import { getExitStatus, type Refusal, type Response } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import { changesState } from '../../shared/commands';
 import { CurrencyRequiredError } from '../../shared/commands/parsing';
@@ -15,12 +15,15 @@ import { type Result, toFailure } from '../site/load';
 import { writeLines } from '../terminal';
 import { findEndpoint } from './address';
 import { Connection, createClientRefusal } from './connection';
-import { formatProgress, formatResponse, LogTable } from './format';
+import { formatProgress, formatResponse } from './format';
 import { collectShowResponse, startShow } from './show';
+import { ShowText } from './showText';
 
 const ID_BYTES = 6;
 const WATCH_INTERVAL_MS = 500;
 const TRACE_INTERVAL_MS = 200;
+/** How often the text says what a change is waiting for. Most changes are done before the first time. */
+const PROGRESS_INTERVAL_MS = 1_000;
 
 export interface ClientOptions {
   readonly json: boolean;
@@ -28,8 +31,8 @@ export interface ClientOptions {
   readonly dataFolder: Result<string>;
   /** The command that starts the kiosk. It is suggested to the user if the kiosk is not running. */
   readonly startCommand: string;
-  /** Returns the command that starts another kiosk of the site. It is suggested while `add_kiosk` waits for that kiosk. */
-  readonly formatPeerStartCommand?: (kiosk: KioskId) => string;
+  /** Returns the command that starts another kiosk of the site. It is suggested while a change waits for that kiosk. */
+  readonly formatPeerStartCommand: (kiosk: KioskId) => string;
   readonly output: Writable;
   readonly printProgress: (text: string) => void;
 }
@@ -40,7 +43,8 @@ export class Client {
   /** Everything is printed through this queue, so that the responses of concurrent commands are not interleaved. */
   private readonly outputQueue = new SerialQueue();
   private idCounter = 0;
-  private isClosed = false;
+  /** One object for each `--watch` that is running. A watch ends when its object is removed. */
+  private readonly watches = new Set<object>();
   private pendingOpen: Promise<Result<Connection>> | null = null;
   private currency: Promise<string> | null = null;
 
@@ -63,14 +67,36 @@ export class Client {
       return this.printResponse(line, { ok: false, op, ...requestId, reason: 'bad_request', message });
     }
     const request = this.withRequestId(parsed.request);
-    if (request.op === 'help') return this.printResponse(line, { ok: true, op: 'help', text: HELP_TEXT });
+    if (request.op === 'help') return this.printResponse(line, respondToHelp(request.command));
     const openResult = await this.connect();
     if (!openResult.ok) return this.printResponse(line, createClientRefusal(request, 'unreachable', openResult.message));
-    if (request.op === 'show') return this.show(openResult.value, line, request);
+    const connection = openResult.value;
+    if (request.op === 'show') return this.show(connection, line, request);
     if (request.op === 'trace') return this.trace(line, request);
     if (request.op === 'status' && request.watch) return this.watch(line);
-    const response = await openResult.value.execute(request, (progress) => this.printProgress(line, progress));
-    return this.printResponse(line, response, openResult.value.currency);
+    return this.printResponse(line, await this.executeWithProgress(connection, line, request), connection);
+  }
+
+  /** Ends every `--watch`, and reports whether there was one. */
+  endWatches(): boolean {
+    const wasWatching = this.watches.size > 0;
+    this.watches.clear();
+    return wasWatching;
+  }
+
+  private async executeWithProgress(connection: Connection, line: number, request: Request): Promise<Response> {
+    const { json, printProgress, formatPeerStartCommand } = this.options;
+    if (json) return connection.execute(request, (progress) => void this.print(formatJson(line, progress)));
+    let [latestText, printedText] = ['', ''];
+    const timer = setInterval(() => {
+      if (latestText !== printedText) printProgress(latestText);
+      printedText = latestText;
+    }, PROGRESS_INTERVAL_MS);
+    const response = await connection.execute(request, (progress) => {
+      latestText = formatProgress(progress, formatPeerStartCommand);
+    });
+    clearInterval(timer);
+    return response;
   }
 
   private async importEvents(line: number, text: string): Promise<void> {
@@ -86,10 +112,12 @@ export class Client {
     return openResult.ok ? openResult.value.execute(request) : createClientRefusal(request, 'unreachable', openResult.message);
   }
 
-  /** Polls the status until `close`, and prints every change, including when the kiosk stops or restarts. */
+  /** Polls the status until `endWatches`, and prints every change, including when the kiosk stops or restarts. */
   private async watch(line: number): Promise<void> {
     let previousText = '';
-    while (!this.isClosed) {
+    const token = {};
+    this.watches.add(token);
+    while (this.watches.has(token)) {
       const response = await this.execute({ op: 'status' });
       const text = JSON.stringify(response);
       if (text !== previousText) await this.printResponse(line, response);
@@ -98,21 +126,23 @@ export class Client {
     }
   }
 
-  /** Prints the kiosk's protocol events. With `watch`, it goes on to print the new ones until `close`, also after a restart. */
+  /** Prints the kiosk's protocol events. With `watch`, it goes on to print the new ones until `endWatches`, also after a restart. */
   private async trace(line: number, { watch, json: wantsJson }: TraceRequest): Promise<void> {
     const json = wantsJson ?? this.options.json;
     /** The start of the kiosk whose events were printed last, and the last of those events. It is null while the kiosk is unreachable. */
     let printed: { readonly startedAt: number; readonly seq: number } | null = null;
-    for (let isFirst = true; !this.isClosed; isFirst = false) {
+    const token = {};
+    if (watch) this.watches.add(token);
+    for (let isFirst = true; isFirst || this.watches.has(token); isFirst = false) {
       const after: number = printed?.seq ?? 0;
       const response = await this.execute({ op: 'trace', after });
       if (!response.ok || response.op !== 'trace') {
-        if (isFirst || printed !== null) await this.printResponse(line, response, NO_CURRENCY, json);
+        if (isFirst || printed !== null) await this.printResponse(line, response, null, json);
         printed = null;
       } else if (printed !== null && printed.startedAt !== response.startedAt) printed = null;
       else {
         const { startedAt, events } = response;
-        if (printed === null || (json && events.length > 0)) await this.printResponse(line, response, NO_CURRENCY, json);
+        if (printed === null || (json && events.length > 0)) await this.printResponse(line, response, null, json);
         else if (events.length > 0) await this.print(formatTraceEvents(response, after).join('\n'));
         printed = { startedAt, seq: events.at(-1)?.seq ?? after };
       }
@@ -122,7 +152,7 @@ export class Client {
   }
 
   async close(): Promise<void> {
-    this.isClosed = true;
+    this.endWatches();
     const openResult = await this.pendingOpen;
     if (openResult?.ok) openResult.value.close();
   }
@@ -190,25 +220,24 @@ export class Client {
     const show = await startShow(execute, request);
     if (!show.ok) return this.printResponse(line, show);
     const failure = await this.outputQueue.run(async () => {
-      await this.write(formatResponse({ ...show.firstResponse, log: [] }, connection.currency));
-      const table = new LogTable(show.firstResponse.state.applied, connection.currency);
+      const text = new ShowText(request, show.firstResponse, connection.currency);
+      const write = (lines: readonly string[]) => lines.length > 0 && this.write(lines.join('\n'));
+      await write(text.formatState());
+      let refusal: Refusal | null = null;
       for await (const page of show.pages) {
-        if (!page.ok) return page;
-        if (page.log.length > 0) await this.write([...table.formatRows(page.log)].join('\n'));
+        if (page.ok) await write(text.formatEntries(page.log));
+        else refusal = page;
       }
-      return null;
+      await write(text.finish());
+      return refusal;
     });
     if (failure !== null) await this.printResponse(line, failure);
   }
 
-  private printProgress(line: number, progress: ProgressResponse): void {
-    if (this.options.json) void this.print(formatJson(line, progress));
-    else this.options.printProgress(formatProgress(progress, this.options.formatPeerStartCommand?.(progress.kiosk)));
-  }
-
-  private printResponse(line: number, response: Response, currency = NO_CURRENCY, json = this.options.json): Promise<void> {
+  /** `from` is the connection that the response came over. It is needed for a response with amounts or events. */
+  private printResponse(line: number, response: Response, from: Connection | null = null, json = this.options.json): Promise<void> {
     this.status = Math.max(this.status, getExitStatus(response));
-    return this.print(json ? formatJson(line, response) : formatResponse(response, currency));
+    return this.print(json ? formatJson(line, response) : formatResponse(response, from?.currency ?? NO_CURRENCY, from?.nameEvent));
   }
 
   private print(text: string): Promise<void> {

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { isMutating, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
+import type { NameEvent } from '../../shared/commands/definition';
 import { CHANGE_TIMEOUT_MS, DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { tryParseJson } from '../json';
@@ -40,6 +41,7 @@ export class Connection {
   private seq = 0;
   private isClosed = false;
   private siteCurrency = NO_CURRENCY;
+  private readonly eventNames = new Map<string, string>();
 
   private constructor(private readonly socket: net.Socket) {
     const lineReader = new LineReader(REPLY_LINE_MAX_BYTES, { onLine: (line) => this.onLine(line), onTooLong: () => socket.destroy() });
@@ -64,6 +66,9 @@ export class Connection {
   get currency(): string {
     return this.siteCurrency;
   }
+
+  /** Knows the events of the responses that have arrived. */
+  readonly nameEvent: NameEvent = (id) => this.eventNames.get(id) ?? id;
 
   get closed(): boolean {
     return this.isClosed;
@@ -103,6 +108,7 @@ export class Connection {
     else if ('slowdown' in reply) Object.assign(this.pending.get(reply.seq) ?? {}, { slowdown: reply.slowdown });
     else {
       this.siteCurrency = reply.currency ?? NO_CURRENCY;
+      for (const [id, name] of reply.eventNames ?? []) this.eventNames.set(id, name);
       this.pending.get(reply.seq)?.resolve(reply.answer);
     }
   }

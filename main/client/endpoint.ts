@@ -117,7 +117,8 @@ class ClientConnection {
   }
 
   private respond(seq: number, response: Response): void {
-    this.reply({ seq, currency: this.service.currency, answer: response });
+    const eventNames = listEvents(response).map((id) => [id, this.service.nameEvent(id)] as const);
+    this.reply({ seq, currency: this.service.currency, ...(eventNames.length > 0 && { eventNames }), answer: response });
   }
 
   private reply(reply: EndpointReply): void {
@@ -131,6 +132,13 @@ class ClientConnection {
     if (this.isFinishing || this.inFlight >= IN_FLIGHT_MAX || this.socket.writableNeedDrain) this.socket.pause();
     else this.socket.resume();
   }
+}
+
+/** Returns the ids of the events that a successful response is about. */
+function listEvents(response: Response): readonly string[] {
+  if (!response.ok) return [];
+  if (response.op === 'buy') return response.items.map(({ event }) => event);
+  return 'event' in response ? [response.event] : [];
 }
 
 type ParsedRequest =

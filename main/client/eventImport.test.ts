@@ -92,7 +92,7 @@ describe('a first import', () => {
   it('reports how far it got, and a second import adds the rest', async () => {
     const failing = async (request: Request): Promise<Response> =>
       listIds().length < 2 ? execute(request) : { ok: false, op: 'event', reason: 'no_majority', message: 'cut off' };
-    expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, failing))).toMatch(/2 new.*\nevent: no_majority: cut off$/);
+    expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, failing))).toMatch(/2 new.*\ncut off$/);
     expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, execute))).toContain('3 new, 0 moved, 0 linked, 2 unchanged');
   });
 

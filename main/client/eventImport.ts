@@ -22,6 +22,7 @@ import type { EventState } from '../../shared/domain/events';
 import { AppError, appError, toMessageFields } from '../../shared/i18n/messages';
 import { resolveUserPath } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
+import { formatResponse } from './format';
 
 /** The options that are passed on to `event create`. */
 const TEMPLATE_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep'];
@@ -153,7 +154,7 @@ function toGameReport(game: Game, isChosen: boolean): GameReport {
 /** Formats the result of an import as text: one line per game (past games are omitted), then a summary and any error. */
 export function formatImport(response: ImportResponse): string {
   const { games, missing = [], unreadable = [], dryRun } = response;
-  const error = response.ok ? [] : [`event: ${response.reason}: ${response.message}`];
+  const error = response.ok ? [] : [formatResponse(response, '')];
   if (games === undefined) return error.join('');
   const lines = games
     .filter(({ status }) => status !== 'past')

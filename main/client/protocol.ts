@@ -62,10 +62,15 @@ export type EndpointRequest = z.infer<typeof endpointRequestSchema>;
 
 /**
  * A reply from a kiosk to its client, sent as one line of JSON. Any number of `progress` replies may precede the final one, which has the
- * response in `answer` and the currency of its amounts in `currency`. In the demo's slow motion, `slowdown` comes first. It says how many
- * times longer the request's time limit lasts.
+ * response in `answer`, the currency of its amounts in `currency`, and the id and name of its events in `eventNames`. In the demo's slow
+ * motion, `slowdown` comes first. It says how many times longer the request's time limit lasts.
  */
 export type EndpointReply =
-  | { readonly seq: number; readonly currency: string; readonly answer: Response }
+  | {
+      readonly seq: number;
+      readonly currency: string;
+      readonly eventNames?: readonly (readonly [string, string])[];
+      readonly answer: Response;
+    }
   | { readonly seq: number; readonly slowdown: number }
   | { readonly seq: number; readonly progress: ProgressResponse };

@@ -24,7 +24,7 @@ interface PagedShowResponse {
  * confirmed by a majority, because applied entries never change.
  */
 export async function startShow(execute: Execute, request: ShowRequest): Promise<PagedShowResponse | Refusal> {
-  const { from: requestedFrom, last, ...query } = request;
+  const { from: requestedFrom, last, all: _, ...query } = request;
   // With `--last N` alone, the range ends at the last applied slot, which is only known once the first response arrives.
   const isFromEnd = last !== undefined && requestedFrom === undefined;
   const firstRange = isFromEnd ? { last: 1 } : { from: requestedFrom ?? 1, last: Math.min(last ?? SHOW_PAGE_SIZE, SHOW_PAGE_SIZE) };

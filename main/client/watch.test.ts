@@ -33,6 +33,7 @@ describe('status --watch', () => {
       dataFolder: { ok: true, value: tempPath() },
       startCommand: 'start it',
       output: stream,
+      formatPeerStartCommand: String,
       printProgress: () => undefined,
     });
     watch(client, 'status --watch');
@@ -63,7 +64,17 @@ describe('trace --watch', () => {
     const lines: string[] = [];
     const output = new PassThrough().on('data', (chunk: Buffer) => lines.push(...String(chunk).trimEnd().split('\n')));
     const dataFolder = { ok: true, value: tempPath() } as const;
-    watch(new Client({ json: false, dataFolder, startCommand: 'start it', output, printProgress: () => undefined }), 'trace --watch');
+    watch(
+      new Client({
+        json: false,
+        dataFolder,
+        startCommand: 'start it',
+        output,
+        formatPeerStartCommand: String,
+        printProgress: () => undefined,
+      }),
+      'trace --watch',
+    );
     await expect.poll(() => lines.length).toBe(4);
     seqs = [2, 5];
     await expect.poll(() => lines.length).toBe(6);

@@ -46,15 +46,15 @@ describe('a sale', () => {
     const secondSale = (await site.buy(3, 'two', { n: 2 })) as typeof sale;
     expect(secondSale.tickets).toEqual(sale.tickets.slice(0, 2));
     expect(await site.runTextCommand(2, `void ${secondSale.sale} --reason wrong day`)).toMatch(
-      /^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/,
+      /^sale \d+-1: refunded \$24\.00 for tickets \d+-\d+/,
     );
     expect(await site.buy(1, 'two', { n: 2 })).toMatchObject({ ok: true, sale: secondSale.sale, voided: true });
     expect(await site.runJsonCommand(1, `void ${secondSale.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.runJsonCommand(1, 'void 999.9')).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect(await site.firstEvent(1)).toMatchObject({ sold: 3 });
     const text = await site.runTextCommand(3, 'show');
-    expect(text).toMatch(/cancel three -> sale \d+\.1 undone, tickets \d+-\d+ back/);
-    expect(text).toMatch(/void \d+\.1 \(wrong day\) -> ok, tickets/);
+    expect(text).toMatch(/cancel three -> sale \d+-1 undone, tickets \d+-\d+ back/);
+    expect(text).toMatch(/void \d+-1 \(wrong day\) -> ok, tickets/);
   });
 
   it('can only be voided once a ticket was claimed for printing, and a second claim is a copy', async () => {

@@ -27,12 +27,7 @@ describe('three headless kiosks', () => {
     const retryRun = await site.runClient(3, ['buy', '2', 'match/adult', '--id', 'mine']);
     expect(retryRun.responses[0]).toEqual(buyRun.responses[0]);
     expect(await site.runJsonCommand(1, 'buy 3 --id mine')).toMatchObject({ ok: false, reason: 'id_reused', requestId: 'mine' });
-    const [stateLine, head, bootstrapLine, leaderLine, ...entries] = (await site.runTextCommand(1, 'show')).trim().split('\n');
-    expect(stateLine).toMatch(/^match: \d+ of 100 left \| members 1 2 3, leader [123], applied \d+, confirmed$/);
-    expect(head).toBe('slot  ballot  origin    entry');
-    expect(bootstrapLine).toBe('1     0.0.1   founding  members 1 2 3, event match (100)');
-    expect(leaderLine).toMatch(/^- +\d+\.0\.(\d) +leader +kiosk \1 proposed the entries that follow$/);
-    expect(entries.join('\n')).toMatch(/kiosk 2 {3}buy 2 match -> sale \d+\.1, tickets \d+-\d+ \(mine\)/);
+    expect(await site.runTextCommand(1, 'show --all')).toMatch(/ 2 +buy 2 match -> tickets \d+-\d+ \(sale \d+-1\) \[mine\]/);
     expect(await site.runJsonCommand(3, 'status')).toMatchObject({
       ok: true,
       line: 1,

@@ -4,6 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
+import { formatId } from '../../shared/i18n/ticketText';
 import { unwrap } from '../cli/command';
 import { forgeBackup } from '../operator/testing/forge';
 import { highWaterMarkFolder } from '../site/folders';
@@ -69,7 +70,7 @@ describe('a reserve', () => {
     await continueWithoutThird();
     expect(await site.runTextCommand(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
     expect(await admit(codes[0]!)).toMatchObject({ ok: true, unreported: true });
-    expect(await site.runTextCommand(1, 'show')).toContain(`reserve ${reserveId}: kiosk 3 holds 10 of match`);
+    expect(await site.runTextCommand(1, 'show --all')).toContain(`reserve ${formatId(reserveId)}: kiosk 3 holds 10 of match`);
 
     await start(3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
@@ -94,7 +95,7 @@ describe('a reserve', () => {
     expect(await site.buy(3, 'again')).toMatchObject({ reason: 'no_majority' });
 
     await start(1, 2);
-    await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${reserveId}`);
+    await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${formatId(reserveId)}`);
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
     expect(await site.runTextCommand(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
     const importCommand = `import ${path.join(site.dataFolder(3), 'aside/1/ledger.db')}`;
@@ -147,7 +148,7 @@ describe('a reserve', () => {
     for (const offset of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[offset]! ^= 1;
     await writeFile(file, bytes);
     expect(await site.runTextCommand(1, `import ${file}`)).toMatch(
-      `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${laterSales[0]!.sale} is missing`,
+      `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${formatId(laterSales[0]!.sale)} is missing`,
     );
     expect(await site.firstEvent(1)).toMatchObject({ sold: 3 });
   });
@@ -166,7 +167,7 @@ describe('a reserve', () => {
     await rm(path.join(highWaterMarkFolder(), `ledger-${incarnation}`));
     await start(1, 3);
     await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
-    expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserveId}`);
+    expect((await site.status(3)).warnings.join()).toContain(`write-off ${formatId(reserveId)}`);
     expect(await site.runTextCommand(3, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await site.expectStatus(3, { warnings: [expect.stringContaining('kiosk 2 does not answer')], reserve: { left: [{ n: 10 }] } });
   });
@@ -226,7 +227,7 @@ describe('a reserve', () => {
     expect(await verifyForged()).toMatchObject({ said: { code: 'not_reported_by' } });
     await expect
       .poll(() => site.runTextCommand(1, 'stolen 3 --id theft'))
-      .toContain(`kiosk 3: locked out, reserve ${reserveId} written off`);
+      .toContain(`kiosk 3: locked out, reserve ${formatId(reserveId)} written off`);
     expect(await site.runTextCommand(1, 'status')).toContain(', stolen');
     expect(await site.runTextCommand(1, 'add_kiosk 3')).toContain('is marked as stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });

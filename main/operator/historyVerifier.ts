@@ -9,7 +9,7 @@ import { NO_CURRENCY } from '../../shared/domain/money';
 import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
 import type { VenueSettings } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
-import { formatLogEntry } from '../client/format';
+import { formatLogEntry } from '../client/showText';
 import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';

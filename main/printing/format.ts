@@ -1,9 +1,9 @@
 import { OPERATOR } from '../../shared/domain/clerks';
-import { getCentsPerCurrencyUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
+import { formatMoney } from '../../shared/domain/money';
 import type { VenueSettings } from '../../shared/domain/site';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
-import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
+import { getDateFormat } from '../../shared/i18n/formatters';
 import type { Language } from '../../shared/i18n/languages';
 
 export type PrintTexts = Catalogue['paper'];
@@ -32,7 +32,7 @@ export function formatPrice(cents: number, currency: string, texts: PrintTexts):
 }
 
 export function formatAmount(cents: number, currency: string, { locale }: PrintTexts): string {
-  return getNumberFormat(locale, getCurrencyFormatOptions(currency)).format(cents / getCentsPerCurrencyUnit(currency));
+  return formatMoney(cents, currency, locale);
 }
 
 export function formatDate(at: string | number, timeZone: string, { locale }: PrintTexts): string {

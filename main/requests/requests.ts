@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import path from 'node:path';
-import { HELP_TEXT } from '../../shared/api/commandLine';
+import { respondToHelp } from '../../shared/api/commandLine';
 import { isMutating, type MutatingRequest, type Request } from '../../shared/api/requests';
 import type { ProgressListener, Refusal, Response } from '../../shared/api/responses';
 import type { Actor, GateTicket, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
@@ -183,6 +183,10 @@ export class Requests implements KioskService {
     return this.deps.links.slowdown;
   }
 
+  nameEvent(id: string): string {
+    return this.deps.engine.tickets.inventory.get(id)?.spec.name ?? id;
+  }
+
   /** Returns a freshly built view of this kiosk. */
   view(): KioskView {
     return this.deps.feed.view;
@@ -248,7 +252,7 @@ export class Requests implements KioskService {
           return { ok: false, op: 'backups', reason: 'bad_request', ...toMessageFields(describeError(error)) };
         }
       case 'help':
-        return { ok: true, op: 'help', text: HELP_TEXT };
+        return respondToHelp(request.command);
       case 'stop':
         deps.stop();
         return { ok: true, op: 'stop' };
@@ -327,6 +331,12 @@ export class Requests implements KioskService {
     // Say why the offline reserve couldn't make the sale. Keep the reason, because the outbox would treat the reserve's reason as final.
     if (command.op === 'buy' && reason === 'no_majority')
       return { ...refusal, ...this.deps.engine.escrow.offlineHandler.findRefusal(command), reason };
+    if (command.op === 'buy' && reason === 'sold_out' && refusal.remaining === 0 && command.items.length === 1) {
+      const { event, n } = command.items[0]!;
+      const pools = this.deps.engine.tickets.inventory.listByDate(command.at);
+      const next = pools.find(({ spec, isOnSale, remaining }) => spec.id !== event && isOnSale && remaining >= n);
+      if (next !== undefined) return { ...refusal, next: { event: next.spec.id, name: next.spec.name, n } };
+    }
     return refusal;
   }
 

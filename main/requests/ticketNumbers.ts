@@ -3,6 +3,7 @@ import type { ManualTicketRef } from '../../shared/commands/admit';
 import type { CodeCheckResult, TicketCode } from '../../shared/domain/codes';
 import { type GateScope, gateAcceptsEvent } from '../../shared/domain/eventTimes';
 import { localized } from '../../shared/i18n/messages';
+import { formatId } from '../../shared/i18n/ticketText';
 import { searchSales } from '../reports/search';
 import type { Ledger, Tickets } from '../tickets';
 
@@ -67,6 +68,6 @@ export async function resolveTicketNumber(numbers: ManualTicketRef, state: Ticke
   if (found.length === 1) return { ok: true, sale: ticket.sale, event: ticket.event, number: ticket.number, secret: ticket.secret };
   const choices = found
     .slice(0, LISTED_TICKETS_MAX)
-    .map(({ sale, event, number, category }) => `--sale ${sale} --ticket ${event}/${number} (${category})`);
+    .map(({ sale, event, number, category }) => `--sale ${formatId(sale)} --ticket ${event}/${number} (${category})`);
   return { ok: false, why: localized('number_ambiguous', found.length, choices.join(', ')) };
 }

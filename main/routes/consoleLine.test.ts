@@ -3,12 +3,12 @@ import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import { SHOW_ENTRIES_MAX } from '../../shared/commands/show';
-import { formatResponse } from '../client/format';
 import { runConsoleLine } from './consoleLine';
 
 const LAST_APPLIED_SLOT = 25_000;
 
 const PAGE_SIZE = 90;
+const SITE = { currency: 'USD', nameEvent: String };
 
 function showResponse(request: Extract<Request, { op: 'show' }>, applied = LAST_APPLIED_SLOT, firstSlot = 1): ShowResponse {
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
@@ -16,7 +16,7 @@ function showResponse(request: Extract<Request, { op: 'show' }>, applied = LAST_
   const to = Math.min(from + limit - 1, from + PAGE_SIZE - 1, applied);
   const log = Array.from(
     { length: to - from + 1 },
-    (_, index): LogEntryView => ({ slot: from + index, ballot: '1.0.1', kind: 'batch', commands: [] }),
+    (_, index): LogEntryView => ({ slot: from + index, ballot: '1.0.1', kind: 'recovery', commands: [] }),
   );
   const state = { events: [], members: [1], leader: 1, applied, hash: '' };
   return { ok: true, op: 'show', confirmed: true, state, log, firstSlot, ...(to < applied ? { nextSlot: to + 1 } : {}) };
@@ -27,34 +27,21 @@ async function outputLines(line: string, applied = LAST_APPLIED_SLOT, firstSlot 
     if (request.op !== 'show') throw new Error(request.op);
     return showResponse(request, applied, firstSlot);
   };
-  return (await runConsoleLine(execute, line, 'USD')).text.split('\n');
+  const { summary = '', text } = await runConsoleLine(execute, line, SITE);
+  expect(summary).toBe('no events yet | members 1, leader 1');
+  return [summary, ...text.split('\n')];
 }
 
 describe('a console line', () => {
-  it('prints each step of a change once, before the answer', async () => {
-    const response: Response = { ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, members: [1, 2, 3, 4], inForce: 9 } as Response;
-    const { text, ok } = await runConsoleLine(
-      async (_, onProgress) => {
-        for (const percent of [80, 80, 100])
-          onProgress({ ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, progress: 'catching_up', percent } as never);
-        return response;
-      },
-      'add_kiosk 4',
-      'USD',
-    );
-    expect(ok).toBe(true);
-    expect(text.split('\n')).toEqual([expect.stringContaining('80'), expect.stringContaining('100'), formatResponse(response, 'USD')]);
-  });
-
   it("is refused with the client's message, and the kiosk is not asked", async () => {
     const rejectAll = () => Promise.reject(new Error('asked'));
-    expect(await runConsoleLine(rejectAll, 'buy two --id x', 'USD')).toMatchObject({
+    expect(await runConsoleLine(rejectAll, 'buy two --id x', SITE)).toMatchObject({
       ok: false,
-      text: expect.stringMatching(/^buy: bad_request: .*\(x\)$/),
+      text: expect.stringMatching(/^the number of tickets/),
     });
-    expect(await runConsoleLine(rejectAll, '', 'USD')).toEqual({ text: '', ok: true });
+    expect(await runConsoleLine(rejectAll, '', SITE)).toEqual({ text: '', ok: true });
     // `--watch` is refused because the console can't update its output: it would show one status, as if nothing ever changed.
-    expect(await runConsoleLine(rejectAll, 'status --watch', 'USD')).toMatchObject({
+    expect(await runConsoleLine(rejectAll, 'status --watch', SITE)).toMatchObject({
       ok: false,
       text: expect.stringContaining('Kiosks screen'),
     });
@@ -72,7 +59,7 @@ describe('a console line', () => {
       slots: [],
       events: [],
     } as const;
-    const run = async (line: string) => (await runConsoleLine(async () => response, line, 'USD')).text;
+    const run = async (line: string) => (await runConsoleLine(async () => response, line, SITE)).text;
     expect(await run('trace')).toBe('kiosk 2: leader, promised 2.0.2');
     expect(JSON.parse(await run('trace --json'))).toEqual(response);
     expect(await run('trace --watch')).toContain('Protocol screen');

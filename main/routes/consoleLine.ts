@@ -1,42 +1,41 @@
 import { parseLine } from '../../shared/api/commandLine';
 import type { ConsoleOutput } from '../../shared/api/ipc';
 import type { Request } from '../../shared/api/requests';
-import type { ProgressListener, Refusal, Response, ShowResponse } from '../../shared/api/responses';
+import type { Response, ShowResponse } from '../../shared/api/responses';
+import type { KioskService } from '../../shared/api/service';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
-import { messageFields } from '../../shared/i18n/messages';
-import { formatProgress, formatResponse } from '../client/format';
+import { localized, toEnglish } from '../../shared/i18n/messages';
+import { formatResponse } from '../client/format';
 import { collectShowResponse } from '../client/show';
+import { ShowText } from '../client/showText';
 
-type Execute = (request: Request, onProgress: ProgressListener) => Promise<Response>;
+type Execute = (request: Request) => Promise<Response>;
 
-/** Runs a line typed in the window's console, and returns what the command-line client would print: any progress, then the result. */
-export async function runConsoleLine(execute: Execute, line: string, currency: string): Promise<ConsoleOutput> {
+/** Runs a line typed in the window's console, and returns what the command-line client would print as its response. */
+export async function runConsoleLine(
+  execute: Execute,
+  line: string,
+  site: Pick<KioskService, 'currency' | 'nameEvent'>,
+): Promise<ConsoleOutput> {
+  const { currency } = site;
   const parsed = parseLine(line, currency);
   if (parsed === null) return { text: '', ok: true };
-  if (!parsed.ok) {
-    const { op, message, id } = parsed;
-    return formatRefusal({ ok: false, op, ...(id === undefined ? {} : { requestId: id }), reason: 'bad_request', message }, currency);
-  }
+  if (!parsed.ok) return { text: parsed.message, ok: false };
   const { request } = parsed;
   // Refuse `--watch`. The console can't update its output, so it would look as if nothing ever changed.
-  if ('watch' in request && request.watch === true)
-    return formatRefusal({ ok: false, op: request.op, reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
-  const lines: string[] = [];
-  const onProgress: ProgressListener = (progress) => {
-    const text = formatProgress(progress);
-    if (lines.at(-1) !== text) lines.push(text);
-  };
+  if ('watch' in request && request.watch === true) return { text: toEnglish(localized('watch_by_client')), ok: false };
   // The log comes in pages. Read all of them, as the client does.
-  const response =
-    request.op === 'show' ? await collectShowResponse((page) => execute(page, onProgress), request) : await execute(request, onProgress);
-  lines.push(request.op === 'trace' && request.json ? JSON.stringify(response) : formatResponse(response, currency));
-  if (response.ok && response.op === 'show' && request.op === 'show') lines.push(...describeOmissions(request, response));
+  const response = request.op === 'show' ? await collectShowResponse(execute, request) : await execute(request);
+  if (response.ok && response.op === 'show' && request.op === 'show') {
+    const show = new ShowText(request, response, currency);
+    const [summary = '', ...details] = show.formatState();
+    const lines = [...details, ...show.formatEntries(response.log), ...show.finish(), ...describeOmissions(request, response)];
+    return { summary, text: lines.join('\n'), ok: true };
+  }
+  const text =
+    request.op === 'trace' && request.json ? JSON.stringify(response) : formatResponse(response, currency, (id) => site.nameEvent(id));
   const requestId = 'requestId' in response ? response.requestId : undefined;
-  return { text: lines.join('\n'), ok: response.ok, requestId, needsPin: !response.ok && response.said?.code === 'needs_pin' };
-}
-
-function formatRefusal(response: Refusal, currency: string): ConsoleOutput {
-  return { text: formatResponse(response, currency), ok: false };
+  return { text, ok: response.ok, requestId, needsPin: !response.ok && response.said?.code === 'needs_pin' };
 }
 
 /** Returns a note about the log entries that `show` omitted. Unlike the command-line client, the console prints only a limited number. */

@@ -122,10 +122,10 @@ describe('a shift’s report', () => {
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 10_600 } });
     state.tickets = new Tickets(state.tickets.snapshot());
     expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, 'USD').split('\n')).toEqual([
-      'shift 1, ann at kiosk 1, Z report 1: 106.00 expected, 106.00 counted, difference 0.00',
-      '  100.00 at the start, 36.00 sold in cash, 0.00 refunded in cash, 20.00 paid in, 50.00 paid out',
-      '  1970-01-01T00:00:07Z paid out 50.00 by ann, approved by mia: "safe"',
-      '  1970-01-01T00:00:12Z paid in 20.00 by mia: "bank"',
+      'shift 1, ann at kiosk 1, Z report 1: $106.00 expected, $106.00 counted, difference $0.00',
+      '  $100.00 at the start, $36.00 sold in cash, $0.00 refunded in cash, $20.00 paid in, $50.00 paid out',
+      '  1970-01-01T00:00:07Z paid out $50.00 by ann, approved by mia: "safe"',
+      '  1970-01-01T00:00:12Z paid in $20.00 by mia: "bank"',
     ]);
     expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text.split('\r\n').slice(1, -1)).toEqual([
       '2,,2,1970-01-01 00:00:11,7.00,coins,bob,',
@@ -141,10 +141,10 @@ describe('a shift’s report', () => {
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 14_900 } });
     state.tickets = new Tickets(state.tickets.snapshot());
     expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, 'USD').split('\n')).toEqual([
-      'shift 1, ann at kiosk 1, Z report 1: 150.00 expected, 149.00 counted, difference -1.00',
-      '  150.00 at the start, 0.00 sold in cash, 0.00 refunded in cash, 0.00 paid in, 0.00 paid out',
-      '  1970-01-01T00:00:07Z corrected the float from 100.00 to 150.00 by ann',
-      '  1970-01-01T00:00:08Z corrected sale 6.1 from cash to card by bob, approved by mia',
+      'shift 1, ann at kiosk 1, Z report 1: $150.00 expected, $149.00 counted, difference -$1.00',
+      '  $150.00 at the start, $0.00 sold in cash, $0.00 refunded in cash, $0.00 paid in, $0.00 paid out',
+      '  1970-01-01T00:00:07Z corrected the float from $100.00 to $150.00 by ann',
+      '  1970-01-01T00:00:08Z corrected sale 6-1 from cash to card by bob, approved by mia',
     ]);
     expect(state.tickets.sale('6.1')?.corrections).toMatchObject([{ from: 'cash', to: 'card', cents: -3_600 }]);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text).toContain(',150.00,149.00,-1.00,100.00,ann,\t6-1,-36.00,');

@@ -310,7 +310,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     /** Runs a line of the console. The session checks each command, as it does for `execute` and `approve`. */
     console: route(['kiosks'], approvalArgumentSchema.extend({ line: z.string().max(2_000) }), ({ line, approval }) =>
-      runConsoleLine((request, onProgress) => execute(request, approval, onProgress), line, service.currency),
+      runConsoleLine((request) => execute(request, approval), line, service),
     ),
     actions: route('clerk', noArgument, listActions),
     /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */

@@ -162,12 +162,12 @@ it("the log's time goes back only if a leader sets it back, and a sale gets that
   expect(tickets.sale('3.1')?.at).toBe(DURING_MATCH);
 });
 
-it('sells the next event with tickets left by default', () => {
+it('sells the next event by default, even if it is sold out', () => {
   const resolveDefault = (now: number) => tickets.resolveItems([{ n: 1 }], now);
   expect(resolveDefault(DURING_MATCH)).toMatchObject({ items: [{ event: 'match' }] });
   expect(resolveDefault(MATCH_END)).toMatchObject({ items: [{ event: 'next' }] });
   sell(DURING_MATCH, '100 match');
-  expect(resolveDefault(DURING_MATCH)).toMatchObject({ items: [{ event: 'next' }] });
+  expect(resolveDefault(DURING_MATCH)).toMatchObject({ items: [{ event: 'match' }] });
 });
 
 it('sells the latest event by default if all are past', () => {

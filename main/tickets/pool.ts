@@ -579,16 +579,18 @@ export class Inventory {
   }
 
   /**
-   * Returns the pool to use when a buy names no event. This is the soonest event that is on sale and not sold out. Failing that, it is the
-   * soonest event on sale, or else the soonest of all events.
+   * Returns the pool to use when a buy names no event: the soonest event on sale, or else the soonest of all. What is left does not count,
+   * or the buy after a sell-out would sell a ticket for another game.
    */
   findDefaultPool(now: number): Pool | undefined {
-    const soonest = (pools: readonly Pool[]) => {
-      const events = pools.map((pool) => ({ ...pool.spec, pool }));
-      return sortByDate(events, now)[0]?.pool;
-    };
-    const onSale = this.pools.filter((pool) => pool.isOnSale);
-    return soonest(onSale.filter(({ remaining }) => remaining > 0)) ?? soonest(onSale) ?? soonest(this.pools);
+    const pools = this.listByDate(now);
+    return pools.find(({ isOnSale }) => isOnSale) ?? pools[0];
+  }
+
+  /** Returns the pools in the order of `sortByDate`. */
+  listByDate(now: number): readonly Pool[] {
+    const events = this.pools.map((pool) => ({ ...pool.spec, pool }));
+    return sortByDate(events, now).map(({ pool }) => pool);
   }
 
   add(pool: Pool): void {

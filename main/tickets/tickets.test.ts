@@ -70,8 +70,8 @@ describe('buy', () => {
     ['1 opera', {}, 'there is no event "opera"; events: match, gala'],
     ['1 match/vip', {}, 'event match has no category "vip"; categories: adult, child'],
     ['1 match', { shift: 7 }, 'there is no shift 7; open one'],
-    ['1 match', { payment: { kind: 'cash', given: 1_199 } }, 'the total is 12.00, but only 11.99 was given: 0.01 is missing'],
-    ['1 match', { payment: { kind: 'free' } }, 'the total is 12.00, so it is not free; choose cash or card'],
+    ['1 match', { payment: { kind: 'cash', given: 1_199 } }, 'the total is 12.00 USD, but only 11.99 USD was given: 0.01 USD is missing'],
+    ['1 match', { payment: { kind: 'free' } }, 'the total is 12.00 USD, so it is not free; choose cash or card'],
   ] as const)('explains why it refuses %s %j', (items, fields, message) => {
     const tickets = openOffice(['match', 1], ['gala', 1]);
     expect(run(tickets, buy('a', '1 gala'), { ...buy('b', items), ...fields })[1]).toMatchObject({ ok: false, op: 'buy', message });

@@ -13,7 +13,7 @@ import type { ConsoleState } from './useConsole';
 import { getWaitingText } from './waitingText';
 
 /** The read-only commands that have a shortcut button. */
-const SHORTCUTS = ['status', 'shifts', 'help'];
+const SHORTCUTS = ['show', 'status', 'help'];
 
 /** A console that accepts the commands of the command-line client and prints the same output. */
 export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log: ConsoleState; view: KioskView }) {
@@ -71,6 +71,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
         {entries.map((entry) => (
           <div key={entry.key} className="console-entry">
             <p className="console-line">&gt; {entry.line}</p>
+            {entry.summary !== undefined && <p className="console-summary">{entry.summary}</p>}
             <pre className={!entry.ok ? 'console-refused' : /^\s*trace\s*$/.test(entry.line) ? 'console-columns' : ''}>
               <Output text={entry.text ?? getWaitingText(entry.line, view)} timeZone={view.site.timeZone} />
             </pre>
@@ -117,6 +118,7 @@ function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
     argumentWords: {
       buy: ticketTypes,
       show: eventIds,
+      help: COMMAND_NAMES,
       change: ['add', 'remove', 'readmit', 'leader', 'address', ...kioskIds],
       add_kiosk: kioskIds,
       event: ['create', 'open', 'close', 'postpone', 'revalidate', 'cancel', 'change', ...eventIds],

@@ -32,7 +32,7 @@ describe('completion in the console', () => {
       ['status', ['--watch']],
     ] as const)
       expect(COMMAND_OPTIONS[command]).toEqual(expect.arrayContaining([...options]));
-    expect(COMMAND_OPTIONS.show).toEqual(['--from', '--last']);
+    expect(COMMAND_OPTIONS.show).toEqual(['--all', '--from', '--last']);
   });
 
   it('offers categories only after the slash', () => {

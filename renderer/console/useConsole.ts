@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import type { ConsoleOutput } from '../../shared/api/ipc';
 import type { Approval } from '../../shared/api/session';
 import { call } from '../api/call';
 import { acknowledge } from '../features/useAction';
@@ -11,6 +12,7 @@ const ENTRIES_MAX = 200;
 export interface ConsoleEntry {
   readonly key: number;
   readonly line: string;
+  readonly summary?: string;
   readonly text: string | null;
   readonly ok: boolean;
 }
@@ -40,16 +42,16 @@ export function useConsole(visible: boolean) {
   const run = async (line: string) => {
     lastKey.current += 1;
     const key = lastKey.current;
-    const setOutput = (text: string, ok: boolean) =>
-      setEntries((old) => old.map((entry) => (entry.key === key ? { ...entry, text, ok } : entry)));
+    const setOutput = (output: ConsoleOutput) =>
+      setEntries((old) => old.map((entry) => (entry.key === key ? { ...entry, ...output } : entry)));
     setEntries((old) => [...old, { key, line, text: null, ok: true }].slice(-ENTRIES_MAX));
     try {
-      const { text, ok, requestId } = await send(line);
-      setOutput(text, ok);
+      const { requestId, ...output } = await send(line);
+      setOutput(output);
       // Mark the outcome as seen only if the console is visible. Otherwise it is shown in the Messages dialog.
       if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
     } catch (error) {
-      setOutput(toDisplayError(error).format(), false);
+      setOutput({ text: toDisplayError(error).format(), ok: false });
     }
   };
   return { entries, run, pinPrompt };

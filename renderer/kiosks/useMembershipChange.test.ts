@@ -6,7 +6,7 @@ const ADD_REQUEST: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };
 const REMOVE_REQUEST: ChangeRequest = { op: 'change', change: 'remove', kiosk: 2, id: 'w1-b' };
 
 function progress(step: ProgressResponse['progress'], percent = 0, requestId = 'w1-a'): ProgressResponse {
-  return { ok: true, op: 'add_kiosk', kiosk: 4, requestId, progress: step, percent };
+  return { ok: true, op: 'add_kiosk', kiosk: 4, requestId, progress: step, percent, awaited: [4] };
 }
 
 function refusal(reason: RefusalReason): Response {

@@ -1,8 +1,8 @@
 // Decides which slots of the log the list shows, and which of them share a row.
 
+import { isHousekeeping } from '../../shared/api/housekeeping';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { findBallotLeader, type Slot } from '../../shared/ballot';
-import { DEMO_REQUEST_PREFIX } from '../../shared/constants';
 import type { SlotRange } from './useLogFilter';
 
 /** Browsers limit a scrolling area to 2^25 px, so a long log is shown in sections of this many rows. */
@@ -32,7 +32,6 @@ export function findAnchor(slot: Slot, firstSlot: Slot, applied: Slot, anchor: S
 }
 
 export const NO_OPS = 'no-ops';
-/** The group of what the kiosks do by themselves: taking and returning reserves, and in the demo signing in its clerk. */
 export const HOUSEKEEPING = 'housekeeping';
 
 /** A range of consecutive slots that have the same ballot. */
@@ -63,12 +62,6 @@ function findPrintGroup(command: LoggedCommand): string | null {
   if (!command.result.ok || command.result.duplicate || command.receipt || command.offline !== undefined) return null;
   const isRoutine = command.op === 'confirm' ? !command.missing : command.result.copies.every((copy) => copy === 0);
   return isRoutine ? `${command.sale} ${command.kiosk} ${command.clerk}` : null;
-}
-
-function isHousekeeping(command: LoggedCommand): boolean {
-  if (!command.result.ok) return false;
-  if (command.op === 'settle') return command.result.sales.length === 0 && command.result.notes.length === 0;
-  return command.op === 'lend' || ((command.op === 'clerk' || command.op === 'shift') && command.requestId.startsWith(DEMO_REQUEST_PREFIX));
 }
 
 function findGroup({ kind, commands }: FoldableEntry): string | null {

@@ -4,9 +4,9 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isAlive } from '../setup/lock.mjs';
+import { isAlive, withLock } from '../setup/lock.mjs';
 import { builtProgramPath, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
-import { errorCode, SetupError } from '../setup/report.mjs';
+import { errorCode, log, SetupError } from '../setup/report.mjs';
 import { createSeason, writeSeasonFile } from './season.mjs';
 
 /** @typedef {import('../../shared/api/responses').Response} Response */
@@ -38,10 +38,15 @@ export function demoFolder() {
 
 /**
  * Creates the demo site unless it exists. The site has three members and a season of soccer matches.
- * @returns the path of its site file, and whether the site is new
+ * @returns the path of its site file
  */
 export function makeDemoSite() {
-  const folder = demoFolder();
+  // Several kiosks may be started at once, each in its own terminal.
+  return withLock(appHomeFolder(), async () => makeDemoSiteIn(demoFolder()));
+}
+
+/** @param {string} folder */
+function makeDemoSiteIn(folder) {
   const site = path.join(folder, 'site.json');
   const existed = existsSync(site);
   if (!existed) {
@@ -58,7 +63,8 @@ export function makeDemoSite() {
     for (const kiosk of settings.kiosks) if (DEMO_KIOSKS.includes(kiosk.id)) kiosk.priority = kiosk.id - 1;
     writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
   }
-  return { site, isNew: !existed };
+  if (!existed) log(`Made the demo site in ${folder}.`);
+  return site;
 }
 
 /** Switches slow motion off. The switch is a file, as in main/driver/slowMotion.ts. */

@@ -26,7 +26,7 @@ export function pictureFile(siteFile, kiosk) {
  * messages are shown after all, because they may give the reason, such as an unreachable display.
  * @param {import('node:events').EventEmitter & { stderr: import('node:stream').Readable }} child
  */
-export function forwardErrors(child, prefix = '') {
+export function forwardErrors(child, print = log) {
   /** @type {string[]} */
   const noise = [];
   let hasOwnOutput = false;
@@ -35,11 +35,11 @@ export function forwardErrors(child, prefix = '') {
     if (isNoise(line)) noise.push(line);
     else {
       hasOwnOutput = true;
-      log(`${prefix}${line}`);
+      print(line);
     }
   });
   child.once('close', (code) => {
-    if (code !== 0 && !hasOwnOutput) for (const line of noise) log(`${prefix}${line}`);
+    if (code !== 0 && !hasOwnOutput) for (const line of noise) print(line);
   });
 }
 

@@ -6,6 +6,8 @@ import { ROOT, readJson } from '../setup/paths.mjs';
 
 const EXAMPLE_FILE = path.join(ROOT, 'docs', 'examples', 'ucsb-soccer', 'site.json');
 const DEMO_RESERVE_SIZE = 10;
+/** Few enough to sell the first game out. */
+const FIRST_CAPACITY = 100;
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 
@@ -17,9 +19,9 @@ export function createSeason(now) {
   /** @type {{ timeZone: string, events: [DatedEvent, ...DatedEvent[]] }} */
   const { timeZone, events } = readJson(EXAMPLE_FILE);
   const offsetDays = Math.ceil((now - Date.parse(events[0].starts)) / DAY_MS);
-  return events.map((event) => {
+  return events.map((event, index) => {
     const starts = addDays(event.starts, offsetDays, timeZone);
-    return { ...event, id: `${starts.slice(0, 10)}-${event.id}`, starts };
+    return { ...event, id: `${starts.slice(0, 10)}-${event.id}`, starts, ...(index === 0 && { capacity: FIRST_CAPACITY }) };
   });
 }
 

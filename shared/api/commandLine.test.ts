@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changesState } from '../commands/index';
-import { HELP_TEXT, parseLine } from './commandLine';
+import { LINE_WIDTH } from '../commands/typedText';
+import { COMMAND_NAMES, COMMAND_OPTIONS, HELP_TEXT, parseLine, respondToHelp } from './commandLine';
 import { type Request, requestSchema } from './requests';
 
 function parseRequest(line: string): unknown {
@@ -247,7 +248,7 @@ describe('a correct line', () => {
 
 describe('a wrong line is refused, and the message says what would be right', () => {
   it.each<(string | RegExp)[]>([
-    ['buy', 'say how many: buy <n>, a whole number from 1 to 100'],
+    ['buy', 'say how many tickets, from 1 to 100, for example: buy 2'],
     ['buy match', 'the number of tickets is a whole number from 1 to 100, not "match"'],
     ...['0', '-1', '1.5', '1e9', 'two', '+1', '0x10', '１', '∞'].map((n) => [
       `buy ${n}`,
@@ -268,15 +269,15 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['buy 1 --id=', '--id needs a value'],
     ['buy 1 --id a/b', '--id must be 1 to 64 of A-Z a-z 0-9 . _ : -, not "a/b"'],
     ['buy 1 --id a --id b', '--id is given twice'],
-    ['buy 1 --reason x', 'there is no option "--reason" here; options: --id --timeout --clerk --pay --given --expects --hold'],
+    ['buy 1 --reason x', 'there is no option "--reason" here; try help buy'],
     ['buy 1 --timeout 0', '--timeout is a whole number from 1 to 3600000 milliseconds, not "0"'],
     ['buy 1 --timeout 5s', '--timeout is a whole number from 1 to 3600000 milliseconds, not "5s"'],
     ['show match gala', 'show takes one event; what is "gala"?'],
     ['show --from 0', '--from is a whole number from 1 on, not "0"'],
     ['show --last 10001', '--last is a whole number from 1 to 10000, not "10001"'],
-    ['show --id a', 'there is no option "--id" here; options: --from --last'],
+    ['show --id a', 'there is no option "--id" here; try help show'],
     ['status now', 'status stands alone, or with --watch; what is "now"?'],
-    ['add_kiosk', 'say which kiosk: add_kiosk <kiosk_id>, a whole number from 1 to 255'],
+    ['add_kiosk', 'say which kiosk, for example: add_kiosk 4'],
     ['add_kiosk 0', 'a kiosk id is a whole number from 1 to 255, not "0"'],
     ['add_kiosk 256', 'a kiosk id is a whole number from 1 to 255, not "256"'],
     ['add_kiosk four', 'a kiosk id is a whole number from 1 to 255, not "four"'],
@@ -287,7 +288,7 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['add_kiosk 4 host:1 more', 'add_kiosk takes a kiosk id and host:port; what is "more"?'],
     ['change', 'say which change: change add|remove|readmit|leader|address <kiosk_id>'],
     ['change drop 4', 'say which change: change add|remove|readmit|leader|address <kiosk_id>, not "drop"'],
-    ['change remove', 'say which kiosk: change remove <kiosk_id>, a whole number from 1 to 255'],
+    ['change remove', 'say which kiosk, for example: change remove 4'],
     ['change remove 4 host:1', 'change remove takes a kiosk id alone; what is "host:1"?'],
     ['sell 2', 'there is no command "sell"; try help'],
     ['byu 2', 'there is no command "byu"; did you mean buy?'],
@@ -300,8 +301,8 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['cancel a/b', '"a/b" is not a valid request id: 1 to 64 of A-Z a-z 0-9 . _ : -'],
     ['cancel r1 r2', 'cancel takes one request id; what is "r2"?'],
     ['cancel r1 --id r1', 'a request cannot cancel itself: leave out --id, or use another id'],
-    ['void', 'say which sale: void <sale>, for example void 12.1'],
-    ['void 12', '"12" is not a valid sale: it has a slot and a number, for example 12.1'],
+    ['void', 'say which sale: void <sale>, for example void 12-1'],
+    ['void 12', '"12" is not a valid sale: it has a slot and a number, for example 12-1'],
     ['void 12.1 --reason', '--reason needs a text'],
     ['void 12.1 --ticket a/b/1', '--ticket is a number or event/number, not "a/b/1"'],
     ['void 12.1 --ticket 0', '--ticket is a whole number from 1 to 1000000, not "0"'],
@@ -313,8 +314,8 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['buy 1 --pay cheque', 'a payment is cash, card, free or cash=MONEY,card, not "cheque"'],
     ['buy 1 --pay card --given 5', '--given is for cash; leave it out, or --pay card'],
     ['buy 1 --given 5.555', '--given is an amount up to 20000000.00, for example 12.50, not "5.555"'],
-    ['reprint', 'say which sale: reprint <sale>, for example reprint 12.1'],
-    ['reprint 12', '"12" is not a valid sale: it has a slot and a number, for example 12.1'],
+    ['reprint', 'say which sale: reprint <sale>, for example reprint 12-1'],
+    ['reprint 12', '"12" is not a valid sale: it has a slot and a number, for example 12-1'],
     ['admit', 'say which code: admit <code>, as it is printed on the ticket'],
     ['admit a --out --undo', '--out lets somebody out, and --undo undoes a scan; give one of them'],
     ['admit a --ticket 1', '--ticket, --sale and --replacement stand in for the code; give either them or the code'],
@@ -406,40 +407,46 @@ describe('any line', () => {
 });
 
 describe('help', () => {
-  it('lists every command once, and each can be parsed', () => {
-    const names = [...HELP_TEXT.matchAll(/^([a-z_-]+)/gm)].map(([name]) => name);
-    expect([...new Set(names)]).toEqual([
-      'buy',
-      'cancel',
-      'void',
-      'refunds',
-      'payment',
-      'hold',
-      'reprint',
-      'replace',
-      'admit',
-      'verify',
-      'event',
-      'clerk',
-      'site',
-      'shift',
-      'shifts',
-      'show',
-      'status',
-      'trace',
-      'invite',
-      'add_kiosk',
-      'change',
-      'stolen',
-      'import',
-      'write-off',
-      'recover',
-      'backups',
-      'update',
-      'stop',
-      'exit',
-      'help',
-    ]);
-    for (const name of names) expect(parseLine(name, 'USD')).not.toMatchObject({ message: expect.stringContaining('there is no command') });
+  const explain = (line: string) => {
+    const parsed = parseLine(line, 'USD');
+    const response = respondToHelp(parsed?.ok && parsed.request.op === 'help' ? parsed.request.command : '');
+    return response.ok ? (response as { text: string }).text : response.message;
+  };
+
+  it('fits one screen, begins with the five commands, and names every other one', () => {
+    const lines = HELP_TEXT.split('\n');
+    expect(lines.length).toBeLessThan(24);
+    expect(lines.filter((line) => line.length > 80)).toEqual([]);
+    const first = lines.slice(0, 5).map((line) => line.split(' ')[0]);
+    expect(first).toEqual(['buy', 'show', 'add_kiosk', 'change', 'exit']);
+    const others = lines.flatMap((line) => /^ {2}\w+ +(.*)/.exec(line)?.[1]?.split(', ') ?? []);
+    expect([...first, ...others, 'help'].sort()).toEqual([...COMMAND_NAMES].sort());
+  });
+
+  it.each(COMMAND_NAMES)('explains %s on one screen, with all its options', (name) => {
+    const text = explain(`help ${name}`);
+    expect(text.startsWith(name)).toBe(true);
+    expect(explain(`${name} --help`)).toBe(text);
+    expect(text.split('\n').length).toBeLessThan(24);
+    expect(text.split('\n').filter((line) => line.length > LINE_WIDTH)).toEqual([]);
+    for (const option of COMMAND_OPTIONS[name]!) expect(text).toContain(option);
+  });
+
+  it.each([
+    ['by 3', 'did you mean buy?'],
+    ['SHOW', 'did you mean show?'],
+    ['add 4', 'did you mean add_kiosk?'],
+    ['add-kiosk 4', 'did you mean add_kiosk?'],
+    ['show --al', 'did you mean --all?'],
+    ['buy 1 --timout 5', 'did you mean --timeout?'],
+    ['buy 1 --colour red', 'try help buy'],
+    // Somebody who only wants to leave must not be told to kill the kiosk.
+    ['quit', 'try help'],
+  ])('%s: %s', (line, advice) => {
+    expect(parseLine(line, 'USD')).toMatchObject({ ok: false, message: expect.stringContaining(`; ${advice}`) });
+  });
+
+  it('suggests a command that is near the one asked about', () => {
+    expect(explain('help chnage')).toBe('there is no command "chnage"; did you mean help change?');
   });
 });

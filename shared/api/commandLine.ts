@@ -1,9 +1,10 @@
 import type { CommandDefinition } from '../commands/definition';
 import { COMMANDS, changesState } from '../commands/index';
-import { ParseError, REQUEST_OPTIONS } from '../commands/parsing';
-import { findClosestName, quote } from '../commands/typedText';
+import { ParseError, REQUEST_OPTIONS, UnknownOptionError } from '../commands/parsing';
+import { breakLine, findClosestName, quote } from '../commands/typedText';
 import { requestIdSchema } from '../domain/ids';
 import type { Request } from './requests';
+import type { Response } from './responses';
 
 export type ParsedLine =
   | { readonly ok: true; readonly request: Request }
@@ -15,15 +16,28 @@ export type ParsedLine =
     };
 
 const PARSEABLE_COMMANDS: readonly CommandDefinition[] = COMMANDS.filter((definition) => 'parse' in definition);
-const DESCRIPTION_COLUMN = 33;
 
-export const HELP_TEXT = PARSEABLE_COMMANDS.flatMap(({ help = [] }) => help)
-  .flatMap(({ usage, description }) =>
-    usage.length < DESCRIPTION_COLUMN
-      ? [`${usage.padEnd(DESCRIPTION_COLUMN)}${description}`]
-      : [usage, `${' '.repeat(DESCRIPTION_COLUMN)}${description}`],
-  )
-  .join('\n');
+/** What `help` says. It must fit a terminal of 80 x 24, and name every command. */
+export const HELP_TEXT = `\
+buy N              sell N tickets for the next event
+show               the state, then the committed log
+add_kiosk ID       make a running kiosk a member of the site
+change remove ID   take a member out; change leader ID hands the leadership over
+exit               kill this kiosk, as a power cut does
+
+More commands:
+  sales    void, cancel, refunds, payment, hold, reprint, replace
+  gate     admit, verify
+  office   event, clerk, shift, shifts, site
+  kiosks   status, trace, stop, invite, backups, update
+  losses   stolen, import, write-off, recover
+
+help COMMAND explains a command and its options.`;
+
+const REQUEST_OPTIONS_HELP = {
+  usage: '... [--id ID] [--timeout MS] [--clerk NAME]',
+  description: 'a request that is repeated with the same ID, at any kiosk, takes effect only once',
+};
 
 export const COMMAND_NAMES: readonly string[] = PARSEABLE_COMMANDS.map(({ op }) => op);
 
@@ -34,6 +48,18 @@ export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Obje
   }),
 );
 
+/** Returns the response to `help`, or to `help COMMAND`. */
+export function respondToHelp(command: string | undefined): Response {
+  if (command === undefined) return { ok: true, op: 'help', text: HELP_TEXT };
+  const forms = PARSEABLE_COMMANDS.find(({ op }) => op === command)?.help;
+  if (forms === undefined) return { ok: false, op: 'help', reason: 'bad_request', message: describeUnknownCommand(command, 'help ') };
+  const lines = [...forms, ...(changesState(command) ? [REQUEST_OPTIONS_HELP] : [])].flatMap(({ usage, description }) => [
+    breakLine(usage, / (?=\[)/, '  '),
+    breakLine(`    ${description}`, /(?<=;) /, '    '),
+  ]);
+  return { ok: true, op: 'help', text: lines.join('\n') };
+}
+
 /**
  * Parses one command as typed into the client or the console. Returns null if the line is blank.
  * @param currency the site's currency, in which amounts are given, or null if it is not known yet
@@ -42,6 +68,7 @@ export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Obje
 export function parseLine(line: string, currency: string | null): ParsedLine | null {
   const [op, ...words] = line.split(/\s+/).filter(Boolean);
   if (op === undefined) return null;
+  if (words[0] === '--help') return { ok: true, request: { op: 'help', command: op } };
   try {
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
     if (command?.parse === undefined) throw new ParseError(describeUnknownCommand(op));
@@ -50,7 +77,8 @@ export function parseLine(line: string, currency: string | null): ParsedLine | n
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     const id = changesState(op) ? findRequestId(words) : undefined;
-    return { ok: false, op, message: error.message, ...(id === undefined ? {} : { id }) };
+    const message = error instanceof UnknownOptionError ? `${error.message}; ${suggestOption(op, error.option)}` : error.message;
+    return { ok: false, op, message, ...(id === undefined ? {} : { id }) };
   }
 }
 
@@ -63,7 +91,13 @@ function findRequestId(words: readonly string[]): string | undefined {
   return parsedId.success ? parsedId.data : undefined;
 }
 
-function describeUnknownCommand(op: string): string {
+/** `prefix` is what has to be typed before the command that is suggested. */
+function describeUnknownCommand(op: string, prefix = ''): string {
   const suggestion = findClosestName(op, COMMAND_NAMES);
-  return `there is no command ${quote(op)}; ${suggestion === null ? 'try help' : `did you mean ${suggestion}?`}`;
+  return `there is no command ${quote(op)}; ${suggestion === null ? 'try help' : `did you mean ${prefix}${suggestion}?`}`;
+}
+
+function suggestOption(op: string, option: string): string {
+  const suggestion = findClosestName(option, COMMAND_OPTIONS[op]!);
+  return suggestion === null || suggestion === option ? `try help ${op}` : `did you mean ${suggestion}?`;
 }

@@ -66,7 +66,9 @@ export interface OpenSalesView {
 }
 
 export interface ConsoleOutput {
-  /** The text that the command-line client prints. */
+  /** For `show`: its first line, which the console keeps in sight. */
+  readonly summary?: string;
+  /** The text that the command-line client prints, after any `summary`. */
   readonly text: string;
   readonly ok: boolean;
   /** Set if the command changes the state of the site. */

@@ -32,6 +32,8 @@ export interface ProgressResponse {
   readonly kiosk: KioskId;
   readonly progress: 'contacting' | 'catching_up' | 'voting';
   readonly percent: number;
+  /** The kiosks that the change waits for: to answer, to catch up, or to vote. */
+  readonly awaited: readonly KioskId[];
 }
 
 /** A callback that is called whenever a membership change makes progress. */
@@ -53,6 +55,8 @@ export interface Refusal extends RefusalDetails {
   readonly ticket?: { readonly sale: string; readonly event: string; readonly number: number };
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
   readonly undone?: AuditStamp;
+  /** For a buy whose event is sold out: the soonest event that still has enough tickets, and how many were requested. */
+  readonly next?: { readonly event: string; readonly name: string; readonly n: number };
 }
 
 export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal;

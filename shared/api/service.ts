@@ -244,6 +244,8 @@ export interface KioskService {
   readonly currency: string;
   /** How many times longer the kiosk's time limits last. It is 1, except in the demo's slow motion. */
   readonly slowdown: number;
+  /** Returns the name of an event, or its id if there is no such event. */
+  nameEvent(id: string): string;
   /**
    * Executes a request if the actor is allowed to make it. It never throws: refusals are returned as responses. For `exit` and `stop`, the
    * response is returned before the request takes effect. A clerk's state-changing request never times out, and resolves only when its

@@ -4,6 +4,7 @@ import { CODE_LENGTH_MAX } from '../constants';
 import type { GateScope } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
+import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
 import {
@@ -112,7 +113,7 @@ export const admit = {
   commandSchema,
   help: [
     {
-      usage: 'admit <code> [--event ID] [--id ID] [--timeout MS]',
+      usage: 'admit <code> [--event ID]',
       description: 'let somebody in, once; only for this event, or those that are on',
     },
     {
@@ -131,8 +132,8 @@ export const admit = {
     const manager = isManagerApproved || undefined;
     return { op: 'admit', ...parseGateArguments(positional, options, 'admit'), action, manager, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline, manual }: ResponseTo<AdmitResult>) =>
-    `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
+  formatResponse: ({ action, number, event, sale, check, inside, unreported, offline, manual }: ResponseTo<AdmitResult>, _, nameEvent) =>
+    `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ticket ${number} for ${nameEvent(event)}, sale ${formatId(sale)}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`}`,
   logView: defineLogView({
     command: ({ sale, event, number, action, manual }: AdmitCommand) => ({
       sale,
@@ -143,7 +144,7 @@ export const admit = {
     }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
     formatCommand: ({ change, number, event, sale, manual }) =>
-      `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change}`}${manual ? ' (manual)' : ''}`,
+      `admit ${number} of ${event}, sale ${formatId(sale)}${change === 'in' ? '' : ` --${change}`}${manual ? ' (manual)' : ''}`,
   }),
 } as const satisfies LoggedDefinition;
 

@@ -2,11 +2,12 @@ import { z } from 'zod';
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
 import { customerNameSchema } from '../domain/events';
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
-import { formatPlainAmount } from '../domain/money';
+import { formatMoney } from '../domain/money';
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
+import type { TicketNumbers } from '../domain/reserves';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
-import { formatTickets } from '../i18n/ticketText';
+import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
@@ -39,7 +40,7 @@ const optionalFields = {
   guest: customerNameSchema.optional(),
 };
 
-/** A request for `n` tickets. `event` defaults to the next event with tickets on sale, and `category` to that event's first category. */
+/** A request for `n` tickets. `event` defaults to the next event on sale, even if it is sold out, and `category` to its first one. */
 const requestedItemSchema = z.strictObject({ n: quantitySchema, event: nameIdSchema.optional(), category: nameIdSchema.optional() });
 const requestSchema = z.strictObject({
   op: opSchema,
@@ -105,11 +106,13 @@ export const buy = {
   requestSchema,
   commandSchema,
   help: [
+    { usage: 'buy <n>', description: 'sell n tickets for the next event, all or none, at its first price, for exact cash' },
+    { usage: 'buy <n> <event>[/category] [+ <n> event/category ...]', description: 'other events or prices; show --all lists them' },
     {
-      usage:
-        'buy <n> [event[/category]] [+ <n> event/category ...] [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY] [--hold HOLD] [--id ID] [--timeout MS] [--clerk NAME] [--guest NAME]',
-      description: 'buy tickets, all or none; for exact cash, unless said otherwise; --guest, for comps, takes the rest of the line',
+      usage: 'buy ... [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY]',
+      description: 'how it is paid; --expects: only if that is the total',
     },
+    { usage: 'buy ... [--hold HOLD] [--guest NAME]', description: 'sell held tickets, or comps; NAME takes the rest of the line' },
   ],
   parse(words, currency): BuyRequest {
     const { before, text: guest } = splitFreeText(words, 'guest', CUSTOMER_NAME_LENGTH_MAX);
@@ -135,9 +138,12 @@ export const buy = {
       ...parseRequestOptions(options),
     };
   },
-  formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
-    const itemsText = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
-    return `sold ${itemsText} -> sale ${sale}, total ${formatPlainAmount(total, currency)}${formatPayment(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
+  formatResponse({ items, sale, total, payment, remaining, event, unreported, voided }: BuyResponse, currency, nameEvent): string {
+    const groups = groupByEvent(items);
+    const sold = groups.map((group) => `${formatTickets(group.tickets)} for ${nameEvent(group.event)}`).join(' + ');
+    const paid = `${formatMoney(total, currency)}${formatPayment(payment, total, currency)}`;
+    const left = `${remaining} left${groups.length > 1 ? ` for ${nameEvent(event)}` : ''}${unreported ? " in this kiosk's reserve" : ''}`;
+    return `sold ${sold}, ${paid} (sale ${formatId(sale)}); ${voided ? 'it has been refunded since' : left}`;
   },
   logView: defineLogView({
     command: ({ items, own, guest }: BuyCommand) => ({
@@ -148,14 +154,21 @@ export const buy = {
       ...(guest !== undefined && { guest }),
     }),
     result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTicketNumbers(items), total, payment, shift }),
-    formatCommand: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
-    formatResult({ sale, tickets, items }) {
-      if (new Set(items.map(({ event }) => event)).size <= 1) return `sale ${sale}, ${formatTickets(tickets)}`;
-      // Ticket numbers are unique only within an event, so name each item's event.
-      return `sale ${sale}, ${items.map((item) => `${item.event} ${formatTickets(item.tickets)}`).join(', ')}`;
+    formatCommand: ({ n, items }, _, shownEvent) =>
+      `buy ${items.every(({ event }) => event === shownEvent) ? n : items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
+    formatResult({ sale, items }) {
+      const groups = groupByEvent(items);
+      // Ticket numbers are unique only within an event.
+      const sold = groups.map(({ event, tickets }) => `${groups.length > 1 ? `${event} ` : ''}${formatTickets(tickets)}`);
+      return `${sold.join(', ')} (sale ${formatId(sale)})`;
     },
   }),
 } as const satisfies LoggedDefinition;
+
+function groupByEvent(items: readonly TicketNumbers[]): readonly TicketNumbers[] {
+  const events = [...new Set(items.map(({ event }) => event))];
+  return events.map((event) => ({ event, tickets: items.flatMap((item) => (item.event === event ? item.tickets : [])) }));
+}
 
 function countTickets(items: readonly { readonly n: number }[]): number {
   return items.reduce((sum, { n }) => sum + n, 0);
@@ -165,7 +178,7 @@ function parseItem([countText, target, ...extra]: readonly string[], index: numb
   if (countText === undefined)
     throw new ParseError(
       index === 0
-        ? `say how many: buy <n>, a whole number from 1 to ${MAX_TICKETS_PER_BUY}`
+        ? `say how many tickets, from 1 to ${MAX_TICKETS_PER_BUY}, for example: buy 2`
         : 'after + comes a number and event/category, for example + 2 match/child',
     );
   rejectExtraWords(extra, 'buy takes a number and event/category');
@@ -200,9 +213,9 @@ function parsePayment(options: Options, currency: string | null): Payment | unde
 /** Describes a payment as a suffix for a line of text. Returns an empty string if the exact amount was paid in cash. */
 export function formatPayment({ kind, given, change, rounding }: PaymentDetails, total: number, currency: string): string {
   if (kind === 'card') return ' by card';
-  if (kind === 'split') return ` (${formatPlainAmount(given, currency)} in cash, ${formatPlainAmount(total - given, currency)} by card)`;
-  const roundedCashText = rounding === 0 ? '' : `, in cash ${formatPlainAmount(given - change, currency)}`;
+  if (kind === 'split') return ` (${formatMoney(given, currency)} in cash, ${formatMoney(total - given, currency)} by card)`;
+  const roundedCashText = rounding === 0 ? '' : `, in cash ${formatMoney(given - change, currency)}`;
   return change === 0
     ? roundedCashText
-    : `${roundedCashText} (${formatPlainAmount(given, currency)} given, ${formatPlainAmount(change, currency)} back)`;
+    : `${roundedCashText} (${formatMoney(given, currency)} given, ${formatMoney(change, currency)} back)`;
 }

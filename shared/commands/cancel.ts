@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type RequestId, requestIdSchema } from '../domain/ids';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
-import { formatTickets } from '../i18n/ticketText';
+import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type RequiredPermission, type ResponseTo } from './definition';
 import { commandFields, ownerFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitOptions } from './parsing';
@@ -40,8 +40,8 @@ export const cancel = {
   commandSchema,
   help: [
     {
-      usage: 'cancel <requestId> [--id ID] [--timeout MS]',
-      description: 'give a request up: it is never sold, or its unprinted tickets go back',
+      usage: 'cancel <request_id>',
+      description: 'give a request up: it is never sold, or its unprinted tickets go back; show --all lists ids',
     },
   ],
   parse(words): CancelRequest {
@@ -55,15 +55,15 @@ export const cancel = {
     if (requestOptions.id === target) throw new ParseError('a request cannot cancel itself: leave out --id, or use another id');
     return { op: 'cancel', target, ...requestOptions };
   },
-  formatResponse: ({ target, sale, tickets, requestId }: CancelResponse) =>
+  formatResponse: ({ target, sale, tickets }: CancelResponse) =>
     sale === null
-      ? `${target} is cancelled: nothing was sold, and nothing will be (${requestId})`
-      : `${target} is cancelled: sale ${sale} is undone, ${formatTickets(tickets)} back in the pool (${requestId})`,
+      ? `${target} is cancelled: nothing was sold, and nothing will be`
+      : `${target} is cancelled: sale ${formatId(sale)} is undone, ${formatTickets(tickets)} back in the pool`,
   logView: defineLogView({
     command: ({ target }: CancelCommand) => ({ target }),
     result: ({ sale, items }: CancelResult) => ({ ...(sale !== null && { sale }), ...withTicketNumbers(items) }),
     formatCommand: ({ target }) => `cancel ${target}`,
     formatResult: ({ sale, tickets }) =>
-      `${sale === undefined ? 'never sold' : `sale ${sale} undone`}${tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`}`,
+      `${sale === undefined ? 'never sold' : `sale ${formatId(sale)} undone`}${tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -52,6 +52,7 @@ export interface ChangeResponse {
   readonly ok: true;
   readonly op: 'add_kiosk' | 'change';
   readonly requestId: RequestId;
+  readonly change: ChangeRequest['change'];
   readonly kiosk: KioskId;
   readonly members: readonly KioskId[];
   /** The slot at which the new member list takes effect. Omitted if the membership did not need to change. */
@@ -65,10 +66,10 @@ export const change = {
   requestSchema,
   commandSchema,
   help: [
-    {
-      usage: 'change add|remove|readmit|leader <kiosk_id> [--id ID] [--timeout MS]',
-      description: 'vote a kiosk in (as add_kiosk), or out; let one that lost its data vote again; hand leadership over',
-    },
+    { usage: 'change remove <kiosk_id>', description: 'take a member out of the site, or withdraw add_kiosk' },
+    { usage: 'change leader <kiosk_id>', description: 'hand the leadership over to a member' },
+    { usage: 'change add <kiosk_id>', description: 'the same as add_kiosk' },
+    { usage: 'change readmit <kiosk_id>', description: 'let a member that has lost its data vote again' },
     { usage: 'change address <kiosk_id> <host:port>', description: 'where the kiosk is found from now on' },
   ],
   parse([word, ...words]): ChangeRequest {
@@ -80,16 +81,26 @@ export const change = {
     if (kind === 'address' && positional.length === 1) throw new ParseError('say where: change address <kiosk_id> <host:port>');
     return { op: 'change', change: kind, ...parseKioskAndAddress(`change ${kind}`, positional), ...parseRequestOptions(options) };
   },
-  formatResponse: ({ kiosk, members, inForce, requestId }: ChangeResponse) =>
-    `kiosk ${kiosk}: done, members ${members.join(' ')}${inForce === undefined ? '' : `, in force from slot ${inForce}`} (${requestId})`,
+  formatResponse: (response: ChangeResponse) =>
+    `kiosk ${response.kiosk} ${describeOutcome(response)}; members ${response.members.join(' ')}`,
   logView: defineLogView({
     command: ({ change }: ChangeCommand) => ({
       change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,
     }),
     result: (_: AppliedResult<'change'>) => ({}),
-    formatCommand: ({ change }) => `change ${change}`,
+    formatCommand: ({ change }) => `change ${change}`.replace('change add', 'add_kiosk'),
   }),
 } as const satisfies LoggedDefinition;
+
+function describeOutcome({ change, kiosk, members, inForce }: ChangeResponse): string {
+  const isNew = inForce !== undefined;
+  // The response to a repeated request has the members of today.
+  if (!members.includes(kiosk)) return isNew ? 'is no longer a member' : 'is not a member';
+  if (change === 'leader') return 'is the leader';
+  if (change === 'address') return isNew ? 'has the new address' : 'already has this address';
+  if (change === 'readmit') return isNew ? 'votes again' : 'already has its vote';
+  return isNew ? 'is now a member' : 'is already a member';
+}
 
 const addRequestSchema = z.strictObject({ op: z.literal('add_kiosk'), ...kioskFields, ...requestFields });
 
@@ -102,8 +113,8 @@ export const addKiosk = {
   requestSchema: addRequestSchema,
   help: [
     {
-      usage: 'add_kiosk <kiosk_id> [host:port] [--id ID] [--timeout MS]',
-      description: 'vote a running kiosk in, with progress; change remove takes it back',
+      usage: 'add_kiosk <kiosk_id> [host:port]',
+      description: 'make a kiosk a member, once it is running and has caught up; change remove takes it back',
     },
   ],
   parse(words): AddKioskRequest {

@@ -110,7 +110,7 @@ export const clerk = {
         throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${formatUnexpectedWord(kind)}`);
     }
   },
-  formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
+  formatResponse: ({ clerk: id }: ResponseTo<ClerkResult>) => `clerk ${id}: done`,
   logView: defineLogView({
     command: ({ op, action, resetCodeHash }: ClerkCommand) => ({
       change: formatClerkAction(action),

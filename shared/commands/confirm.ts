@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
+import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, printTargetFields, requestFields, ticketsOrReceiptRefinement } from './fields';
 
@@ -36,7 +37,7 @@ export const confirm = {
   refusalPhrase: 'noted',
   requestSchema,
   commandSchema,
-  formatResponse: ({ sale, requestId }: ResponseTo<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
+  formatResponse: ({ sale }: ResponseTo<ConfirmResult>) => `sale ${formatId(sale)}: noted`,
   logView: defineLogView({
     command: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({
       sale,
@@ -45,6 +46,7 @@ export const confirm = {
       ...(missing && { missing: true }),
     }),
     result: ({ sale }: ConfirmResult) => ({ sale }),
-    formatCommand: ({ sale, n, receipt, missing }) => `${missing ? 'not printed' : 'issued'} ${receipt ? 'receipt' : n} of ${sale}`,
+    formatCommand: ({ sale, n, receipt, missing }) =>
+      `${missing ? 'not printed' : 'issued'} ${receipt ? 'receipt' : n} of ${formatId(sale)}`,
   }),
 } as const satisfies LoggedDefinition;

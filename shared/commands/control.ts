@@ -3,19 +3,23 @@ import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 
 export const stop = {
-  ...defineWithoutArguments('stop', 'hand over leadership and shut down cleanly'),
+  ...defineWithoutArguments('stop', 'hand the leadership over and shut this kiosk down cleanly; the prompt ends too'),
   permission: 'kiosks',
   formatResponse: (_: { readonly ok: true; readonly op: 'stop' }) => 'stopping: leadership is handed over, then this kiosk leaves',
 } as const satisfies CommandDefinition;
 
 export const exit = {
-  ...defineWithoutArguments('exit', 'a hard kill, as a power cut'),
+  ...defineWithoutArguments('exit', 'kill this kiosk, as a power cut does; the prompt ends too'),
   permission: 'kiosks',
   formatResponse: (_: { readonly ok: true; readonly op: 'exit' }) => 'killed, as by a power cut',
 } as const satisfies CommandDefinition;
 
 export const help = {
-  ...defineWithoutArguments('help', 'this list'),
+  op: 'help',
+  requestSchema: z.strictObject({ op: z.literal('help'), command: z.string().optional() }),
+  help: [{ usage: 'help [command]', description: 'list the commands, or explain one' }],
+  // Further words are ignored, so that `help change remove` explains `change`.
+  parse: ([command]) => ({ op: 'help', command }),
   permission: 'clerk',
   formatResponse: ({ text }: { readonly ok: true; readonly op: 'help'; readonly text: string }) => text,
 } as const satisfies CommandDefinition;

@@ -29,16 +29,19 @@ export interface CommandDefinition {
   readonly op: string;
   readonly permission: RequiredPermission | ((request: never, context: ClerkContext) => RequiredPermission);
   readonly requestSchema: z.ZodObject;
-  /** The command's lines in the help text. Only commands that a user can type have `help` and `parse`. */
+  /** What `help COMMAND` says. Only commands that a user can type have `help` and `parse`. */
   readonly help?: readonly { readonly usage: string; readonly description: string }[];
   /**
    * Parses the command's arguments into a request. Optional fields may be undefined; `parseLine` removes them.
    * @throws ParseError if the arguments are invalid
    */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
-  /** Formats a successful response as the command-line client prints it. */
-  readonly formatResponse: (response: never, currency: string) => string;
+  /** Formats a successful response for people. Ids of sales, holds and reserves go through `formatId`, and request ids are left out. */
+  readonly formatResponse: (response: never, currency: string, nameEvent: NameEvent) => string;
 }
+
+/** Returns the name of the event with this id, or the id if the name is not known. */
+export type NameEvent = (id: string) => string;
 
 /** A command that is written to the log. `main/tickets/commands` applies it. */
 export interface LoggedDefinition extends CommandDefinition, EntryDefinition {}
@@ -65,8 +68,8 @@ export interface EntryDefinition {
 interface LogView<Command, Result, PublicCommand, PublicResult> {
   command(command: Command): PublicCommand;
   result(result: Result): PublicResult;
-  /** Formats the command for a line of `show`. */
-  formatCommand(command: PublicCommand, currency: string): string;
+  /** Formats the command for a line of `show`. `shownEvent` is the event in its first line, which need not be named again. */
+  formatCommand(command: PublicCommand, currency: string, shownEvent?: string): string;
   /** Formats the result for a line of `show`. The default is "ok". */
   formatResult?(result: PublicResult, currency: string): string;
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT } from '../constants';
-import { formatPlainAmount } from '../domain/money';
+import { formatMoney } from '../domain/money';
 import { type CategorySpec, categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
@@ -125,7 +125,7 @@ export const event = {
     const action = hasDetails ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
+  formatResponse: ({ event: id }: ResponseTo<EventResult>) => `event ${id}: done`,
   logView: defineLogView({
     command: ({ op, action }: EventCommand) => ({
       event: action.kind === 'create' ? action.event.id : action.event,
@@ -225,7 +225,7 @@ function formatEventDetails(action: EventAction, currency: string): string {
     action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
     action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
     formatPriceList(action.categories ?? [], currency),
-    (action.prices ?? []).map(({ category, price }) => `${category} ${formatPlainAmount(price, currency)}`).join(', '),
+    (action.prices ?? []).map(({ category, price }) => `${category} ${formatMoney(price, currency)}`).join(', '),
     (action.quotas ?? []).map(({ category, quota }) => `${category} ${formatQuota(quota)}`).join(', '),
     action.idChecks === undefined ? '' : `check ID for ${action.idChecks.join(' and ') || 'nobody'}`,
   ];
@@ -245,7 +245,7 @@ function formatPriceList(categories: readonly CategorySpec[], currency: string):
   return categories
     .map(
       ({ id, price, quota, checkId }) =>
-        `${id} ${formatPlainAmount(price, currency)}${quota === undefined ? '' : ` (${formatQuota(quota)})`}${checkId ? ' (check ID)' : ''}`,
+        `${id} ${formatMoney(price, currency)}${quota === undefined ? '' : ` (${formatQuota(quota)})`}${checkId ? ' (check ID)' : ''}`,
     )
     .join(', ');
 }

@@ -3,6 +3,7 @@ import { CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { holdSchema } from '../domain/events';
 import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
+import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
@@ -110,15 +111,15 @@ export const hold = {
     const replaces = parseOptional(options.get('replaces'), parseHoldId);
     return { op: 'hold', action: { ...action, ...(replaces && { replaces }) }, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ hold: id, event, n: quantity, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
-    `hold ${id}: ${quantity} of ${event} until ${time}, ${remaining} left for others (${requestId})`,
+  formatResponse: ({ hold: id, event, n: quantity, until: time, remaining }: ResponseTo<HoldResult>, _, nameEvent) =>
+    `hold ${formatId(id)}: ${quantity} for ${nameEvent(event)} until ${time}, ${remaining} left for others`,
   logView: defineLogView({
     command: ({ op, action }: HoldCommand) => ({ action: { op, action } }),
     result: ({ hold }: HoldResult) => ({ hold }),
     formatCommand: ({ action: { action } }) =>
       action.kind === 'release'
-        ? `hold release ${action.hold}`
-        : `hold ${action.n} ${action.event}${action.replaces ? ` replaces ${action.replaces}` : ''} until ${action.until} for ${action.for}`,
-    formatResult: ({ hold }) => `hold ${hold}`,
+        ? `hold release ${formatId(action.hold)}`
+        : `hold ${action.n} ${action.event}${action.replaces ? ` replaces ${formatId(action.replaces)}` : ''} until ${action.until} for ${action.for}`,
+    formatResult: ({ hold }) => `hold ${formatId(hold)}`,
   }),
 } as const satisfies LoggedDefinition;

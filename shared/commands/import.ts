@@ -31,7 +31,7 @@ export const importLedger = {
     if (positional.length === 0) throw new ParseError('say which file: import <full path of ledger.db>');
     return { op: 'import', file: positional.join(' '), ...parseRequestOptions(options) };
   },
-  formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${formatSalesReport(response)} (${response.requestId})`,
+  formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${formatSalesReport(response)}`,
   logView: defineLogView({
     command: ({ sale }: ImportCommand) => ({ sellers: [sale.clerk] }),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),

@@ -4,6 +4,7 @@ import { reserveIdSchema } from '../domain/ids';
 import { reserveSchema, type TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { formatTicketNumbers } from '../i18n/reserveText';
+import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
 
@@ -38,6 +39,6 @@ export const lend = {
     command: (_: LendCommand) => ({}),
     result: ({ reserve, lent }: LendResult) => ({ ...(reserve !== null && { reserve }), lent }),
     formatCommand: () => 'lend',
-    formatResult: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${formatTicketNumbers(lent)}`),
+    formatResult: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${formatId(reserve)}, ${formatTicketNumbers(lent)}`),
   }),
 } as const satisfies EntryDefinition;

@@ -18,6 +18,13 @@ export type Options = ReadonlyMap<string, string>;
 /** The error for an invalid command line. `parseLine` catches it and returns its message. */
 export class ParseError extends Error {}
 
+/** `parseLine` adds a suggestion to this error, because only it knows all the options of a command. */
+export class UnknownOptionError extends ParseError {
+  constructor(readonly option: string) {
+    super(`there is no option ${quote(option)} here`);
+  }
+}
+
 /** Parses `--id`, `--timeout` (in ms) and `--clerk`. @throws ParseError if one of them is invalid */
 export function parseRequestOptions(options: Options): { id?: string; timeoutMs?: number; clerk?: string } {
   const id = options.get('id');
@@ -33,8 +40,16 @@ export function parseRequestOptions(options: Options): { id?: string; timeoutMs?
   };
 }
 
-/** Separates options (`--id x` or `--id=x`) from positional words. It throws a `ParseError` for an unknown, repeated or empty option. */
-export function splitOptions(words: readonly string[], allowed: readonly string[]): { positional: string[]; options: Map<string, string> } {
+/**
+ * Separates options (`--id x` or `--id=x`) from positional words.
+ * @param flags the options that take no value
+ * @throws ParseError for an unknown, repeated or empty option
+ */
+export function splitOptions(
+  words: readonly string[],
+  allowed: readonly string[],
+  flags: readonly string[] = [],
+): { positional: string[]; options: Map<string, string> } {
   const positional: string[] = [];
   const options = new Map<string, string>();
   for (let index = 0; index < words.length; index += 1) {
@@ -44,9 +59,13 @@ export function splitOptions(words: readonly string[], allowed: readonly string[
       continue;
     }
     const [option = '', inlineValue] = word.slice(2).split(/=(.*)/s);
-    if (!allowed.includes(option))
-      throw new ParseError(`there is no option ${quote(`--${option}`)} here; options: ${allowed.map((other) => `--${other}`).join(' ')}`);
+    if (![...allowed, ...flags].includes(option)) throw new UnknownOptionError(`--${option}`);
     if (options.has(option)) throw new ParseError(`--${option} is given twice`);
+    if (flags.includes(option)) {
+      if (inlineValue !== undefined) throw new ParseError(`--${option} takes no value`);
+      options.set(option, '');
+      continue;
+    }
     if (inlineValue === undefined) index += 1;
     const value = inlineValue ?? words[index];
     if (value === undefined || value === '') throw new ParseError(`--${option} needs a value`);
@@ -91,14 +110,14 @@ export const parseCategoryId = (text: string) => parseNameId(text, 'category');
 /** Parses a sale id: 12.1, or 12-1 as it is printed. @throws ParseError */
 export function parseSaleId(text: string): string {
   if (!saleIdSchema.safeParse(parseId(text)).success)
-    throw new ParseError(`${quote(text)} is not a valid sale: it has a slot and a number, for example 12.1`);
+    throw new ParseError(`${quote(text)} is not a valid sale: it has a slot and a number, for example 12-1`);
   return parseId(text);
 }
 
 /** Parses a hold id: 12.1, or 12-1 as the window shows it. @throws ParseError */
 export function parseHoldId(text: string): string {
   if (!saleIdSchema.safeParse(parseId(text)).success)
-    throw new ParseError(`${quote(text)} is not a valid hold: it has a slot and a number, for example 12.1; show lists them`);
+    throw new ParseError(`${quote(text)} is not a valid hold: it has a slot and a number, for example 12-1; show --all lists them`);
   return parseId(text);
 }
 
@@ -177,7 +196,7 @@ export function formatUnexpectedWord(word: string | undefined): string {
 /** Parses a kiosk id and an optional host:port. `command` is used in error messages. @throws ParseError if either is invalid */
 export function parseKioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
   const [id, address, ...extra] = positional;
-  if (id === undefined) throw new ParseError(`say which kiosk: ${command} <kiosk_id>, a whole number from 1 to 255`);
+  if (id === undefined) throw new ParseError(`say which kiosk, for example: ${command} 4`);
   rejectExtraWords(extra, `${command} takes a kiosk id and host:port`);
   const kiosk = kioskIdSchema.safeParse(parseDigits(id));
   if (!kiosk.success) throw new ParseError(`a kiosk id is a whole number from 1 to 255, not ${quote(id)}`);

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { formatPlainAmount } from '../domain/money';
+import { formatMoney } from '../domain/money';
 import { type PaymentDetails, paymentSchema } from '../domain/payment';
+import { formatId } from '../i18n/ticketText';
 import { formatPayment } from './buy';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
@@ -31,15 +32,15 @@ export const payment = {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     const [sale, kind, ...extra] = positional;
     if (sale === undefined || kind === undefined || extra.length > 0)
-      throw new ParseError('say which sale, and how it was paid: payment <sale> cash|card, for example payment 12.1 card');
+      throw new ParseError('say which sale, and how it was paid: payment <sale> cash|card, for example payment 12-1 card');
     return { op: 'payment', sale: parseSaleId(sale), payment: parsePaymentKind(kind, currency), ...parseRequestOptions(options) };
   },
-  formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
-    `sale ${sale}: ${formatPlainAmount(total, currency)}${formatPayment(paid, total, currency) || ' in cash'} (${requestId})`,
+  formatResponse: ({ sale, total, payment: paid }: ResponseTo<PaymentResult>, currency) =>
+    `sale ${formatId(sale)}: ${formatMoney(total, currency)}${formatPayment(paid, total, currency) || ' in cash'}`,
   logView: defineLogView({
     command: ({ sale }: PaymentCommand) => ({ sale }),
     result: ({ sale, total, payment }: PaymentResult) => ({ sale, total, payment }),
-    formatCommand: ({ sale }) => `payment of ${sale}`,
+    formatCommand: ({ sale }) => `payment of ${formatId(sale)}`,
     formatResult: ({ payment }) => `ok, ${payment.kind}`,
   }),
 } as const satisfies LoggedDefinition;

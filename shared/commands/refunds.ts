@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { formatPlainAmount, type PaymentKind } from '../domain/money';
+import { formatMoney, type PaymentKind } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
+import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { parseEventId, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
@@ -46,13 +47,13 @@ export const refunds = {
     if (sales === 0) return 'nothing is left to refund';
     const lines = due.map(
       (refund) =>
-        `void ${refund.sale} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${formatPlainAmount(refund.total, currency)} ${refund.payment}`,
+        `void ${formatId(refund.sale)} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${formatMoney(refund.total, currency)} ${refund.payment}`,
     );
     const omittedCount = sales - due.length;
     return [
       ...lines,
       ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
-      `left to refund: ${sales} sales, ${tickets} tickets, ${formatPlainAmount(total, currency)}; ${formatPlainAmount(cash, currency)} of it in cash`,
+      `left to refund: ${sales} sales, ${tickets} tickets, ${formatMoney(total, currency)}; ${formatMoney(cash, currency)} of it in cash`,
     ].join('\n');
   },
 } as const satisfies CommandDefinition;

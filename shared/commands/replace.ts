@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
-import { formatTickets } from '../i18n/ticketText';
+import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
 import { parseRequestOptions, parseSaleId, parseTicketOption, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
@@ -39,21 +39,21 @@ export const replace = {
   commandSchema,
   help: [
     {
-      usage: 'replace <sale> [--ticket [EVENT/]N,...] [--id ID] [--timeout MS]',
+      usage: 'replace <sale> [--ticket [EVENT/]N,...]',
       description: 'print lost tickets with new codes; gates refuse the old ones',
     },
   ],
   parse(words): ReplaceRequest {
     const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket']);
-    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: replace <sale>, for example replace 12.1 --ticket 7'));
+    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: replace <sale>, for example replace 12-1 --ticket 7'));
     return { op: 'replace', sale, tickets: parseTicketOption(options), ...parseRequestOptions(options) };
   },
-  formatResponse: ({ sale, tickets, notQueued, requestId }: ReplaceResponse) =>
-    `sale ${sale}: replaced ${formatTickets(tickets)}; ${notQueued ? 'not printed here, so use Print in a window' : 'passed to the print queue'} (${requestId})`,
+  formatResponse: ({ sale, tickets, notQueued }: ReplaceResponse) =>
+    `sale ${formatId(sale)}: replaced ${formatTickets(tickets)}; ${notQueued ? 'not printed here, so use Print in a window' : 'passed to the print queue'}`,
   logView: defineLogView({
     command: ({ sale, tickets }: ReplaceCommand) => ({ sale, ...(tickets && { n: tickets.length }) }),
     result: ({ sale, items }: ReplaceResult) => ({ sale, ...withTicketNumbers(items) }),
-    formatCommand: ({ n, sale }) => `replace ${n === undefined ? '' : `${n} of `}${sale}`,
+    formatCommand: ({ n, sale }) => `replace ${n === undefined ? '' : `${n} of `}${formatId(sale)}`,
     formatResult: ({ tickets }) => `ok, ${formatTickets(tickets)} replaced`,
   }),
 } as const satisfies LoggedDefinition;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type RequestId, saleIdSchema } from '../domain/ids';
-import { formatPrintKinds } from '../i18n/ticketText';
+import { formatId, formatPrintKinds } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
 import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
@@ -31,12 +31,12 @@ export const reprint = {
   op: 'reprint',
   permission: 'reprint',
   requestSchema,
-  help: [{ usage: 'reprint <sale> [--id ID] [--timeout MS]', description: 'print its tickets again, marked COPY n' }],
+  help: [{ usage: 'reprint <sale>', description: 'print its tickets again, marked COPY n' }],
   parse(words): ReprintRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
+    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: reprint <sale>, for example reprint 12-1'));
     return { op: 'reprint', sale, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ sale, requestId, ...prints }: ReprintResponse) =>
-    `sale ${sale}: ${prints.copies.length} on the way to the printer, ${formatPrintKinds(prints)} (${requestId})`,
+  formatResponse: ({ sale, ...prints }: ReprintResponse) =>
+    `sale ${formatId(sale)}: ${prints.copies.length} on the way to the printer, ${formatPrintKinds(prints)}`,
 } as const satisfies CommandDefinition;

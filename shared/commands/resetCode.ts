@@ -21,7 +21,7 @@ export const resetCode = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  formatResponse: ({ requestId }: ResponseTo<ResetCodeResult>) => `reset code: done (${requestId})`,
+  formatResponse: (_: ResponseTo<ResetCodeResult>) => 'reset code: done',
   logView: defineLogView({
     command: (_: ResetCodeCommand) => ({}),
     result: (_: ResetCodeResult) => ({}),

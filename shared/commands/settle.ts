@@ -5,7 +5,7 @@ import { MAX_SALES_PER_SETTLE, type ReconciliationNote, reserveSaleSchema, type 
 import type { SoldItem } from '../domain/sales';
 import { toEnglish } from '../i18n/messages';
 import { describeReconciliationNote, formatTicketNumbers } from '../i18n/reserveText';
-import { formatTicketRanges } from '../i18n/ticketText';
+import { formatId, formatTicketRanges } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
 
@@ -55,14 +55,15 @@ export const settle = {
   logView: defineLogView({
     command: ({ reserve, sales }: SettleCommand) => ({ reserve, sellers: [...new Set(sales.map(({ clerk }) => clerk))] }),
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
-    formatCommand: ({ reserve }) => `settle ${reserve}`,
+    formatCommand: ({ reserve }) => `settle ${formatId(reserve)}`,
     formatResult: (result) => `${formatTicketNumbers(result.freed)} back, ${formatSalesReport(result)}`,
   }),
 } as const satisfies EntryDefinition;
 
 export function formatSalesReport({ sales, notes }: OfflineSalesReport): string {
   const saleTexts = sales.map(
-    ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ')}`,
+    ({ sale, items }) =>
+      `sale ${formatId(sale)} ${items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ')}`,
   );
   return [saleTexts.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeReconciliationNote(note))}]`)].join(' ');
 }

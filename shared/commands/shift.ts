@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../constants';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
-import { formatPlainAmount } from '../domain/money';
+import { formatMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { DrawerCount } from '../domain/shifts';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -65,9 +65,9 @@ export const shift = {
   requestSchema,
   commandSchema,
   help: [
-    { usage: 'shift open <money> [--clerk NAME]', description: "this kiosk's drawer has so much cash in it" },
-    { usage: 'shift float <money> [--shift N] [--clerk NAME]', description: 'correct the cash that the shift was opened with' },
-    { usage: 'shift close <money> [--shift N] [--clerk NAME]', description: 'the cash was counted: the Z report' },
+    { usage: 'shift open <money>', description: "this kiosk's drawer has so much cash in it" },
+    { usage: 'shift float <money> [--shift N]', description: 'correct the cash that the shift was opened with' },
+    { usage: 'shift close <money> [--shift N]', description: 'the cash was counted: the Z report' },
     { usage: 'shift in|out <money> [--shift N] --reason TEXT', description: 'cash put into the drawer, or taken out' },
   ],
   parse([kind, ...words], currency): ShiftRequest {
@@ -100,18 +100,18 @@ export const shift = {
         throw new ParseError(`say what to do with the drawer: shift open|float|close|in|out <money>${formatUnexpectedWord(kind)}`);
     }
   },
-  formatResponse({ shift: number, expected, closed, requestId }: ShiftResponse, currency) {
-    const openText = expected === undefined ? 'done' : `${formatPlainAmount(expected, currency)} in the drawer`;
-    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : formatDrawerCount(closed, currency)} (${requestId})`;
+  formatResponse({ shift: number, expected, closed }: ShiftResponse, currency) {
+    const openText = expected === undefined ? 'done' : `${formatMoney(expected, currency)} in the drawer`;
+    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : formatDrawerCount(closed, currency)}`;
   },
   logView: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
     formatCommand({ action: { action } }, currency) {
-      if (action.kind === 'open') return `shift open with ${formatPlainAmount(action.float, currency)}`;
-      if (action.kind === 'float') return `shift float ${formatPlainAmount(action.float, currency)}`;
+      if (action.kind === 'open') return `shift open with ${formatMoney(action.float, currency)}`;
+      if (action.kind === 'float') return `shift float ${formatMoney(action.float, currency)}`;
       if (action.kind === 'close') return `shift close ${action.shift}`;
-      return `shift ${action.kind} ${formatPlainAmount(action.cents, currency)} (${action.reason})`;
+      return `shift ${action.kind} ${formatMoney(action.cents, currency)} (${action.reason})`;
     },
     formatResult: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : formatDrawerCount(closed, currency)),
   }),
@@ -126,6 +126,6 @@ function parseShiftNumber(options: Options): number | undefined {
 }
 
 function formatDrawerCount({ z: reportNumber, expected, counted, difference }: DrawerCount, currency: string): string {
-  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatPlainAmount(cents, currency));
+  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatMoney(cents, currency));
   return `closed, Z report ${reportNumber}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
 }

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
-import { formatPlainAmount } from '../domain/money';
+import { formatMoney } from '../domain/money';
 import type { CashMovement, Correction, ShiftReport } from '../domain/shifts';
+import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
@@ -35,12 +36,12 @@ export const shifts = {
 
 function formatReport(report: ShiftReport, currency: string): string[] {
   const { shift, kiosk, clerk, float, totals, expected, closed, corrections, movements, hasAllMovements } = report;
-  const formatAmount = (cents: number) => formatPlainAmount(cents, currency);
+  const formatAmount = (cents: number) => formatMoney(cents, currency);
   const formatTime = (at: number) => `${new Date(at).toISOString().slice(0, 19)}Z`;
   const formatAuthor = (entry: CashMovement | Correction) =>
     `by ${entry.clerk}${entry.approver === null ? '' : `, approved by ${entry.approver}`}`;
   const formatCorrection = ({ sale, from, to }: Correction) =>
-    sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${sale} from ${from} to ${to}`;
+    sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${formatId(sale)} from ${from} to ${to}`;
   const count = closed === null ? '' : `, ${formatAmount(closed.counted)} counted, difference ${formatAmount(closed.difference)}`;
   return [
     `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${closed.z}`}: ${formatAmount(expected)} expected${count}`,

@@ -17,6 +17,8 @@ const requestSchema = z.strictObject({
   last: z.int().min(1).max(SHOW_ENTRIES_MAX).optional(),
   /** By default, the kiosk first asks a majority to confirm that its log is up to date. The client does this only for the first page. */
   confirm: z.literal(false).optional(),
+  /** Asks for all details in the text. The response is the same. */
+  all: z.literal(true).optional(),
 });
 
 export type ShowRequest = z.infer<typeof requestSchema>;
@@ -48,9 +50,13 @@ export const show = {
   op: 'show',
   permission: 'kiosks',
   requestSchema,
-  help: [{ usage: 'show [event] [--from SLOT] [--last N]', description: 'the state, then the committed log' }],
+  help: [
+    { usage: 'show', description: 'the next event, the members and the leader, then the committed log' },
+    { usage: 'show --all', description: 'also all events with their ids and prices, reserves, housekeeping and request ids' },
+    { usage: 'show [event] [--from SLOT] [--last N]', description: 'only one event, or a part of the log' },
+  ],
   parse(words): ShowRequest {
-    const { positional, options } = splitOptions(words, ['from', 'last']);
+    const { positional, options } = splitOptions(words, ['from', 'last'], ['all']);
     const [event, ...extra] = positional;
     rejectExtraWords(extra, 'show takes one event');
     return {
@@ -58,17 +64,30 @@ export const show = {
       event: parseOptional(event, parseEventId),
       from: parseIntegerOption(options, 'from', 1, Number.MAX_SAFE_INTEGER),
       last: parseIntegerOption(options, 'last', 1, SHOW_ENTRIES_MAX),
+      all: options.has('all') || undefined,
     };
   },
-  /** Formats only the first line. `formatShow` adds the log entries. */
-  formatResponse({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowSummary): string {
-    const eventsText = events
-      .map(
-        (event) =>
-          `${event.id}: ${event.remaining} of ${event.capacity} left${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}${event.inside === undefined ? '' : `, ${event.inside} inside`}${event.postponed ? ', postponed' : ''}`,
-      )
-      .join('; ');
-    const freshness = confirmed ? 'confirmed' : `last known, not confirmed, ${ageSeconds} seconds old`;
-    return `${eventsText || 'no events yet'} | members ${members.join(' ') || 'none'}, leader ${leader ?? 'none'}, applied ${applied}, ${freshness}`;
+  /** Formats only the first line. `ShowText` in main/client adds the rest. */
+  formatResponse(response: ShowSummary): string {
+    const { state, confirmed, ageSeconds = 0 } = response;
+    const event = findShownEvent(response);
+    const others = state.events.length - 1;
+    const othersText = others > 0 ? ` (and ${others} more event${others === 1 ? '' : 's'})` : '';
+    const leaderText = state.leader === null ? 'no leader' : `leader ${state.leader}`;
+    return (
+      `${event === undefined ? 'no events yet' : `${event.name}: ${formatStock(event)}${othersText}`} | ` +
+      `members ${state.members.join(' ') || 'none'}, ${confirmed ? leaderText : `not confirmed, ${ageSeconds} s old`}`
+    );
   },
 } as const satisfies CommandDefinition;
+
+/** Returns the event in the first line of `show`. It is the one that `buy` sells by default, because the events are sorted by date. */
+export function findShownEvent({ state: { events } }: ShowSummary): EventState | undefined {
+  return events.find(({ open }) => open) ?? events[0];
+}
+
+/** Says how many tickets of an event are left, and why they are not on sale. */
+export function formatStock({ remaining, capacity, inside, open, ended, postponed, cancelled }: EventState): string {
+  const closedText = cancelled ? 'cancelled' : postponed ? 'postponed' : ended ? 'sales ended' : 'closed';
+  return `${remaining} of ${capacity} left${inside === undefined ? '' : `, ${inside} inside`}${open ? '' : `, ${closedText}`}`;
+}

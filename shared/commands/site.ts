@@ -37,7 +37,7 @@ export const site = {
       throw new ParseError(`${quote(timeZone)} is not a time zone, such as Europe/Berlin`);
     return { op: 'site', place, timeZone, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ requestId }: ResponseTo<SiteResult>) => `site: done (${requestId})`,
+  formatResponse: (_: ResponseTo<SiteResult>) => 'site: done',
   logView: defineLogView({
     command: ({ place, timeZone }: SiteCommand) => ({ ...(place && { place }), ...(timeZone && { timeZone }) }),
     result: (_: SiteResult) => ({}),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../ballot';
 import { KIOSK_ID_MAX } from '../constants';
+import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
@@ -40,8 +41,8 @@ export const stolen = {
     const kiosks = positional.map((word) => parseKioskAndAddress('stolen', [word]).kiosk);
     return { op: 'stolen', kiosks: [...new Set(kiosks)], ...parseRequestOptions(options) };
   },
-  formatResponse: ({ kiosks, reserves, enrolled, requestId }: StolenResponse) =>
-    `kiosk ${kiosks.join(', ')}: ${formatOutcome({ reserves })} (${requestId})` +
+  formatResponse: ({ kiosks, reserves, enrolled }: StolenResponse) =>
+    `kiosk ${kiosks.join(', ')}: ${formatOutcome({ reserves })}` +
     (enrolled.length === 0 ? '' : `\nit may have let in kiosk ${enrolled.join(', ')}; mark any that is not yours as stolen too`),
   logView: defineLogView({
     command: ({ kiosks }: StolenCommand) => ({ kiosks }),
@@ -52,5 +53,5 @@ export const stolen = {
 } as const satisfies LoggedDefinition;
 
 function formatOutcome({ reserves }: Pick<StolenResult, 'reserves'>): string {
-  return reserves.length === 0 ? 'locked out' : `locked out, reserve ${reserves.join(', ')} written off`;
+  return reserves.length === 0 ? 'locked out' : `locked out, reserve ${reserves.map(formatId).join(', ')} written off`;
 }

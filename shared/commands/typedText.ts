@@ -1,4 +1,8 @@
+/** The number of columns that the client's text fits, unless a name or a path is very long. */
+export const LINE_WIDTH = 100;
 const QUOTE_LENGTH_MAX = 60;
+/** A word of at least this length may be the beginning of a name, as `add` is of `add_kiosk`. */
+const PREFIX_LENGTH_MIN = 3;
 /** A word longer than this is not treated as a misspelled command. */
 const TYPO_LENGTH_MAX = 20;
 /** A word of at least this length may contain two typos. A shorter one may contain only one. */
@@ -19,8 +23,8 @@ export function parseDigits(text: string): number {
 }
 
 /**
- * Returns the name closest to `input`, for a "did you mean" hint. Returns null if every name differs by more than one typo (two for a long
- * word).
+ * Returns the name closest to `input`, for a "did you mean" hint. Returns null if no name begins with it, and every name differs by more
+ * than one typo (two for a long word).
  */
 export function findClosestName(input: string, names: readonly string[]): string | null {
   if (input.length > TYPO_LENGTH_MAX) return null;
@@ -32,7 +36,18 @@ export function findClosestName(input: string, names: readonly string[]): string
     best = name;
     bestDistance = distance;
   }
-  return best;
+  return best ?? names.find((name) => input.length >= PREFIX_LENGTH_MIN && name.startsWith(input.toLowerCase())) ?? null;
+}
+
+/** Breaks a line that is longer than `LINE_WIDTH` at the spaces that `at` matches. Each further line begins with `indent`. */
+export function breakLine(text: string, at: RegExp, indent: string): string {
+  const [first = '', ...parts] = text.split(at);
+  const lines = [first];
+  for (const part of parts) {
+    if (lines.at(-1)!.length + 1 + part.length > LINE_WIDTH) lines.push(`${indent}${part}`);
+    else lines[lines.length - 1] += ` ${part}`;
+  }
+  return lines.join('\n');
 }
 
 /** Returns the Damerau-Levenshtein distance: how many insertions, deletions, substitutions and swaps turn `a` into `b`. */

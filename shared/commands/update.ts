@@ -38,7 +38,7 @@ export const update = {
     if (positional.join(' ') !== 'finish') throw new ParseError(`say: ${USAGE}`);
     return { op: 'update', action: { kind: 'finish' }, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ requestId }: ResponseTo<UpdateResult>) => `update: done (${requestId})`,
+  formatResponse: (_: ResponseTo<UpdateResult>) => 'update: done',
   logView: defineLogView({
     command: ({ action }: UpdateCommand) => ({ step: action.kind, ...(action.kind === 'take-turn' && { package: action.package }) }),
     result: (_: UpdateResult) => ({}),

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
+import { formatId } from '../i18n/ticketText';
 import { formatIdCheck, GATE_OPTIONS, hasCodeOrTicket, parseGateArguments, ticketFields } from './admit';
 import type { CommandDefinition } from './definition';
 import { splitOptions } from './parsing';
@@ -39,6 +40,6 @@ export const verify = {
     const { positional, options } = splitOptions(words, GATE_OPTIONS);
     return { op: 'verify', ...parseGateArguments(positional, options, 'verify') };
   },
-  formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
-    `good${formatIdCheck(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
+  formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse, _, nameEvent) =>
+    `good${formatIdCheck(check)}: ticket ${number} for ${nameEvent(event)}, sale ${formatId(sale)}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
 } as const satisfies CommandDefinition;

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
-import { formatPlainAmount } from '../domain/money';
+import { formatMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import type { Takings } from '../domain/takings';
-import { formatTickets } from '../i18n/ticketText';
+import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
 import {
@@ -69,8 +69,8 @@ export const voidSale = {
   commandSchema,
   help: [
     {
-      usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--id ID] [--timeout MS] [--reason TEXT]',
-      description: 'refund a sale, for example 12.1, or some of its tickets; --manager: also used ones; TEXT takes the rest of the line',
+      usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--reason TEXT]',
+      description: 'refund a sale, such as 12-1, or some of its tickets; --manager: also used ones',
     },
   ],
   parse(words): VoidRequest {
@@ -78,13 +78,13 @@ export const voidSale = {
     const rest = before.filter((word) => word !== '--manager');
     const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, 'ticket']);
     const [sale, ...extra] = positional;
-    if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12.1');
+    if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12-1');
     rejectExtraWords(extra, 'void takes one sale');
     const manager = before.includes('--manager') || undefined;
     return { op: 'void', sale: parseSaleId(sale), tickets: parseTicketOption(options), manager, reason, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
-    `sale ${sale}: refunded ${formatRefund(refund, currency)} for ${formatTickets(tickets)}${formatUsedTickets(used)} (${requestId})`,
+  formatResponse: ({ sale, tickets, used, refund }: VoidResponse, currency) =>
+    `sale ${formatId(sale)}: refunded ${formatRefund(refund, currency)} for ${formatTickets(tickets)}${formatUsedTickets(used)}`,
   logView: defineLogView({
     command: ({ sale, tickets, reason }: VoidCommand) => ({
       sale,
@@ -92,13 +92,14 @@ export const voidSale = {
       ...(reason !== undefined && { reason }),
     }),
     result: ({ sale, items, total, refund }: VoidResult) => ({ sale, ...withTicketNumbers(items), total, refund }),
-    formatCommand: ({ n, sale, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
+    formatCommand: ({ n, sale, reason }) =>
+      `void ${n === undefined ? '' : `${n} of `}${formatId(sale)}${reason === undefined ? '' : ` (${reason})`}`,
     formatResult: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
   }),
 } as const satisfies LoggedDefinition;
 
 function formatRefund({ cash, card }: Takings, currency: string): string {
-  const parts = [cash > 0 ? formatPlainAmount(cash, currency) : '', card > 0 ? `${formatPlainAmount(card, currency)} by card` : ''];
+  const parts = [cash > 0 ? formatMoney(cash, currency) : '', card > 0 ? `${formatMoney(card, currency)} by card` : ''];
   return parts.filter((part) => part !== '').join(' and ') || 'nothing';
 }
 

@@ -4,7 +4,7 @@ import { reserveIdSchema } from '../domain/ids';
 import type { TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { formatTicketNumbers } from '../i18n/reserveText';
-import { parseId } from '../i18n/ticketText';
+import { formatId, parseId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseLastSoldNumber, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
@@ -54,19 +54,19 @@ export const writeOff = {
     const [id = '', ...pairs] = positional;
     const reserve = parseId(id);
     if (!reserveIdSchema.safeParse(reserve).success)
-      throw new ParseError('say which reserve, as status lists it: for example write-off 12.1 match=17');
+      throw new ParseError('say which reserve, as status lists it: for example write-off 12-1 match=17');
     const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(parseLastSoldNumber);
     return { op: 'write-off', reserve, soldUpTo, ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>
-    `reserve ${response.reserve} is written off: ${formatOutcome(response)} (${response.requestId})`,
+    `reserve ${formatId(response.reserve)} is written off: ${formatOutcome(response)}`,
   logView: defineLogView({
     command: ({ reserve, soldUpTo }: WriteOffCommand) => ({
       reserve,
       change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
     }),
     result: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
-    formatCommand: ({ reserve, change }) => `write-off ${reserve} ${change}`,
+    formatCommand: ({ reserve, change }) => `write-off ${formatId(reserve)} ${change}`,
     formatResult: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;

@@ -59,6 +59,11 @@ export function getCurrencyFormatOptions(currency: string): Intl.NumberFormatOpt
   return { style: 'currency', currency, minimumFractionDigits: places, maximumFractionDigits: places };
 }
 
+/** Formats an amount with its currency. For example, 1250 becomes "$12.50" in dollars. */
+export function formatMoney(cents: number, currency: string, locale = 'en-US'): string {
+  return getNumberFormat(locale, getCurrencyFormatOptions(currency)).format(cents / getCentsPerCurrencyUnit(currency));
+}
+
 /** Formats an amount without a currency symbol. For example, 1250 becomes "12.50" in dollars and "1250" in yen. */
 export function formatPlainAmount(cents: number, currency: string): string {
   return (cents / getCentsPerCurrencyUnit(currency)).toFixed(getDecimalPlaces(currency));

@@ -7,7 +7,7 @@ import { PERMISSIONS } from '../constants';
 import { withSlashes } from '../testing/platform';
 import { CATALOGUES } from '.';
 import { LANGUAGES } from './languages';
-import { localized, type MessageCode, toEnglish } from './messages';
+import { localized, MESSAGE_CODES, type MessageCode, toEnglish } from './messages';
 
 type Leaf = string | ((...values: never[]) => string);
 
@@ -191,6 +191,13 @@ describe('refusals', () => {
     for (const kind of ['add', 'remove', 'readmit', 'leader', 'address'])
       expect(CATALOGUES[language].formatMessage(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
   });
+});
+
+it("the client's messages name sales, holds and reserves as tickets do, and leave a request id as it is", () => {
+  const codes = MESSAGE_CODES.filter((code) => !STRUCTURED_KEYS.has(`errors.${code}`));
+  const texts = codes.map((code) => toEnglish({ code, values: Array(7).fill('6.1001') }));
+  expect(texts.filter((text) => /\b(sales?|hold|reserve|void|reprint|write-off) 6\.1001/.test(text))).toEqual([]);
+  expect(toEnglish(localized('unknown_yet', '6.1001'))).toMatch(/--id 6\.1001$/);
 });
 
 describe.each(LANGUAGES)('the window’s messages in %s', (language) => {

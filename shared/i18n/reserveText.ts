@@ -2,7 +2,7 @@
 
 import type { ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves';
 import { type LocalizedMessage, localized } from './messages';
-import { formatTicketRanges } from './ticketText';
+import { formatId, formatTicketRanges } from './ticketText';
 
 /** Converts a note about an offline sale or scan to a message. Scan times are shown in `timeZone`. */
 export function describeReconciliationNote(note: ReconciliationNote, timeZone = 'UTC'): LocalizedMessage {
@@ -59,5 +59,5 @@ const STATE_SUFFIXES: Readonly<Record<ReserveView['state'], string>> = {
 
 /** Formats a reserve as a line of `show` or `status`. */
 export function formatReserve({ id, kiosk, since, state, items }: ReserveView): string {
-  return `reserve ${id}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
+  return `reserve ${formatId(id)}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
 }

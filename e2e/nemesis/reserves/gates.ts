@@ -1,5 +1,6 @@
 import { encodeTicket, readSaleSecret } from '../../../main/kiosk/testing/codes';
 import type { KioskId } from '../../../shared/ballot';
+import { formatId } from '../../../shared/i18n/ticketText';
 import type { BuyAttempt } from '../history';
 import { type TestSite, waitUntil } from '../scenario';
 import { makeBuyCall, RESERVE_EVENT } from './clients';
@@ -49,7 +50,7 @@ export class GateCheck {
     const { site, gate, other, sale } = this;
     await waitUntil(site, `the scans of sale ${sale} are reported, with one conflict`, async () => {
       const [gateStatus, otherStatus] = await Promise.all([gate, other].map((kiosk) => site.operator.status(kiosk)));
-      const conflicts = otherStatus?.warnings.filter((warning) => warning.includes(`(sale ${sale}) was admitted twice`));
+      const conflicts = otherStatus?.warnings.filter((warning) => warning.includes(`(sale ${formatId(sale)}) was admitted twice`));
       return gateStatus?.reserve?.scans === 0 && otherStatus?.applied === gateStatus.applied && conflicts?.length === 1;
     });
     await this.expect(other, this.codes[0]!, 'already_used');

@@ -48,7 +48,15 @@ export class HistoryBuilder {
   /** Adds kiosk 4, and fills the slots until the change is in force. */
   addKiosk(requestId: string): this {
     this.append({ kind: 'configuration', command: change(requestId, 'add', 4), members: makeMembers(1, 2, 3, 4) });
-    const response = { ok: true, op: 'change', requestId, kiosk: 4, members: [1, 2, 3, 4], inForce: this.entries.length + ALPHA } as const;
+    const response = {
+      ok: true,
+      op: 'change',
+      change: 'add',
+      requestId,
+      kiosk: 4,
+      members: [1, 2, 3, 4],
+      inForce: this.entries.length + ALPHA,
+    } as const;
     for (let n = 1; n < ALPHA; n += 1) this.append({ kind: 'no-op' });
     this.history.push(toAttempt(this.nextInterval('ann', 1), { op: 'change', requestId, change: 'add 4' }, response));
     return this;

@@ -3,6 +3,7 @@ import type { LogEntryView } from '../../../shared/api/log';
 import type { Request } from '../../../shared/api/requests';
 import type { ProgressResponse, Response, ShowResponse } from '../../../shared/api/responses';
 import type { Actor, KioskService } from '../../../shared/api/service';
+import { idToDisplayName } from '../../../shared/commands/parsing';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
 import type { StatusResponse } from '../../../shared/commands/status';
 import { makeBuyResult } from '../../../shared/testing/sale';
@@ -17,6 +18,10 @@ export class FakeService implements KioskService {
   private readonly arrivals = new EventEmitter<{ request: [] }>();
 
   constructor(private readonly handler: Handler) {}
+
+  nameEvent(id: string): string {
+    return idToDisplayName(id);
+  }
 
   async handle(request: Request, _: Actor, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
     this.requests.push(request);

@@ -39,7 +39,7 @@ describe.each(['online', 'offline'] as const)('an %s gate, given the numbers of 
   it('admits once, asks for the ID, and records that it was manual', async () => {
     const { office, enter } = openGate(mode);
     expect(formatResponse(await enter({ number: 12 }), 'USD')).toMatch(
-      /^let in \(manual\), Child: check ID: ticket 12 of match, sale 4\.1/,
+      /^let in \(manual\), Child: check ID: ticket 12 for match, sale 4-1/,
     );
     expect(await enter({ sale: '4.1', number: 12 })).toMatchObject({
       reason: 'already_used',
@@ -90,7 +90,7 @@ describe.each(['online', 'offline'] as const)('an %s gate, given the numbers of 
 
   it('does not guess between the tickets of a sale, or between a refunded ticket and the next one with its number', async () => {
     const { office, enter, list } = openGate(mode);
-    expect(await enter({ sale: '4.1' })).toMatchObject({ message: expect.stringContaining('--sale 4.1 --ticket match/12 (Child)') });
+    expect(await enter({ sale: '4.1' })).toMatchObject({ message: expect.stringContaining('--sale 4-1 --ticket match/12 (Child)') });
     office.execute({ op: 'void', sale: '4.1', tickets: [{ event: 'match', number: 11 }] });
     office.execute({ ...buy('again', '1 match'), secret: 8 });
     expect(await enter({ number: 11 })).toMatchObject({ said: { code: 'number_ambiguous' } });

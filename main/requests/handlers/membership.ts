@@ -3,8 +3,8 @@ import type { Slot } from '../../../shared/ballot';
 import type { AddKioskRequest, ChangeCommand, ChangeRequest, ChangeResponse, MembershipChangeSpec } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
+import { findStep } from './changeStep';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
 import { syncKeyringWithLog } from './roster';
 
@@ -66,7 +66,7 @@ export class MembershipHandler {
     let lastStep = '';
     const reportProgress = () => {
       const progress = this.measureProgress(op, command);
-      const step = `${progress.progress} ${progress.percent}`;
+      const step = `${progress.progress} ${progress.percent} ${progress.awaited}`;
       if (step !== lastStep) onProgress(progress);
       lastStep = step;
     };
@@ -98,6 +98,7 @@ export class MembershipHandler {
       ok: true,
       op,
       requestId,
+      change: change.kind,
       kiosk,
       members: members.map((member) => member.node),
       ...(slot !== null && slot + ALPHA === membersEffectiveFrom ? { inForce: membersEffectiveFrom } : {}),
@@ -105,41 +106,14 @@ export class MembershipHandler {
   }
 
   private measureProgress(op: ChangeResponse['op'], command: ChangeCommand): ProgressResponse {
-    const { kiosk } = command.change;
-    const base = { ok: true as const, op, requestId: command.requestId, kiosk };
-    const replica = this.deps.driver.view();
-    const chosenSlot = this.deps.engine.requests.findChosenSlot(command);
-    if (chosenSlot !== null) return { ...base, progress: 'voting', percent: toPercent(replica.commitIndex - chosenSlot, ALPHA) };
-    if (command.change.kind === 'remove') return this.measureRemovalProgress(base, replica, kiosk);
-    if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
-    const peer = replica.peers.find((other) => other.node === kiosk);
-    if (kiosk === this.deps.self.id)
-      return {
-        ...base,
-        progress: 'catching_up',
-        percent: toPercent(replica.applied, Math.max(replica.applied, ...replica.peers.map(({ commitIndex }) => commitIndex))),
-      };
-    if (peer === undefined || !Number.isFinite(peer.heardMs)) return { ...base, progress: 'contacting', percent: 0 };
-    return { ...base, progress: 'catching_up', percent: toPercent(peer.commitIndex, replica.commitIndex) };
-  }
-
-  /** Returns the progress of a removal, which has to wait until a majority of the remaining members have the whole history. */
-  private measureRemovalProgress(
-    base: Omit<ProgressResponse, 'progress' | 'percent'>,
-    replica: EngineView,
-    kiosk: number,
-  ): ProgressResponse {
-    const remainingMembers = replica.members.filter((member) => member.node !== kiosk);
-    const fractions = remainingMembers.map((member) => {
-      if (member.node === this.deps.self.id) return computeHistoryFraction(this.deps.history.firstSlot, replica.applied);
-      const peer = replica.peers.find((other) => other.node === member.node);
-      return peer === undefined || peer.firstSlot === 0 ? 0 : computeHistoryFraction(peer.firstSlot, peer.applied);
+    const { driver, engine, history, self } = this.deps;
+    const step = findStep(command.change, {
+      replica: driver.view(),
+      self: self.id,
+      firstSlot: history.firstSlot,
+      chosenSlot: engine.requests.findChosenSlot(command),
     });
-    const majorityFractions = fractions.sort((a, b) => b - a).slice(0, Math.floor(remainingMembers.length / 2) + 1);
-    const minFraction = Math.min(1, ...majorityFractions);
-    return minFraction < 1
-      ? { ...base, progress: 'catching_up', percent: Math.floor(100 * minFraction) }
-      : { ...base, progress: 'voting', percent: 0 };
+    return { ok: true, op, requestId: command.requestId, kiosk: command.change.kiosk, ...step };
   }
 
   /** Explains why there is no majority for a change, if possible by naming the members that are missing. */
@@ -157,13 +131,4 @@ export class MembershipHandler {
       this.deps.files.site.site,
     );
   }
-}
-
-/** Returns the fraction of the slots from 1 to `last` that are covered by a history that starts at `firstSlot`. */
-function computeHistoryFraction(firstSlot: Slot, last: Slot): number {
-  return firstSlot <= 1 || last === 0 ? 1 : Math.max(0, (last - firstSlot + 1) / last);
-}
-
-function toPercent(part: number, whole: number): number {
-  return whole <= 0 ? 0 : Math.max(0, Math.min(100, Math.floor((100 * part) / whole)));
 }

@@ -20,9 +20,9 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
   expect(formatResponse(await list(), 'USD')).toBe('nothing is left to refund');
   run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
   expect(formatResponse(await list('gala'), 'USD').split('\n')).toEqual([
-    'void 2.1 --ticket gala/1,gala/2  24.00 cash',
-    'void 2.2 --ticket gala/3  5.00 card',
-    'left to refund: 2 sales, 3 tickets, 29.00; 24.00 of it in cash',
+    'void 2-1 --ticket gala/1,gala/2  $24.00 cash',
+    'void 2-2 --ticket gala/3  $5.00 card',
+    'left to refund: 2 sales, 3 tickets, $29.00; $24.00 of it in cash',
   ]);
   run({ op: 'void', ...base('first'), sale: '2.1', tickets: [{ event: 'gala', number: 1 }] }, { op: 'void', ...base('all'), sale: '2.2' });
   expect(await list()).toMatchObject({ sales: 1, tickets: 1, total: 1_200, due: [{ sale: '2.1', event: 'gala', tickets: [2] }] });
@@ -37,8 +37,8 @@ it('counts the cash of a sale with two cancelled events once, and names used tic
   for (const eventId of ['gala', 'match']) run({ op: 'event', ...base(eventId), action: { kind: 'cancel', event: eventId } });
   const lines = formatResponse(await list(), 'USD').split('\n');
   expect(lines.sort()).toEqual([
-    'left to refund: 2 sales, 2 tickets, 24.00; 10.00 of it in cash',
-    'void 2.1 --ticket gala/1 --manager  12.00 split',
-    'void 2.1 --ticket match/1  12.00 split',
+    'left to refund: 2 sales, 2 tickets, $24.00; $10.00 of it in cash',
+    'void 2-1 --ticket gala/1 --manager  $12.00 split',
+    'void 2-1 --ticket match/1  $12.00 split',
   ]);
 });

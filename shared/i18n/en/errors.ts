@@ -5,6 +5,7 @@ import type { Fault, FaultKind } from '../../domain/faults';
 import { formatPlainAmount } from '../../domain/money';
 import { formatAge } from '../age';
 import { formatWait } from '../formatters';
+import { formatId } from '../ticketText';
 
 export type MessageCode = keyof typeof errors;
 
@@ -43,6 +44,8 @@ export type NotSelling =
 export type ZonedTime = { readonly at: number; readonly timeZone: string };
 
 const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('en-US', { timeZone });
+
+const formatAmount = (cents: number, currency: string) => `${formatPlainAmount(cents, currency)} ${currency}`;
 
 /** Joins names with commas. `more` is the number of names that are left out. */
 function joinNames(names: readonly string[], more: number): string {
@@ -119,7 +122,7 @@ const PERMITTED_ACTIONS = {
  * print spooler or a library.
  */
 const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
-  silent: { what: 'does not answer', remedy: 'start it, or check its network cable' },
+  silent: { what: 'does not answer', remedy: 'start it, or check its connection' },
   suspended: { what: 'has stopped voting', remedy: 'its screen says why, and what to do' },
   disk_full: { what: 'has stopped because its disk is full', remedy: 'free some space there, then restart it' },
   disk_error: { what: 'has stopped because its disk reports an error', remedy: 'check or replace that disk, then restart it' },
@@ -142,28 +145,29 @@ export const errors = {
     `${name} needs at least ${smallest} tickets for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
   none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
   no_reserve_here: (name: string) =>
-    `this kiosk can't reach the others and has no reserve for ${name}; sell at another kiosk, or wait for the network`,
+    `nothing was sold: this kiosk has no majority, and no reserve for ${name}; start the other kiosks, or sell at one that has a majority`,
   few_left_here: (name: string, remaining: number) => `this kiosk is cut off and has only ${remaining} of ${name} left; choose fewer`,
   needs_network: () => 'this kiosk is cut off, and held tickets and prices with a quota need the network; sell other tickets, or wait',
-  sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
+  sale_unreported: (sale: string, kiosk: number) =>
+    `kiosk ${kiosk} has not reported sale ${formatId(sale)} yet; try again when it is connected`,
   only_selling: (refusalPhrase: RefusalPhrase) =>
     `${REFUSAL_PHRASES[refusalPhrase]}: this kiosk is cut off, and this needs the network; try again when the network is back`,
   not_reported_by: (holder: number, signer: number) =>
     `kiosk ${signer} signed this ticket, but it is from the reserve of kiosk ${holder}, whose sale is not known here; scan it at a connected kiosk, and call a manager if that refuses it too`,
-  sold_alone: (sale: string) => `this was sold from the reserve as sale ${sale}; refund that sale while this kiosk is connected`,
+  sold_alone: (sale: string) => `this was sold from the reserve as sale ${formatId(sale)}; refund that sale while this kiosk is connected`,
   ticket_of_thief: (kiosk: number) =>
     `this ticket is from kiosk ${kiosk}, which was stolen, and its sale was never reported; don't admit anybody, and call a manager`,
   ticket_of_retired: (kiosk: number) =>
     `kiosk ${kiosk} signed this ticket, but is retired, and is not known here to have issued it; scan it at a connected kiosk, and call a manager if that refuses it too`,
-  unknown_reserve: (reserve: string) => `there is no open reserve ${reserve}; status lists the reserves`,
+  unknown_reserve: (reserve: string) => `there is no open reserve ${formatId(reserve)}; status lists the reserves`,
   write_off_asks: (event: string, first: number, last: number) =>
     `the last ticket number of ${event} that this kiosk sold is needed; give ${event}=N with N from ${first} to ${last}, or 0 if it sold none`,
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it has rejoined, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${reserve}`,
+    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it has rejoined, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
   own_reserve_lost: (reserve: string) =>
-    `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${reserve}`,
+    `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${formatId(reserve)}`,
   reserve_quotas: (events: string) =>
     `kiosks keep no reserve of ${events}, because every price has a quota and an offline kiosk can't count it; remove a quota to sell offline`,
   reserve_full: (max: number, events: string) =>
@@ -175,33 +179,37 @@ export const errors = {
   no_ledger: (file: string) =>
     `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,
   ledger_invented: (file: string, sale: string, kiosk: number) =>
-    `nothing was imported: sale ${sale} in ${file} is not from an unsettled reserve of kiosk ${kiosk}, so somebody may have changed the file; use a copy that has always been in your hands`,
+    `nothing was imported: sale ${formatId(sale)} in ${file} is not from an unsettled reserve of kiosk ${kiosk}, so somebody may have changed the file; use a copy that has always been in your hands`,
   ledger_in_part: (file: string, sales: number, records: string, lost: string) =>
-    `${file} is damaged; ${sales} new sales were imported from its intact records, but record ${records} can't be read${lost && `, and sale ${lost} is missing`}; check the tickets before you write off`,
+    `${file} is damaged; ${sales} new sales were imported from its intact records, but record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
   old_ledger_unread: (file: string) =>
     `${file} is not a readable ledger of this site, so its offline sales are not reported; check the tickets before you write off`,
   old_ledger_in_part: (file: string, lost: string) =>
-    `${file} is damaged, so only its intact sales are reported${lost && `, and sale ${lost} is missing`}; check the tickets before you write off`,
+    `${file} is damaged, so only its intact sales are reported${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
-    `ticket ${number} of ${event} was sold twice, in sales ${other} and ${sale}; refund one of them`,
+    `ticket ${number} of ${event} was sold twice, in sales ${formatId(other)} and ${formatId(sale)}; refund one of them`,
   note_repeated: (sale: string, other: string) =>
-    `one request made two sales, ${other} and ${sale}; if the customer paid only once, refund one of them`,
-  note_replaced: (sale: string, other: string) => `sale ${sale} replaces sale ${other}, which was never printed; there is nothing to do`,
+    `one request made two sales, ${formatId(other)} and ${formatId(sale)}; if the customer paid only once, refund one of them`,
+  note_replaced: (sale: string, other: string) =>
+    `sale ${formatId(sale)} replaces sale ${formatId(other)}, which was never printed; there is nothing to do`,
   note_request_cancelled: (sale: string) =>
-    `sale ${sale} is valid, although its request was cancelled elsewhere; if nobody has its tickets, refund it`,
-  note_price_changed: (sale: string) => `the price has changed meanwhile; sale ${sale} keeps the price that was paid`,
-  note_shift_closed: (sale: string) => `the shift of sale ${sale} was closed meanwhile; the sale is listed beside its Z report`,
-  note_event_cancelled: (sale: string, event: string) => `${event} was cancelled meanwhile; sale ${sale} is on the list of refunds`,
-  note_event_closed: (sale: string, event: string) => `sales for ${event} were closed meanwhile; sale ${sale} is valid all the same`,
-  note_quota_exceeded: (sale: string, event: string) => `a quota for ${event} was set meanwhile; sale ${sale} exceeds it, and is valid`,
+    `sale ${formatId(sale)} is valid, although its request was cancelled elsewhere; if nobody has its tickets, refund it`,
+  note_price_changed: (sale: string) => `the price has changed meanwhile; sale ${formatId(sale)} keeps the price that was paid`,
+  note_shift_closed: (sale: string) => `the shift of sale ${formatId(sale)} was closed meanwhile; the sale is listed beside its Z report`,
+  note_event_cancelled: (sale: string, event: string) =>
+    `${event} was cancelled meanwhile; sale ${formatId(sale)} is on the list of refunds`,
+  note_event_closed: (sale: string, event: string) =>
+    `sales for ${event} were closed meanwhile; sale ${formatId(sale)} is valid all the same`,
+  note_quota_exceeded: (sale: string, event: string) =>
+    `a quota for ${event} was set meanwhile; sale ${formatId(sale)} exceeds it, and is valid`,
   note_holds_short: (sale: string, event: string) =>
-    `sale ${sale} is valid, but leaves too few tickets for the holds of ${event}; tell a manager`,
+    `sale ${formatId(sale)} is valid, but leaves too few tickets for the holds of ${event}; tell a manager`,
   note_capacity_raised: (sale: string, event: string) =>
-    `the capacity of ${event} was lowered meanwhile, and had to be raised again for sale ${sale}; lower it again, or refund tickets`,
+    `the capacity of ${event} was lowered meanwhile, and had to be raised again for sale ${formatId(sale)}; lower it again, or refund tickets`,
   holds_short: (event: string, missing: number) =>
     `${event} is overbooked: its holds exceed the unsold tickets by ${missing}; release a hold, refund tickets or raise the capacity`,
-  note_clerk_disabled: (sale: string) => `the clerk of sale ${sale} was disabled meanwhile; the sale is valid`,
-  note_clock_wrong: (sale: string) => `the kiosk's clock was wrong at sale ${sale}, so its time was estimated; the sale is valid`,
+  note_clerk_disabled: (sale: string) => `the clerk of sale ${formatId(sale)} was disabled meanwhile; the sale is valid`,
+  note_clock_wrong: (sale: string) => `the kiosk's clock was wrong at sale ${formatId(sale)}, so its time was estimated; the sale is valid`,
   note_admitted_twice: (
     number: number,
     event: string,
@@ -211,11 +219,11 @@ export const errors = {
     second: number,
     secondAt: ZonedTime,
   ) =>
-    `ticket ${number} of ${event} (sale ${sale}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
+    `ticket ${number} of ${event} (sale ${formatId(sale)}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
   note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: ZonedTime) =>
-    `ticket ${number} of ${event} (sale ${sale}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
+    `ticket ${number} of ${event} (sale ${formatId(sale)}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
   note_event_lost: (sale: string, event: string) =>
-    `sale ${sale} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its ledger`,
+    `sale ${formatId(sale)} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its ledger`,
 
   // Refusals that result from applying a command in the log.
   no_events: () => 'this site has no events yet; ask a manager to add one',
@@ -243,7 +251,7 @@ export const errors = {
   not_updated: (kiosk: number) => `kiosk ${kiosk} is away, runs another version, or has yet to restart: start or update it first`,
   update_needs_backup: () => 'a backup must be made first: choose a place for the backups of this kiosk',
   expired: (refusalPhrase: RefusalPhrase) => `this request is too old; ${REFUSAL_PHRASES[refusalPhrase]}, please start again`,
-  unknown_hold: (hold: string) => `hold ${hold} has ended, or its tickets were sold; sell them without it`,
+  unknown_hold: (hold: string) => `hold ${formatId(hold)} has ended, or its tickets were sold; sell them without it`,
   hold_past: () => 'this time has passed; choose a later time for the hold',
   hold_after_sales: (name: string) => `sales for ${name} end before that; hold the tickets until an earlier time`,
   ends_first: () => 'an event must end after it starts; change both times',
@@ -251,16 +259,17 @@ export const errors = {
   id_reused: (id: string) => `request id ${id} was already used for something else; use another id`,
   cancelled: (id: string) => `request ${id} was cancelled; nothing was sold`,
   withdrawn: () => 'this change was withdrawn; nothing was changed',
-  unknown_sale: (sale: string) => `there is no sale ${sale}; look it up by a ticket's number`,
-  already_void: (sale: string) => `sale ${sale} was already refunded; its tickets are no longer valid`,
-  ticket_refunded: (sale: string) => `this ticket of sale ${sale} was refunded, so it is no longer valid; check the sale again`,
-  used_refund: (sale: string) => `tickets of sale ${sale} were used: only a manager can refund them`,
-  refunded_in_part: (sale: string) => `tickets of sale ${sale} were refunded, so it can only be voided: void ${sale}`,
-  sale_cancelled: (sale: string) => `sale ${sale} was cancelled; it has no tickets`,
-  not_claimed: (sale: string) => `some of these tickets of sale ${sale} were never printed; print them`,
-  printed: (sale: string) => `tickets or a receipt of sale ${sale} were printed, so it can only be refunded: void ${sale}`,
+  unknown_sale: (sale: string) => `there is no sale ${formatId(sale)}; look it up by a ticket's number`,
+  already_void: (sale: string) => `sale ${formatId(sale)} was already refunded; its tickets are no longer valid`,
+  ticket_refunded: (sale: string) => `this ticket of sale ${formatId(sale)} was refunded, so it is no longer valid; check the sale again`,
+  used_refund: (sale: string) => `tickets of sale ${formatId(sale)} were used: only a manager can refund them`,
+  refunded_in_part: (sale: string) => `tickets of sale ${formatId(sale)} were refunded, so it can only be voided: void ${formatId(sale)}`,
+  sale_cancelled: (sale: string) => `sale ${formatId(sale)} was cancelled; it has no tickets`,
+  not_claimed: (sale: string) => `some of these tickets of sale ${formatId(sale)} were never printed; print them`,
+  printed: (sale: string) =>
+    `tickets or a receipt of sale ${formatId(sale)} were printed, so it can only be refunded: void ${formatId(sale)}`,
   may_be_printed: (sale: string, kiosk: number) =>
-    `kiosk ${kiosk} may have printed sale ${sale} offline; cancel it at that kiosk, or refund it: void ${sale}`,
+    `kiosk ${kiosk} may have printed sale ${formatId(sale)} offline; cancel it at that kiosk, or refund it: void ${formatId(sale)}`,
   used_before: (number: number, event: string, kiosk: number) =>
     `ticket ${number} of ${event} was already used, at kiosk ${kiosk}; don't admit anybody else`,
   no_reentry: (name: string) => `people who leave ${name} can't come back; a manager can allow it`,
@@ -304,14 +313,14 @@ export const errors = {
   reset_needs_manager: () => 'the reset code only sets the PIN of somebody who may manage clerks: choose another name',
   last_manager: (clerk: string) => `${clerk} is the last manager; add another one first`,
   price_changed: (total: number, expected: number, currency: string) =>
-    `prices have changed: the total is ${formatPlainAmount(total, currency)} now, not ${formatPlainAmount(expected, currency)}; tell the customer and sell again`,
-  refund_changed: (sale: string) => `sale ${sale} was changed meanwhile, and so was its refund; check the amount and refund it again`,
+    `prices have changed: the total is ${formatAmount(total, currency)} now, not ${formatAmount(expected, currency)}; tell the customer and sell again`,
+  refund_changed: (sale: string) =>
+    `sale ${formatId(sale)} was changed meanwhile, and so was its refund; check the amount and refund it again`,
   not_paid: (total: number, given: number, currency: string) =>
-    `the total is ${formatPlainAmount(total, currency)}, but only ${formatPlainAmount(given, currency)} was given: ${formatPlainAmount(total - given, currency)} is missing`,
-  not_free: (total: number, currency: string) =>
-    `the total is ${formatPlainAmount(total, currency)}, so it is not free; choose cash or card`,
+    `the total is ${formatAmount(total, currency)}, but only ${formatAmount(given, currency)} was given: ${formatAmount(total - given, currency)} is missing`,
+  not_free: (total: number, currency: string) => `the total is ${formatAmount(total, currency)}, so it is not free; choose cash or card`,
   part_unfit: (total: number, cash: number, currency: string) =>
-    `the total is ${formatPlainAmount(total, currency)}, so ${formatPlainAmount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
+    `the total is ${formatAmount(total, currency)}, so ${formatAmount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
   drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
   refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
   float_spent: () => 'with so little starting cash, the drawer could not have paid what it has paid; check the amount',
@@ -341,9 +350,9 @@ export const errors = {
     `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks: readonly number[], site: string) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, use: recover ${site}`,
-  unknown_yet: (id: string) => `outcome unknown: the request may still complete; repeat it, at any connected kiosk, with the id ${id}`,
+  unknown_yet: (id: string) => `outcome unknown: the request may still complete; repeat it, at any connected kiosk, with --id ${id}`,
   sold_and_unsure: (id: string) =>
-    `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with the id ${id}`,
+    `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with --id ${id}`,
   cancelling: (id: string) =>
     `the cancellation of ${id} is saved; it takes effect once a majority is reachable. Until then it may still be sold`,
   cancels_itself: () => 'a request can’t cancel itself: use another id',
@@ -359,22 +368,26 @@ export const errors = {
     `kiosk ${kiosk}, which signed this ticket, was stolen, so the signature proves nothing; scan it at a kiosk`,
   signer_retired: (kiosk: number) =>
     `kiosk ${kiosk}, which signed this ticket, is retired, so the signature alone proves nothing; scan it at a kiosk`,
-  ticket_forged: (sale: string) => `this ticket is forged: it does not belong to sale ${sale}; don't admit anybody, and tell the manager`,
+  ticket_forged: (sale: string) =>
+    `this ticket is forged: it does not belong to sale ${formatId(sale)}; don't admit anybody, and tell the manager`,
   number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is offline',
   number_ambiguous: (count: number, choices: string) => `${count} tickets match; compare the paper, and choose one: ${choices}`,
-  not_of_sale: (sale: string, number: number, event: string) => `sale ${sale} has no ticket ${number} of ${event}; don't admit anybody`,
+  not_of_sale: (sale: string, number: number, event: string) =>
+    `sale ${formatId(sale)} has no ticket ${number} of ${event}; don't admit anybody`,
   ticket_replaced: (number: number, sale: string) =>
-    `ticket ${number} of sale ${sale} was replaced, so this code is no longer valid; don't admit anybody`,
+    `ticket ${number} of sale ${formatId(sale)} was replaced, so this code is no longer valid; don't admit anybody`,
   used_replace: (number: number, kiosk: number) =>
     `ticket ${number} was already used, at kiosk ${kiosk}, so a new code would admit nobody; nothing was replaced`,
-  ticket_undone: (sale: string) => `this ticket of sale ${sale} was refunded, so it is no longer valid; don't admit anybody`,
-  never_made: (sale: string) => `sale ${sale} does not exist, although the code is signed: don't admit anybody, and tell the manager`,
-  unknown_here: (sale: string) => `there is no sale ${sale} here; look it up by a ticket's number`,
-  no_tickets_left: (sale: string) => `sale ${sale} no longer has tickets; sell new ones`,
-  not_all_of_sale: (sale: string) => `sale ${sale} does not have all of these tickets; check the sale again`,
-  which_ticket: (number: number, sale: string) => `sale ${sale} has several tickets ${number}: add the event, for example match/${number}`,
-  no_window: (sale: string) => `this kiosk has no window and can't print; use reprint ${sale} at another kiosk`,
-  being_cancelled: (sale: string) => `sale ${sale} is being cancelled at this kiosk, so it can't be printed; wait for the result`,
+  ticket_undone: (sale: string) => `this ticket of sale ${formatId(sale)} was refunded, so it is no longer valid; don't admit anybody`,
+  never_made: (sale: string) =>
+    `sale ${formatId(sale)} does not exist, although the code is signed: don't admit anybody, and tell the manager`,
+  unknown_here: (sale: string) => `there is no sale ${formatId(sale)} here; look it up by a ticket's number`,
+  no_tickets_left: (sale: string) => `sale ${formatId(sale)} no longer has tickets; sell new ones`,
+  not_all_of_sale: (sale: string) => `sale ${formatId(sale)} does not have all of these tickets; check the sale again`,
+  which_ticket: (number: number, sale: string) =>
+    `sale ${formatId(sale)} has several tickets ${number}: add the event, for example match/${number}`,
+  no_window: (sale: string) => `this kiosk has no window and can't print; use reprint ${formatId(sale)} at another kiosk`,
+  being_cancelled: (sale: string) => `sale ${formatId(sale)} is being cancelled at this kiosk, so it can't be printed; wait for the result`,
   other_site: (ownSite: string, site: string) => `this is a kiosk of site ${ownSite}, not of ${site}; use that name`,
   no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
   recover_removed: () =>
@@ -414,7 +427,7 @@ export const errors = {
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
   pin_wait: (seconds: number) => `too many wrong PINs; wait ${formatWait(seconds)}, or ask a manager for a new PIN`,
-  not_committed: (sale: string) => `there is no committed sale ${sale}; only committed sales can be printed`,
+  not_committed: (sale: string) => `there is no committed sale ${formatId(sale)}; only committed sales can be printed`,
   no_permission: () => "you don't have permission for this; ask a manager to sign in",
   operator_only: () => 'only the operator can do this; use the command-line client',
   not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",
@@ -437,8 +450,8 @@ export const errors = {
   unexpected: (detail: string) => detail,
 
   // Messages about printing.
-  print_under_way: (sale: string) => `tickets of sale ${sale} are already being printed; wait for them`,
-  receipt_under_way: (sale: string) => `the receipt of sale ${sale} is already being printed; wait for it`,
+  print_under_way: (sale: string) => `tickets of sale ${formatId(sale)} are already being printed; wait for them`,
+  receipt_under_way: (sale: string) => `the receipt of sale ${formatId(sale)} is already being printed; wait for it`,
   report_under_way: () => 'this report is already being printed; wait for it',
   printer_removed: () => 'this printer has been removed; choose another one',
   printer_exists: (label: string) => `the printer ${label} already has this address; edit that one instead`,

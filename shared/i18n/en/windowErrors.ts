@@ -1,7 +1,5 @@
 // The window's versions of the messages in `errors.ts`. Where those tell the user to run a command, these name the button to press instead.
-// They also show amounts with their currency.
 
-import { formatPlainAmount } from '../../domain/money';
 import { formatId } from '../ticketText';
 import {
   errors as clientErrors,
@@ -14,17 +12,10 @@ import {
 
 type MessageFormatters = { readonly [C in MessageCode]: (...values: Parameters<(typeof clientErrors)[C]>) => string };
 
-const formatAmount = (cents: number, currency: string) => `${formatPlainAmount(cents, currency)} ${currency}`;
-
 export const errors: MessageFormatters = {
   ...clientErrors,
-  price_changed: (total, expected, currency) =>
-    `prices have changed: the total is ${formatAmount(total, currency)} now, not ${formatAmount(expected, currency)}; tell the customer and sell again`,
-  not_paid: (total, given, currency) =>
-    `the total is ${formatAmount(total, currency)}, but only ${formatAmount(given, currency)} was given: ${formatAmount(total - given, currency)} is missing`,
-  not_free: (total, currency) => `the total is ${formatAmount(total, currency)}, so it is not free; choose cash or card`,
-  part_unfit: (total, cash, currency) =>
-    `the total is ${formatAmount(total, currency)}, so ${formatAmount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
+  no_reserve_here: (name) =>
+    `this kiosk can't reach the others and has no reserve for ${name}; sell at another kiosk, or wait for the network`,
   unknown_reserve: (reserve) => `there is no open reserve ${reserve}; the reserves are listed under Kiosks`,
   write_off_asks: (event, first, last) =>
     `the last ticket number of ${event} that this kiosk sold is needed; enter a number from ${first} to ${last}, or 0 if it sold none`,
@@ -49,6 +40,9 @@ export const errors: MessageFormatters = {
     `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'the kiosks are reconnecting' : notSelling(why, kiosk)}`,
   majority_away: (kiosks) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, recover the site under Kiosks`,
+  unknown_yet: (id) => `outcome unknown: the request may still complete; repeat it, at any connected kiosk, with the id ${id}`,
+  sold_and_unsure: (id) =>
+    `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with the id ${id}`,
   no_open_shift: () => 'no shift is open at this kiosk; open one under Shift',
   recover_asks: () => 'nothing was changed, because the last seen ticket number of an event is missing; enter one for each event',
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; retire the kiosks that are gone',

@@ -1,0 +1,171 @@
+import { isHousekeeping } from '../../shared/api/housekeeping';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import type { ShowResponse } from '../../shared/api/responses';
+import { findBallotLeader, type Slot } from '../../shared/ballot';
+import { findLoggedDefinition } from '../../shared/commands';
+import { findShownEvent, formatStock, type ShowRequest, show } from '../../shared/commands/show';
+import { quote } from '../../shared/commands/typedText';
+import type { EventState } from '../../shared/domain/events';
+import { formatMoney } from '../../shared/domain/money';
+import { formatReserve } from '../../shared/i18n/reserveText';
+import { formatId } from '../../shared/i18n/ticketText';
+import { breakLines } from './format';
+
+/** Consecutive slots of one ballot that share a row. */
+interface Fold {
+  readonly from: Slot;
+  readonly to: Slot;
+  readonly ballot: string;
+}
+
+/** What a row of the log says: which kiosk sent a command, if any, and the entry. */
+type Cells = readonly [kiosk: string, entry: string];
+
+/**
+ * The text of `show`: the state, and then a table that accounts for every slot of the log. Call `formatState`, then `formatEntries` for
+ * each page, and then `finish`.
+ */
+export class ShowText {
+  private readonly shownEvent: EventState | undefined;
+  /** The ballot of the last entry so far. */
+  private ballot: string | null = null;
+  /** The row that the next entry may still extend. */
+  private fold: Fold | null = null;
+
+  constructor(
+    private readonly request: ShowRequest,
+    private readonly response: ShowResponse,
+    private readonly currency: string,
+  ) {
+    this.shownEvent = findShownEvent(response);
+  }
+
+  /** Returns the lines before the table. The first one is the summary. */
+  formatState(): readonly string[] {
+    const { request, response, shownEvent } = this;
+    const { events, reserves = [], alarms = [] } = response.state;
+    if (request.event !== undefined && shownEvent === undefined)
+      return [`there is no event ${quote(request.event)}; show --all lists them`];
+    const details = [
+      ...(request.all ? events.flatMap((event) => this.formatEvent(event)) : []),
+      ...events.filter((event) => request.all || event === shownEvent).flatMap(formatHolds),
+      ...events.flatMap(formatLostHolds),
+      ...(request.all ? reserves.map(formatReserve) : []),
+      ...alarms.map((alarm) => `alarm: ${alarm}`),
+    ];
+    return [show.formatResponse(response), ...details.map(breakLines)];
+  }
+
+  /** Returns the lines for the next entries of the log. */
+  formatEntries(entries: readonly LogEntryView[]): readonly string[] {
+    return entries.flatMap((entry) => this.formatEntry(entry));
+  }
+
+  /** Returns the row that has been held back, if there is one. */
+  finish(): readonly string[] {
+    const { fold } = this;
+    this.fold = null;
+    if (fold === null) return [];
+    const slots = fold.from === fold.to ? `${fold.from}` : `${fold.from}-${fold.to}`;
+    return [this.formatRow(slots, fold.ballot, ['', this.request.all ? 'no-op' : 'housekeeping (show --all)'])];
+  }
+
+  private formatEvent(event: EventState): readonly string[] {
+    const prices = event.categories.map(({ id, price }) => `${id} ${formatMoney(price, this.currency)}`).join(', ');
+    return [
+      `${event.name}: ${formatStock(event)}${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}`,
+      `  ${event.id}: ${prices}`,
+    ];
+  }
+
+  private formatEntry(entry: LogEntryView): readonly string[] {
+    const { slot, ballot } = entry;
+    const rows = this.listCells(entry);
+    const lines: string[] = [];
+    if (rows.length > 0 || ballot !== this.ballot || slot !== (this.fold?.to ?? 0) + 1) lines.push(...this.finish());
+    const leader = findBallotLeader(ballot);
+    if (this.ballot === null) lines.push(this.formatRow('slot', 'ballot', ['kiosk', 'entry']));
+    // The first leader follows the ballot of slot 1, which has none. That is no change of the leader.
+    else if (ballot !== this.ballot && leader !== null && findBallotLeader(this.ballot) !== null)
+      lines.push(this.formatRow('', ballot, ['', `(kiosk ${leader} is the leader from here on)`]));
+    this.ballot = ballot;
+    if (rows.length === 0) this.fold = { from: this.fold?.from ?? slot, to: slot, ballot };
+    return [...lines, ...rows.map((cells) => this.formatRow(String(slot), ballot, cells))];
+  }
+
+  /** Returns one row for each command of an entry. It returns none if the entry is folded. */
+  private listCells(entry: LogEntryView): readonly Cells[] {
+    const { request, currency, shownEvent } = this;
+    if (entry.kind === 'no-op') return [];
+    if (request.all) return describeEntry(entry, currency, null);
+    if (entry.kind === 'version') return [];
+    if (entry.kind !== 'batch') return describeEntry(entry, currency, { event: shownEvent?.id });
+    const commands = entry.commands.filter((command) => !isHousekeeping(command) && !isSideStep(command));
+    return commands.length === 0 ? [] : describeEntry({ ...entry, commands }, currency, { event: shownEvent?.id });
+  }
+
+  private formatRow(slots: string, ballot: string, [kiosk, entry]: Cells): string {
+    const slotWidth = Math.max('slot'.length, 2 * String(this.response.state.applied).length + 1);
+    return `${slots.padEnd(slotWidth)}  ${ballot.padEnd('ballot'.length)}  ${kiosk.padEnd('kiosk'.length)}  ${entry}`;
+  }
+}
+
+/** Formats a single log entry as one line, with the details of `show --all`. */
+export function formatLogEntry(entry: LogEntryView, currency: string): string {
+  const texts = describeEntry(entry, currency, null).map(([kiosk, text]) => (kiosk === '' ? text : `kiosk ${kiosk}: ${text}`));
+  return `${entry.slot}  ${entry.ballot}  ${texts.join('; ')}`;
+}
+
+/** Reports whether a command is only a step of another: the printing of a sale, or an attempt that is repeated once reserves are back. */
+function isSideStep({ op, result }: LoggedCommand): boolean {
+  return op === 'print' || op === 'confirm' || (!result.ok && result.reason === 'lent');
+}
+
+function formatHolds({ name, holds = [] }: EventState): readonly string[] {
+  return holds.map(({ id, n, until, for: person }) => `hold ${formatId(id)}: ${n} for ${name} until ${until}, for ${person}`);
+}
+
+function formatLostHolds({ name, lostHolds = [] }: EventState): readonly string[] {
+  return lostHolds.map(({ id, n, for: person }) => `hold ${formatId(id)}: ${n} for ${name}, for ${person}, lapsed while a clock was wrong`);
+}
+
+/** Asks for the short form of an entry, which has no request ids and does not name `event`. Null asks for all details. */
+type Brevity = { readonly event: string | undefined } | null;
+
+function describeEntry(entry: LogEntryView, currency: string, brevity: Brevity): readonly Cells[] {
+  const members = (entry.members ?? []).join(' ');
+  switch (entry.kind) {
+    case 'founding': {
+      const events = brevity === null ? (entry.events ?? []) : [];
+      const opening = `site opened by kiosk${entry.members?.length === 1 ? '' : 's'} ${members}`;
+      return [opening, ...events.map(({ id, capacity }) => `event ${id}: ${capacity} tickets`)].map((text) => ['', text]);
+    }
+    case 'no-op':
+      return [['', 'no-op']];
+    case 'version':
+      return [['', `commands of version ${entry.version ?? '?'} may follow`]];
+    case 'recovery': {
+      const heldBackText = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
+      const goneText = (['retired', 'stolen'] as const).map((list) => (entry[list] ? `, ${list} ${entry[list].join(' ')}` : '')).join('');
+      return [['', `recovery: generation ${entry.generation ?? '?'} begins, members ${members}${goneText}${heldBackText}`]];
+    }
+    case 'configuration':
+    case 'batch': {
+      if (entry.commands.length === 0) return [['', 'time: sales or a hold ended, or a wrong time was corrected']];
+      const newMembers = entry.inForce === undefined ? 'members unchanged' : `members ${members} from slot ${entry.inForce}`;
+      return entry.commands.map((command) => {
+        const success = command.op === 'change' && !command.change.startsWith('leader') ? newMembers : 'ok';
+        return [String(command.kiosk), describeCommand(command, success, currency, brevity)];
+      });
+    }
+  }
+}
+
+/** `success` is the outcome of a command that has no text of its own for it. */
+function describeCommand(command: LoggedCommand, success: string, currency: string, brevity: Brevity): string {
+  const { requestId, result } = command;
+  const { logView } = findLoggedDefinition(command.op);
+  const outcome = result.ok ? (logView.formatResult?.(result, currency) ?? success) : `refused: ${result.reason.replaceAll('_', ' ')}`;
+  const notes = [command.offline && ', offline', result.duplicate && ', a repeat without effect', brevity === null && ` [${requestId}]`];
+  return `${logView.formatCommand(command, currency, brevity?.event)} -> ${outcome}${notes.filter(Boolean).join('')}`;
+}

@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import type { MembershipChangeSpec } from '../../../shared/commands/change';
+import { formatProgress } from '../../client/format';
+import { type ChangeFacts, findStep } from './changeStep';
+
+type Peer = ChangeFacts['replica']['peers'][number];
+
+interface Situation {
+  /** The peers of kiosk 1 that it has heard of. They are reachable and have all 100 slots, unless said otherwise. */
+  readonly peers: Readonly<Record<number, Partial<Peer>>>;
+  readonly members?: readonly number[];
+  readonly chosenSlot?: number;
+}
+
+function describeWait(change: string, { peers, members = [1, 2, 3], chosenSlot }: Situation): string {
+  const [kind, kiosk] = change.split(' ');
+  const log = { commitIndex: 100, applied: 100, firstSlot: 1 };
+  const replica = {
+    ...log,
+    members: members.map((node) => ({ node })),
+    peers: Object.entries(peers).map(([node, peer]) => ({ node: Number(node), isReachable: true, ...log, ...peer })),
+  } as unknown as ChangeFacts['replica'];
+  const spec = { kind, kiosk: Number(kiosk) } as MembershipChangeSpec;
+  const step = findStep(spec, { replica, self: 1, firstSlot: 1, chosenSlot: chosenSlot ?? null });
+  return formatProgress({ ok: true, op: 'change', requestId: 'a', kiosk: spec.kiosk, ...step }, (id) => `start ${id}`);
+}
+
+const DEAD = { isReachable: false, commitIndex: 0, firstSlot: 0 };
+const awaitStart = (kiosk: number) => `kiosk ${kiosk} to answer; to start kiosk ${kiosk}, run in another terminal: start ${kiosk}`;
+
+it.each<[string, string, Situation]>([
+  ['add 4', awaitStart(4), { peers: { 2: {}, 3: {} } }],
+  ['add 4', awaitStart(4), { peers: { 2: {}, 3: {}, 4: DEAD } }],
+  ['readmit 3', awaitStart(3), { peers: { 2: {}, 3: DEAD } }],
+  ['add 4', 'kiosk 4 to load the log (40 %)', { peers: { 2: {}, 4: { commitIndex: 40 } } }],
+  ['add 4', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 4: {} } }],
+  ['add 3', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {} } }],
+  ['add 4', 'the votes of a majority of kiosks 1 2 3 4', { peers: { 2: {}, 4: {} }, members: [1, 2, 3, 4], chosenSlot: 90 }],
+  ['add 4', awaitStart(3).replace('kiosk 3', 'kiosks 3 4'), { peers: { 2: {} }, members: [1, 2, 3, 4], chosenSlot: 90 }],
+  ['remove 2', awaitStart(3), { peers: { 2: {}, 3: DEAD } }],
+  ['remove 2', 'kiosk 3 to load the log (25 %)', { peers: { 2: {}, 3: { firstSlot: 76 } } }],
+  ['remove 3', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 3: DEAD } }],
+  ['remove 1', 'the votes of kiosk 1', { peers: {}, members: [1] }],
+  ['leader 2', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {} } }],
+])('change %s waits for %s', (change, text, situation) => {
+  expect(describeWait(change, situation)).toBe(`waiting for ${text}`);
+});
