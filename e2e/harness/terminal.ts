@@ -1,0 +1,38 @@
+import { stripVTControlCharacters } from 'node:util';
+import { expect } from 'vitest';
+import { type Command, ROOT, TestProcess } from './process';
+
+const SHELL_PROMPT = '$ ';
+const PROMPT_PATTERN = /^(\$|kiosk \d+>) $/;
+
+/** An interactive shell in a pseudo-terminal, in the checkout. It needs `script` from util-linux. */
+export class Terminal {
+  private readonly process: TestProcess;
+
+  /** @param wrapper a command prefix, for example to enter a namespace */
+  constructor(wrapper: Command, env: NodeJS.ProcessEnv) {
+    const shell = `cd '${ROOT}'; stty cols 200; PS1='${SHELL_PROMPT}' exec bash --norc --noediting`;
+    const options = { input: null, env: { ...process.env, TERM: 'xterm', SHELL: '/bin/sh', ...env } };
+    this.process = new TestProcess([...wrapper, 'script', '--quiet', '--flush', '--command', shell, '/dev/null'], options);
+  }
+
+  /** What has been shown so far. Of a line that was drawn again, only the last version counts. */
+  get lines(): readonly string[] {
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: a carriage return, or the control sequence for the first column
+    return this.process.stdout.split(/\r*\n/).map((line) => stripVTControlCharacters(line.split(/\r|\x1b\[1G/).at(-1)!));
+  }
+
+  /** Types a line at the prompt, or a control key, and resolves with the lines that are shown before the next prompt. */
+  async enter(keys: string): Promise<readonly string[]> {
+    await expect.poll(() => this.lines.at(-1)).toMatch(PROMPT_PATTERN);
+    const { length } = this.lines;
+    this.process.write(/^\p{Cc}$/u.test(keys) ? keys : `${keys}\r`);
+    await expect.poll(() => this.lines.slice(length).join('\n').split('\n').at(-1), { message: keys }).toMatch(PROMPT_PATTERN);
+    return this.lines.slice(length, -1);
+  }
+
+  /** Closes the terminal, which hangs up everything that runs in it. */
+  async close(): Promise<void> {
+    await this.process.end();
+  }
+}

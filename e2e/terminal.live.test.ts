@@ -1,0 +1,109 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it, type TestContext } from 'vitest';
+import { tempPath } from '../shared/testing/folder';
+import { valueOrSkip } from './harness/liveSite';
+import { Namespace } from './harness/namespace';
+import { ROOT } from './harness/process';
+import { Site } from './harness/site';
+import { Terminal } from './harness/terminal';
+
+const [CTRL_C, CTRL_D, CTRL_Z] = ['\x03', '\x04', '\x1a'];
+/** A line of a kiosk's log, or one that says what a change waits for. Whether they appear depends on the machine's speed. */
+const INCIDENTAL = /^(\d{4}-\d\d-\d\dT|waiting for|Killed$)/;
+
+/** Opens a machine that has no demo site yet. The demo has fixed ports, so its terminals are in a network namespace. */
+async function openMachine(context: TestContext) {
+  const namespace = valueOrSkip(context, await Namespace.open({ network: true }));
+  await namespace.run('ip link set lo up');
+  const terminals = new Map<number, Terminal>();
+  const demo = new Site(tempPath('demo'));
+  demo.dataFolder = (kiosk) => path.join(demo.folder, `kiosk-${kiosk}`);
+  context.onTestFinished(async () => {
+    for (const kiosk of terminals.keys()) await demo.ask(kiosk, { op: 'exit' }).catch(() => null);
+    await Promise.all([...terminals.values()].map((terminal) => terminal.close()));
+    await namespace.close();
+  });
+  const terminalOf = (kiosk: number) => {
+    if (!terminals.has(kiosk)) terminals.set(kiosk, new Terminal(namespace.commandPrefix, { QUORUM_HOME: path.dirname(demo.folder) }));
+    return terminals.get(kiosk)!;
+  };
+  return { demo, terminalOf };
+}
+
+/** Returns the steps of the README's transcript: where a line is typed, the line, and what it shows. */
+function readTranscript() {
+  const [, transcript = ''] = /```console\n(.*?)\n```/s.exec(readFileSync(path.join(ROOT, 'README.md'), 'utf8')) ?? [];
+  return transcript.split(/\n(?=\$ |kiosk \d> )/).map((step) => {
+    const [typed = '', ...shown] = step.split('\n');
+    return { kiosk: Number(/\d/.exec(typed)), line: typed.replace(/^(\$|kiosk \d>) /, ''), isStart: typed.startsWith('$'), shown };
+  });
+}
+
+/** Removes what differs from run to run: who leads, in which slots and ballots the entries are, and the housekeeping between them. */
+function normalize(lines: readonly string[]): readonly string[] {
+  return lines
+    .filter((line) => !INCIDENTAL.test(line) && !/housekeeping|is the leader from here on/.test(line))
+    .map((line) => line.replace(/^\d+ +[\d.]+ +|(?<=(sale|from slot|, leader) )[\d-]+/g, '').replace(/ +/g, ' '));
+}
+
+it('the transcript in the README is true, and so is what it says to try next', async (context) => {
+  const { demo, terminalOf } = await openMachine(context);
+  const running = new Set<number>();
+  const starts: Promise<unknown>[] = [];
+  // Like a reader, this starts kiosks side by side in a fresh home folder, and types once they have found each other.
+  const start = (kiosk: number, line = `npm run kiosk -- ${kiosk} --headless`) => {
+    running.add(kiosk);
+    starts.push(terminalOf(kiosk).enter(line));
+  };
+  const type = async (kiosk: number, line: string, hasMajority = true) => {
+    await Promise.all(starts);
+    await expect.poll(() => demo.status(kiosk)).toMatchObject({ majority: hasMajority, ...(hasMajority && { notSelling: null }) });
+    if (hasMajority) await demo.waitForConvergence([...running]);
+    if (line === 'exit') running.delete(kiosk);
+    return normalize(await terminalOf(kiosk).enter(line));
+  };
+
+  const steps = readTranscript();
+  expect(steps.map(({ line }) => line.split(' ')[0])).toEqual(expect.arrayContaining(['buy', 'show', 'add_kiosk', 'change', 'exit']));
+  for (const { kiosk, line, isStart, shown } of steps) {
+    if (isStart) start(kiosk, line);
+    else expect(await type(kiosk, line), line).toEqual(normalize(shown));
+  }
+
+  start(5);
+  expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is now a member; members 1 2 3 4 5']);
+  expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is already a member; members 1 2 3 4 5']);
+  expect(await type(5, 'buy 95')).toEqual([expect.stringMatching(/^sold tickets 6-100 .*; 0 left$/)]);
+  const [refusal, advice = ''] = await type(1, 'buy 1');
+  expect(refusal).toContain('UCSB v UCLA is sold out');
+  expect(await type(1, advice.split('type: ')[1]!)).toEqual([expect.stringMatching(/^sold ticket \d+ for UCSB v Cal Poly/)]);
+  for (const kiosk of [3, 4, 5]) await type(kiosk, 'exit');
+  expect((await type(1, 'buy 1', false))[0]).toMatch(/^nothing was sold: .*majority/);
+  start(3);
+  expect((await type(3, 'show --last 1'))[0]).toMatch(/^UCSB v UCLA: 0 of 100 left/);
+});
+
+it('a kiosk survives the end of its input and the background, and the prompts end with it', async (context) => {
+  const { demo, terminalOf } = await openMachine(context);
+  const terminal = terminalOf(1);
+  const expectRunning = () => expect.poll(() => demo.status(1)).toMatchObject({ kiosk: 1 });
+  expect(await terminal.enter('npm run kiosk -- 1 --headless')).toContain('Type help for the commands.');
+  expect(await terminal.enter(CTRL_D)).toEqual(['The kiosk goes on. To end it, type stop or exit.']);
+  await terminal.enter(CTRL_Z);
+  await terminal.enter('bg');
+  // A process that reads this line in the background would be stopped.
+  expect(await terminal.enter('sleep 0.2; echo typed')).toContain('typed');
+  await expectRunning();
+  await terminal.enter('fg');
+  expect((await terminal.enter('status'))[0]).toMatch(/^kiosk 1 is /);
+  expect(await terminal.enter(CTRL_C)).toContainEqual(expect.stringMatching(/^stopping/));
+  expect(await terminal.enter('echo $?')).toEqual(['0']);
+
+  await terminal.enter('npm run -s kiosk -- 1 --headless > /dev/null 2>&1 &');
+  await expectRunning();
+  await terminal.enter('npm run -s client -- 1');
+  expect(await terminal.enter('exit')).toContain('killed, as by a power cut');
+  expect(terminal.lines.at(-1)).toBe('$ ');
+  await expect.poll(() => demo.status(1).catch(() => 'gone')).toBe('gone');
+});
