@@ -116,12 +116,12 @@ export class LiveSite extends Site {
   }
 
   /** Sells single tickets, `concurrency` at a time, until `total` sales are acknowledged. */
-  async sellUpTo(kiosk: number, total: number, concurrency = 1_024): Promise<void> {
+  async sellUpTo(kiosk: number, total: number, concurrency = 256): Promise<void> {
     while (this.sold.size < total) {
       const ids = Array.from({ length: Math.min(total - this.sold.size, concurrency) }, () => this.newId());
-      await Promise.all(ids.map((id) => this.buy(kiosk, id)));
-      // On a busy machine some requests get no answer. They are repeated with the same ids.
-      for (const id of ids.filter((saleId) => !this.sold.has(saleId))) await this.sellWithRetry(kiosk, id);
+      // On a busy machine some requests get no response. They are repeated with the same ids, all at once.
+      const sellRest = () => Promise.all(ids.filter((id) => !this.sold.has(id)).map((id) => this.buy(kiosk, id)));
+      await expect.poll(async () => (await sellRest()).find(({ ok }) => !ok)).toBeUndefined();
     }
   }
 
