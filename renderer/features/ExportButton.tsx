@@ -14,7 +14,7 @@ import { toast } from './Toast';
 export function CsvButton({ query, label = messages.exports.csv }: { query: ExportQuery; label?: string }) {
   const save = async (drive: string | null) => {
     const { file, rows } = await call('exportCsv', { query, drive });
-    toast(messages.exports.savedRows(file, rows), file);
+    toast(messages.exports.savedRows(file, rows), { file });
   };
   return <ExportButton icon={FileSpreadsheet} label={label} save={save} />;
 }
@@ -22,7 +22,7 @@ export function CsvButton({ query, label = messages.exports.csv }: { query: Expo
 export function PdfButton({ name }: { name: string }) {
   const save = async (drive: string | null) => {
     const file = await call('exportPdf', { name, drive });
-    toast(messages.exports.saved(file), file);
+    toast(messages.exports.saved(file), { file });
   };
   return <ExportButton icon={FileDown} label={messages.exports.pdf} save={save} />;
 }

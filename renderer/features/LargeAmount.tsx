@@ -39,5 +39,6 @@ export function showRefundToast(refund: Refund, currency: string): void {
     <span className="refund-toast flex-column">
       {messages.voiding.done} <RefundDue refund={refund} currency={currency} />
     </span>,
+    { stays: true },
   );
 }

@@ -7,17 +7,24 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
+import { GOOD_NEWS_MS, useGoodNews } from './useGoodNews';
+
+/** It takes longer to note where a file is, or to open it. */
+const SAVED_FILE_MS = 3 * GOOD_NEWS_MS;
 
 interface ToastMessage {
   readonly content: string | ReactElement | DisplayError;
-  readonly file: string | undefined;
+  /** The path of a saved file, for which the toast gets an Open button. */
+  readonly file?: string;
+  /** Set if something is still to be done, such as paying out a refund. */
+  readonly stays?: boolean;
 }
 
 let showToast: ((message: ToastMessage | null) => void) | null = null;
 
-/** Shows the outcome of an action until the next tap. If the path of a saved `file` is given, the toast gets an Open button. */
-export function toast(content: ToastMessage['content'], file?: string): void {
-  showToast?.({ content, file });
+/** Shows the outcome of an action until the next tap. Unless it is an error or `stays`, it also goes away by itself. */
+export function toast(content: ToastMessage['content'], options?: Omit<ToastMessage, 'content'>): void {
+  showToast?.({ content, ...options });
 }
 
 export function hideToast(): void {
@@ -41,8 +48,9 @@ export function Toast() {
       showToast = null;
     };
   }, [message]);
-  const { content = '', file } = message ?? {};
+  const { content = '', file, stays } = message ?? {};
   const isSuccess = typeof content === 'string' || isValidElement(content);
+  useGoodNews(isSuccess && !stays ? message : null, hideToast, file === undefined ? GOOD_NEWS_MS : SAVED_FILE_MS);
   return (
     <div aria-live="polite">
       <div ref={popover} className="toast not-printed" popover="manual">

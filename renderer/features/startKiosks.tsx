@@ -8,7 +8,7 @@ import { hideToast, toast } from './Toast';
 /** Starts kiosks of the demo, and says so until they are connected. */
 export function startKiosks(ids: readonly KioskId[]): void {
   for (const id of ids) notify('startKiosk', id);
-  toast(<Starting ids={ids} />);
+  toast(<Starting ids={ids} />, { stays: true });
 }
 
 function Starting({ ids }: { ids: readonly KioskId[] }) {

@@ -8,6 +8,7 @@ import type { MembershipChangeSpec } from '../../shared/commands/change';
 import { useRoute } from '../api/queries';
 import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
+import { useGoodNews } from '../features/useGoodNews';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
@@ -75,6 +76,7 @@ export function useMembershipChange(visible: boolean) {
     if (state.kind === 'done') toast(messages.kiosks.done[getChangeKind(state.request)](state.request.kiosk, state.members.join(' ')));
     if (state.kind === 'refused') toast(refusalError(state.refusal));
   }, [state]);
+  useGoodNews(state.kind === 'done' || state.kind === 'withdrawn' ? state : null, () => setState(NO_CHANGE));
   const { progress = null, cancelling = false } = change.delayed ?? {};
   const currentState: ChangeState = state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state;
   return {

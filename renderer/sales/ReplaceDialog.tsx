@@ -22,7 +22,8 @@ export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: K
     if (!response?.ok || response.op !== 'replace') return;
     onClose();
     const done = messages.replacing.done(formatTicketRanges(response.tickets), response.tickets.length);
-    toast(`${done} ${response.notQueued ? messages.replacing.notQueued : messages.replacing.queued}`);
+    if (response.notQueued) toast(`${done} ${messages.replacing.notQueued}`, { stays: true });
+    else toast(`${done} ${messages.replacing.queued}`);
   };
   const title = messages.replacing.title(sale.sale);
   if (isOffline(view) && !busy && error === null) return <OfflineDialog title={title} onClose={onClose} />;

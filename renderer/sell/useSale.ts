@@ -149,7 +149,8 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   useEffect(() => {
     if (abandonedSale === null) return;
     const { kind } = abandonedSale.order.payment;
-    toast(messages.reserve.cancelled + (kind === 'card' || kind === 'split' ? ` ${messages.payment.charged}` : ''));
+    if (kind === 'card' || kind === 'split') toast(`${messages.reserve.cancelled} ${messages.payment.charged}`, { stays: true });
+    else toast(messages.reserve.cancelled);
     buy.detach();
     transition({ kind: 'idle' });
   }, [abandonedSale]);

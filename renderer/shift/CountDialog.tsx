@@ -50,7 +50,8 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
     if (isTakeover) await run({ op: 'shift', action: { kind: 'open', float: totalCents } });
     onClose();
     if (!isTakeover || response.op !== 'shift' || response.closed === undefined) return;
-    toast(<span className={response.closed.difference === 0 ? '' : 'text-warn'}>{describeCount(response.closed, currency)}</span>);
+    const isOff = response.closed.difference !== 0;
+    toast(<span className={isOff ? 'text-warn' : ''}>{describeCount(response.closed, currency)}</span>, { stays: isOff });
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
