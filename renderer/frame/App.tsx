@@ -50,7 +50,6 @@ import {
   listUnprintableNotices,
   listUpdateNotices,
   type Notice,
-  sortProblemsFirst,
   useGateConflictNotices,
   useOfflineReportNotices,
 } from './notices';
@@ -233,7 +232,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     setScreen('kiosks');
     membershipChange.run({ op: 'change', change: 'readmit', kiosk });
   };
-  const notices = sortProblemsFirst([
+  const notices = [
     ...listStateNotices(
       view,
       freshness,
@@ -248,7 +247,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...listUpdateNotices(view, setFlow),
     ...listBackupNotices(view, getSiteTime(), setFlow, () => setScreen('kiosks')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
-  ]);
+  ];
   return (
     <>
       <NavRail kiosk={view.kiosk.id} screens={screens} screen={screen} onNavigate={setScreen}>

@@ -1,43 +1,73 @@
 import { Bell, ChevronRight, Hourglass, OctagonAlert, ShieldAlert } from 'lucide-react';
+import { useRef } from 'react';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { useLayoutEffect } from '../ui/effects';
 import { ErrorCode } from '../ui/errors';
-import { formatNotice, type Notice } from './notices';
+import { formatNotice, type Notice, sortByUrgency } from './notices';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, incident: ShieldAlert, note: Bell } as const;
+/** The ways to show a notice in the header, from the longest: all of it, only its title, and its title in small print. See frame.css. */
+const FITS = ['all', 'title', 'small'] as const;
 
-/** Shows as many notices as fit in the header. The area has a fixed size, so nothing moves when a notice appears or disappears. */
+/**
+ * Shows the most urgent notice, and how many more there are. Screen readers get them all. The area has a fixed size, so nothing moves when
+ * a notice appears or disappears.
+ */
 export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly Notice[]; onOpenMessages: () => void }) {
+  const sorted = sortByUrgency(notices);
+  const [first, ...others] = sorted;
+  const list = useRef<HTMLUListElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer fires at once, which fits a new text
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() => fitFirstNotice(list.current!));
+    observer.observe(list.current!);
+    return () => observer.disconnect();
+  }, [first && formatNotice(first)]);
   return (
-    <section className={`notices flex-row notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
-      <ul>
-        {notices.map((notice) => {
+    <section className={`notices flex-row notices-${first?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
+      <ul ref={list}>
+        {sorted.map((notice) => {
           const Icon = ICONS[notice.kind];
           return (
-            <li key={notice.key ?? notice.id} data-testid={notice.id}>
+            <li key={notice.key ?? notice.id} className={notice === first ? undefined : 'visually-hidden'} data-testid={notice.id}>
               <Icon className="icon-small" />
-              <span className="truncate" role={notice.kind === 'problem' ? 'alert' : 'status'}>
+              <span className="notice-words" role={notice.kind === 'problem' ? 'alert' : 'status'}>
                 {notice.title}
-                <span className={['offline', 'backup'].includes(notice.id) ? 'notice-more' : undefined}>
-                  {formatNotice(notice).slice(notice.title.length)}
-                </span>{' '}
-                {notice.code !== undefined && <ErrorCode code={notice.code} />}
+                <span className="notice-text">
+                  {formatNotice(notice).slice(notice.title.length)} {notice.code !== undefined && <ErrorCode code={notice.code} />}
+                </span>
               </span>
             </li>
           );
         })}
       </ul>
-      {notices.length > 0 && (
+      {first !== undefined && (
         <button type="button" className="notices-open" aria-label={messages.openSales.view} onClick={onOpenMessages}>
-          <ChevronRight />
+          {others.length === 0 ? (
+            <ChevronRight />
+          ) : (
+            <strong className="notices-count numeric" title={messages.openSales.more(others.length)}>
+              +{others.length}
+            </strong>
+          )}
         </button>
       )}
     </section>
   );
 }
 
+/** Shows the first notice in the longest way that is not cut off. The Messages dialog has the rest. */
+function fitFirstNotice(list: HTMLElement): void {
+  const words = list.querySelector('.notice-words');
+  for (const fit of FITS) {
+    list.dataset.fit = fit;
+    if (words === null || (words.scrollHeight <= words.clientHeight + 2 && words.scrollWidth <= words.clientWidth)) return;
+  }
+}
+
 export function NoticeRows({ notices, onDone }: { notices: readonly Notice[]; onDone: () => void }) {
-  return notices.map((notice) => {
+  return sortByUrgency(notices).map((notice) => {
     const { id, kind, code, action } = notice;
     const Icon = ICONS[kind];
     return (

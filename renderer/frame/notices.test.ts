@@ -7,7 +7,8 @@ import {
   listUnfinishedItemNotices,
   listUnprintableNotices,
   listUpdateNotices,
-  sortProblemsFirst,
+  type Notice,
+  sortByUrgency,
 } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
@@ -48,9 +49,19 @@ it('names the selected event’s reserve only on the Sell screen, and says at th
   ]);
 });
 
-it('shows problems first, and keeps the order of the other notices', () => {
-  const notices = (['note', 'waiting', 'problem'] as const).map((kind) => ({ id: kind, kind, title: '' }));
-  expect(sortProblemsFirst(notices).map(({ id }) => id)).toEqual(['problem', 'note', 'waiting']);
+it('puts the most urgent notice first, and lets working offline hide no other warning', () => {
+  const kinds = { backup: 'note', incidents: 'incident', offline: 'waiting', paper: 'waiting', update: 'waiting', jam: 'problem' } as const;
+  const notices = Object.entries(kinds).map(([id, kind]): Notice => ({ id, kind, title: '' }));
+  expect(sortByUrgency(notices).map(({ id }) => id)).toEqual(['jam', 'paper', 'update', 'offline', 'incidents', 'backup']);
+});
+
+it('counts each sort of unfinished item as a message of its own', () => {
+  const items = { actions: [{ response: null }, { response: {} }], unprinted: [{}], remoteSales: [] };
+  expect(listUnfinishedItemNotices(items as never)).toMatchObject([
+    { kind: 'waiting', title: '1 action is being checked' },
+    { kind: 'note', title: '1 late result: tap to see it' },
+    { kind: 'note', title: '1 sale is not printed' },
+  ]);
 });
 
 it('tells managers of a kiosk that has not come back from its update, and then asks for one', () => {

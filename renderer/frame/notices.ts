@@ -24,12 +24,16 @@ import { capitalize, formatDate } from '../ui/format';
 import { nameConnection } from './connectionText';
 import type { Page } from './screens';
 
+/** The kinds of notices, the most urgent first. */
+const NOTICE_KINDS = ['problem', 'waiting', 'incident', 'note'] as const;
+
 /** A notice for the header of the window. */
 export interface Notice {
   readonly id: string;
   /** A React key that distinguishes notices with the same id. */
   readonly key?: string;
-  readonly kind: 'problem' | 'waiting' | 'incident' | 'note';
+  readonly kind: (typeof NOTICE_KINDS)[number];
+  /** It must make sense without `text`, which a narrow header leaves out. */
   readonly title: string;
   readonly text?: string | null;
   /** The error code, which the user can give to support. */
@@ -194,9 +198,13 @@ export function describeOfflineState(view: KioskView, screen?: Page, event?: Eve
   return lacksReserve(view, event.id) ? cutOffNoReserve : cutOff(event.remaining);
 }
 
-/** Moves problems to the front, because the first notice sets the colour of the header's notice area. */
-export function sortProblemsFirst(notices: readonly Notice[]): readonly Notice[] {
-  return notices.toSorted((a, b) => Number(b.kind === 'problem') - Number(a.kind === 'problem'));
+/**
+ * Sorts notices by their kind, because the header shows only the first. The notice about working offline is the last of its kind: it may
+ * stay for hours, and the status beside it says the same.
+ */
+export function sortByUrgency(notices: readonly Notice[]): readonly Notice[] {
+  const rank = ({ kind }: Notice) => NOTICE_KINDS.indexOf(kind);
+  return notices.toSorted((a, b) => rank(a) - rank(b) || Number(a.id === 'offline') - Number(b.id === 'offline'));
 }
 
 function createOfflineNotice(view: KioskView): Notice {
@@ -246,17 +254,16 @@ export function formatNotes(notes: readonly ReconciliationNote[]): string {
   return sentences.join(' ');
 }
 
-/** Returns a single notice that counts the delayed actions and unprinted sales, or an empty list if there is nothing to count. */
+/** Returns the notices that count the delayed actions and the unprinted sales. */
 export function listUnfinishedItemNotices({ actions, unprinted, remoteSales }: UnfinishedItems): readonly Notice[] {
   const pendingCount = actions.filter(({ response }) => response === null).length;
   const counts = [
-    [pendingCount, messages.openSales.checking],
-    [actions.length - pendingCount, messages.openSales.finished],
-    [unprinted.length, messages.openSales.unprinted],
-    [remoteSales.filter((sale) => sale.isKioskUnreachable).length, messages.openSales.elsewhere],
+    ['checking', 'waiting', pendingCount],
+    ['finished', 'note', actions.length - pendingCount],
+    ['unprinted', 'note', unprinted.length],
+    ['elsewhere', 'note', remoteSales.filter((sale) => sale.isKioskUnreachable).length],
   ] as const;
-  const title = counts.flatMap(([n, format]) => (n === 0 ? [] : [format(n)])).join(' · ');
-  return title === '' ? [] : [{ id: 'open-sales', kind: pendingCount > 0 ? 'waiting' : 'note', title }];
+  return counts.flatMap(([key, kind, n]) => (n === 0 ? [] : [{ id: 'open-sales', key, kind, title: messages.openSales[key](n) }]));
 }
 
 export function formatNotice({ title, text }: Notice): string {

@@ -127,6 +127,7 @@ export const openSales: Catalogue['openSales'] = {
       : `${formatUnprintedCount(n)} Verkäufe getrennter Kioske sind nicht gedruckt`,
   elsewhereTitle: 'An getrennten Kiosken verkauft und nicht gedruckt',
   view: 'Ansehen',
+  more: (n) => (n === 1 ? '1 weitere Meldung' : `${n} weitere Meldungen`),
   none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
   unprintedTitle: 'Verkauft und noch nicht gedruckt',
   cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',

@@ -120,6 +120,7 @@ export const openSales = {
       : `${formatUnprintedCount(n)} sales from unreachable kiosks are not printed`,
   elsewhereTitle: 'Sold at unreachable kiosks, not printed',
   view: 'View',
+  more: (n: number) => (n === 1 ? '1 more message' : `${n} more messages`),
   none: 'All done: nothing is pending, and no ticket is waiting to be printed.',
   unprintedTitle: 'Sold, not printed yet',
   cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
