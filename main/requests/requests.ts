@@ -83,6 +83,8 @@ export class Requests implements KioskService {
   readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
   openDrawer = () => {};
+  /** Tells the demo's guide that a sale was refused for lack of a majority. */
+  onNoMajority = () => {};
   private readonly submitter: Submitter;
   private readonly membership: MembershipHandler;
 
@@ -109,6 +111,12 @@ export class Requests implements KioskService {
   }
 
   async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
+    const response = await this.respond(request, actor, onProgress);
+    if (request.op === 'buy' && !response.ok && response.reason === 'no_majority') this.onNoMajority();
+    return response;
+  }
+
+  private async respond(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
     if (clerk === undefined || !isMutating(request)) {
       const submission = await this.prepare(request, actor, onProgress);

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { GUIDE_STEPS, type GuideStep, type GuideView } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
 import type { TraceEvent } from '../../shared/commands/trace';
+import { isMember } from '../../shared/readiness/members';
 import { createDurably } from '../storage/files';
 
 /** The story ends when the site has this many members. */
@@ -25,8 +26,6 @@ export interface GuideDeps {
 export class Guide {
   private version = 0;
   private lastSeq = 0;
-  /** Whether this kiosk has been able to sell since it started or was plugged in. */
-  private wasSelling = false;
   private readonly watcher: FSWatcher;
 
   constructor(private readonly deps: GuideDeps) {
@@ -47,7 +46,7 @@ export class Guide {
     return isHidden ? this.save('hidden') : rm(this.file('hidden'), { force: true });
   }
 
-  /** Ticks off what has happened since the last call, but no step before its turn. Call it with each new view of the kiosk. */
+  /** Ticks off what has happened since the last call. Call it with each new view of the kiosk. */
   async onView(view: KioskView): Promise<void> {
     const steps = new Set<GuideStep>();
     for (const event of this.deps.listEvents(this.lastSeq)) {
@@ -57,24 +56,32 @@ export class Guide {
       // A kiosk that catches up has cast no vote, and the sales that it fetches may be old.
       else if (event.voters.length > 0) steps.add('buy');
     }
-    const members = view.kiosks.filter(({ membership }) => membership === 'member');
-    const linkedCount = members.filter(({ isConnected }) => isConnected).length;
+    const members = view.kiosks.filter(isMember);
     const isSelling = view.connection === 'selling';
-    this.wasSelling ||= isSelling;
-    // An unplugged kiosk knows nothing about the others, which may well have a majority.
-    if (view.isUnplugged) this.wasSelling = false;
-    if (this.wasSelling && !isSelling && 2 * linkedCount <= members.length) steps.add('majority');
     // A new leader sells before the others hear of it, when their windows still show the election.
     if (isSelling && view.role === 'follower' && members.every(({ commitIndex }) => commitIndex === view.applied)) steps.add('restart');
     if (members.length >= GROWN_MEMBER_COUNT) steps.add('grow');
-    const { done } = this.view();
-    const open = GUIDE_STEPS.filter((step) => !done.includes(step));
-    const due = open.filter((_, index) => open.slice(0, index + 1).every((step) => steps.has(step)));
-    await Promise.all(due.map((step) => this.save(`run-${step}`)));
+    await this.tickOff(steps);
+  }
+
+  /** Call this when this kiosk has refused a sale. */
+  async onRefusedSale({ kiosks, isUnplugged }: KioskView): Promise<void> {
+    const members = kiosks.filter(isMember);
+    const linkedCount = members.filter(({ isConnected }) => isConnected).length;
+    // An unplugged kiosk knows nothing about the others, which may well have a majority.
+    if (!isUnplugged && 2 * linkedCount <= members.length) await this.tickOff(new Set(['majority']));
   }
 
   close(): void {
     this.watcher.close();
+  }
+
+  /** Ticks off steps that have happened, but none before its turn. */
+  private async tickOff(steps: ReadonlySet<GuideStep>): Promise<void> {
+    const { done } = this.view();
+    const open = GUIDE_STEPS.filter((step) => !done.includes(step));
+    const due = open.filter((_, index) => open.slice(0, index + 1).every((step) => steps.has(step)));
+    await Promise.all(due.map((step) => this.save(`run-${step}`)));
   }
 
   /** Creates a file, unless another kiosk has done so. */

@@ -190,7 +190,7 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
     checkManager machine ledgers calendars calendar stepUpdate restartForUpdate rejoin leaveSite sale search codeLength
     gateTickets refunds report lastCount shifts printShiftReport shiftReport exportCsv exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget recoverySheet drawResetCode
-    printRecoverySheet backUpNow setCable setSlowMotion stoppedKiosks guide setGuide startKiosk`;
+    printRecoverySheet backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteRefusedSale startKiosk`;
   expect(served).toEqual(harmless.split(/\s+/));
 });
 

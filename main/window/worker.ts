@@ -227,6 +227,7 @@ function startGuide({ service, links }: RunningKiosk, folder: string): Guide {
   const onChange = () => void publisher.publish('guide');
   const guide = new Guide({ folder, listEvents: (after) => links.trace.listEvents(after), onChange, log });
   service.subscribe((view) => void guide.onView(view));
+  service.onNoMajority = () => void guide.onRefusedSale(service.view());
   return guide;
 }
 

@@ -7,9 +7,10 @@ import type { TraceTopic } from '../../shared/commands/trace';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { getSiteTime } from '../api/clock';
-import { routeQuery, sessionKey } from '../api/queries';
+import { routeQuery, sessionKey, windowMode } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
+import { getFirstDemoScreen } from '../features/demoScreens';
 import { getEventsWithLocalStock } from '../features/offline';
 import { countTickets, findPrintProgress } from '../features/printStage';
 import { playSound } from '../features/sound';
@@ -35,7 +36,7 @@ import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
 import { inputError, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
-import { DemoBar, getInitialScreen } from './DemoBar';
+import { DemoBar } from './DemoBar';
 import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
 import { NoticeRows } from './NoticeRows';
@@ -88,7 +89,7 @@ export function App() {
  * the screen locks or the clerk changes.
  */
 function Kiosk({ view }: { view: KioskView }) {
-  const [screen, setScreen] = useState<Page>(getInitialScreen(view.kiosk.id));
+  const [screen, setScreen] = useState<Page>(windowMode() === 'demo' ? getFirstDemoScreen(view.kiosk.id) : 'sell');
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const activity = useKioskActivity(view);

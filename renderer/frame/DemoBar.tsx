@@ -19,11 +19,6 @@ const DEMO_STEPS = [
   { screen: 'kiosks', icon: CirclePlus },
 ] as const;
 
-/** Returns the initial screen. The first three demo windows open on different ones, so that a sale in one shows up in the others. */
-export function getInitialScreen(kiosk: number): Screen {
-  return (windowMode() === 'demo' && kiosk <= 3 && DEMO_STEPS[kiosk - 1]?.screen) || 'sell';
-}
-
 /** The demo's toolbar. Its buttons guide the user through buying tickets, viewing the log, and adding, unplugging or crashing a kiosk. */
 export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen: Screen; onNavigate: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);

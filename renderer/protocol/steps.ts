@@ -1,10 +1,13 @@
 import type { GuideStep } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
 import { isMember } from '../../shared/readiness/members';
+import { getFirstDemoScreen } from '../features/demoScreens';
 import { messages } from '../messages';
 
 /**
- * Says what to do for a step of the guide, naming kiosks that leave this window free for watching if that is possible.
+ * Says what to do for a step of the guide. A visitor may have changed the screen of any window, so each instruction names both a running
+ * kiosk and the button that leads to the right screen there.
  * @param canRestart whether the Restart button is enabled, because a member is not running
  */
 export function describeStep(step: GuideStep | undefined, view: KioskView, canRestart: boolean): string {
@@ -16,17 +19,25 @@ export function describeStep(step: GuideStep | undefined, view: KioskView, canRe
   const others = members.filter(({ isSelf, isConnected }) => !isSelf && isConnected).map(({ id }) => id);
   const missing = members.find(({ isSelf, isConnected }) => !isSelf && !isConnected)?.id;
   const leader = members.find(({ isLeader }) => isLeader)?.id;
-  const seller = others.find((id) => id !== leader) ?? others[0] ?? self;
+  /** Prefers a window that opens on the screen, and then one that leaves this window free for watching. */
+  const findWindow = (screen: 'sell' | 'protocol', except?: KioskId) => {
+    const candidates = others.filter((id) => id !== except);
+    return candidates.find((id) => getFirstDemoScreen(id) === screen) ?? candidates[0] ?? self;
+  };
   const bringBack = canRestart ? how.restart : missing === undefined ? how.catchUp : how.plugIn(missing);
-  if (step !== 'rescue' && missing !== undefined && 2 * (others.length + 1) <= members.length) return bringBack;
+  if (step !== 'rescue' && missing !== undefined && 2 * (others.length + 1) <= members.length) {
+    if (step !== 'majority') return bringBack;
+    const seller = findWindow('sell');
+    return seller === self ? how.refuseHere : how.refuse(seller);
+  }
   switch (step) {
     case 'buy':
-      return how.buy(seller);
+      return how.buy(findWindow('sell'));
     case 'rescue':
       if (missing !== undefined) return canRestart ? how.again : bringBack;
       if (leader === undefined) return how.election;
-      if (leader === self) return how.watchElsewhere(others.at(-1) ?? self);
-      return view.isSlowMotion ? how.rescue(leader, seller) : how.slowMotion;
+      if (leader === self) return how.watchElsewhere(findWindow('protocol'));
+      return view.isSlowMotion ? how.rescue(leader, findWindow('sell', leader)) : how.slowMotion;
     case 'majority': {
       const toCrash = others.slice(Math.floor(members.length / 2) - 1);
       return how.majority(toCrash.join(', '), toCrash.length, missing !== undefined);
@@ -35,7 +46,8 @@ export function describeStep(step: GuideStep | undefined, view: KioskView, canRe
       return bringBack;
     case 'grow': {
       // The window of kiosk 3 keeps its height until the fifth opens.
-      const grow = how.grow(self === 3 ? 2 : 3, view.kiosks.find((kiosk) => !isMember(kiosk))?.id ?? members.length);
+      const at = self === 3 || others.includes(3) ? 3 : findWindow('protocol');
+      const grow = how.grow(at, view.kiosks.find((kiosk) => !isMember(kiosk))?.id ?? members.length);
       // This window may not have seen the outcome of the step before: a kiosk can fetch its slots from any other.
       const isCaughtUp = members.length === 3 && members.every(({ lag }) => lag === 0);
       return [isCaughtUp && how.caughtUp(view.applied), view.isSlowMotion && how.fullSpeed, grow].filter(Boolean).join(' ');

@@ -1,7 +1,8 @@
 import { type CSSProperties, useMemo, useRef, useState } from 'react';
 import type { OrderDraft } from '../../shared/api/checkout';
 import { findSchoolPrefix } from '../../shared/calendar/games';
-import { useSaleView } from '../api/queries';
+import { notify } from '../api/call';
+import { useSaleView, windowMode } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { getEventsWithLocalStock } from '../features/offline';
 import { addHoldToStock, canBeSold } from '../features/stock';
@@ -21,7 +22,7 @@ import { GuestDialog } from './GuestDialog';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel, type ResultPanelProps } from './ResultPanel';
-import { findCartWarning, findDisabledReason } from './sellCheck';
+import { findCartWarning, findDisabledReason, needsOtherKiosks } from './sellCheck';
 import { cashPart, EXACT_CASH, toPayment, toTender } from './tender';
 import { getSavedCheckout, type OrderEditor, saveCheckout } from './useOrder';
 import { canBeginSale } from './useSale';
@@ -114,6 +115,12 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
     observer.observe(screen.current!);
     return () => observer.disconnect();
   }, [event?.id, category?.id, order.quantity.value > 0]);
+
+  // The demo's guide waits for a refused sale. Sell can't be pressed then, so it counts that the visitor has chosen tickets.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a cart that was filled before the majority was lost is no attempt
+  useEffect(() => {
+    if (windowMode() === 'demo' && cart.length > 0 && needsOtherKiosks(disabledReason)) notify('noteRefusedSale');
+  }, [cart]);
 
   useShortcuts(order, sell);
 

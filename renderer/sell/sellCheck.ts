@@ -52,6 +52,11 @@ export type DisabledReason =
   | 'no_shift'
   | 'short_cash';
 
+/** Reports whether a sale is refused only because this kiosk can't reach a majority. */
+export function needsOtherKiosks(reason: DisabledReason | null): boolean {
+  return reason !== null && ['waiting', 'cut_off', 'no_reserve', 'none_here', 'line_not_here', 'few_here'].includes(reason);
+}
+
 export interface SellContext {
   readonly view: Pick<KioskView, 'role' | 'connection' | 'notSellingCause' | 'reserve'>;
   readonly events: readonly EventState[];

@@ -54,7 +54,7 @@ export function makeDemoSite() {
   // With this flag, the windows start with a signed-in clerk and an open shift.
   const settings = readJson(site);
   if (settings.demo !== true) {
-    // The guide crashes the leader. So kiosk 3, which only shows the log, leads first, and then kiosk 2, which shows the protocol.
+    // Kiosks 3 and 2 open on the Protocol screen, where a leader sees most. Kiosk 3 leads first, and kiosk 2 when the guide has crashed it.
     for (const kiosk of settings.kiosks) if (DEMO_KIOSKS.includes(kiosk.id)) kiosk.priority = kiosk.id - 1;
     writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
   }

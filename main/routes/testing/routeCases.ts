@@ -97,6 +97,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   stoppedKiosks: { roles: 'kiosks', validArgument: undefined },
   guide: { roles: 'kiosks', validArgument: undefined },
   setGuide: { roles: 'kiosks', validArgument: 'hidden' },
+  noteRefusedSale: { roles: 'sell', validArgument: undefined },
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };
 

@@ -85,15 +85,17 @@ export const guide: Catalogue['guide'] = {
   },
   end: 'Das war Multi-Paxos',
   how: {
-    buy: (seller) => `An Kiosk ${seller} ein Ticket verkaufen und hier die Nachrichten verfolgen.`,
+    buy: (seller) => `An Kiosk ${seller} „Kaufen“ drücken und ein Ticket verkaufen. Hier die Nachrichten verfolgen.`,
     slowMotion: 'Zuerst oben die Zeitlupe einschalten, um folgen zu können.',
     rescue: (leader, seller) =>
-      `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. Er wartet auf einen Verkauf: An Kiosk ${seller} ein Ticket verkaufen.`,
+      `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} „Kaufen“ drücken und ein Ticket verkaufen.`,
     election: 'Warten, bis die Kioske einen Hauptkiosk gewählt haben.',
     again: 'Die Wahl verfolgen. Findet sie keinen offenen Verkauf, unten rechts „Neustart“ drücken und es erneut versuchen.',
     watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
     majority: (kiosks, _n, isOneGone) =>
       `${isOneGone ? 'Auch ' : ''}Kiosk ${kiosks} abstürzen lassen. Fehlt die Hälfte der Kioske oder mehr, wird nichts beschlossen.`,
+    refuse: (seller) => `An Kiosk ${seller} „Kaufen“ drücken und ein Ticket für das erste Spiel wählen. Ohne Mehrheit lehnt er ab.`,
+    refuseHere: 'Unten „Kaufen“ drücken und ein Ticket für das erste Spiel wählen. Der Kiosk lehnt ab. Dann „Zusehen“ drücken.',
     restart: 'Unten rechts „Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',
     plugIn: (kiosk) => `Kiosk ${kiosk} ist nicht verbunden. Ist er vom Netz getrennt, dort „Verbinden“ drücken.`,
     plugInHere: 'Dieser Kiosk ist vom Netz getrennt. Unten „Verbinden“ drücken, um weiterzumachen.',

@@ -88,15 +88,18 @@ export const guide = {
   },
   end: 'That was Multi-Paxos',
   how: {
-    buy: (seller: number) => `Sell a ticket at kiosk ${seller}, and watch the messages here.`,
+    buy: (seller: number) => `At kiosk ${seller}, press Buy and sell a ticket. Watch the messages here.`,
     slowMotion: 'First turn on Slow motion, above, so that you can follow it.',
     rescue: (leader: number, seller: number) =>
-      `At kiosk ${leader}, the leader, press Crash and then Mid-sale. It waits for a sale: sell a ticket at kiosk ${seller}, and watch here.`,
+      `At kiosk ${leader}, the leader, press Crash and then Mid-sale. At kiosk ${seller}, press Buy and sell a ticket. Watch here.`,
     election: 'Wait until the kiosks have elected a leader.',
     again: 'Watch the election. If it finds no open sale, press Restart at the bottom right, and try again.',
-    watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. Press Watch at kiosk ${kiosk}, and go on there.`,
+    watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. At kiosk ${kiosk}, press Watch and go on there.`,
     majority: (kiosks: string, n: number, isOneGone: boolean) =>
       `Crash ${n === 1 ? 'kiosk' : 'kiosks'} ${kiosks}${isOneGone ? ' too' : ''}. With half of the kiosks gone or more, nothing can be chosen.`,
+    refuse: (seller: number) =>
+      `At kiosk ${seller}, press Buy and try to sell a ticket for the first game. Without a majority, it refuses.`,
+    refuseHere: 'Press Buy below, and try to sell a ticket for the first game. This kiosk refuses. Then press Watch.',
     restart: 'Press Restart, at the bottom right. The kiosks come back, and fetch the slots that they have missed.',
     plugIn: (kiosk: number) => `Kiosk ${kiosk} is not connected. If it is unplugged, press Plug in there.`,
     plugInHere: 'This kiosk is unplugged. Press Plug in, at the bottom, to go on.',
