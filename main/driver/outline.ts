@@ -5,6 +5,7 @@
 import type { Ballot, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { SlotRange } from '../../shared/commands/trace';
+import { DEMO_REQUEST_PREFIX } from '../../shared/constants';
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
 import { ALPHA, type App, describeMessage, describeSlots, describeValue, type Message as PaxosMessage } from '../paxos';
@@ -12,11 +13,12 @@ import { ALPHA, type App, describeMessage, describeSlots, describeValue, type Me
 /** Stands for some commands, or for another value that the application has proposed. */
 interface CommandOutline {
   readonly kind: 'command';
-  /** The operation of the first sale or, if there is none, of the first command. */
+  /** The operation of the first sale or, if there is none, of the first command that somebody has asked for, or else of the first. */
   readonly op: string;
   /** The number of tickets in that sale, or 0. */
   readonly tickets: number;
   readonly count: number;
+  readonly isHousekeeping: boolean;
 }
 
 interface Outlined extends App {
@@ -78,14 +80,14 @@ export function outlineEntries<E extends { readonly value: Value }>(entries: rea
   return entries.slice(0, ALPHA).map((entry) => ({ ...entry, value: outlineValue(entry.value) }));
 }
 
-function outlineValue(value: Value): ValueOutline {
+export function outlineValue(value: Value): ValueOutline {
   switch (value.kind) {
     case 'no-op':
       return value;
     case 'batch':
       return outlineCommands(value.commands);
     case 'version':
-      return { kind: 'command', op: value.kind, tickets: 0, count: 1 };
+      return { kind: 'command', op: value.kind, tickets: 0, count: 1, isHousekeeping: true };
     default:
       return { kind: value.kind, members: value.members.map(({ node }) => ({ node })) } as unknown as ValueOutline;
   }
@@ -94,8 +96,21 @@ function outlineValue(value: Value): ValueOutline {
 function outlineCommands(commands: readonly Command[]): CommandOutline {
   const sale = commands.find((command) => command.op === 'buy');
   const tickets = sale?.items.reduce((sum, { n }) => sum + n, 0) ?? 0;
+  const asked = sale ?? commands.find((command) => !isAutomatic(command));
   // A batch without commands only sets the log's time.
-  return { kind: 'command', op: (sale ?? commands[0])?.op ?? 'time', tickets, count: commands.length };
+  const op = (asked ?? commands[0])?.op ?? 'time';
+  return { kind: 'command', op, tickets, count: commands.length, isHousekeeping: asked === undefined };
+}
+
+/** Kiosks take and return reserves by themselves, and in the demo they add a clerk and open shifts. A report of offline sales is news. */
+function isAutomatic(command: Command): boolean {
+  if (command.op === 'settle') return command.sales.length === 0;
+  return command.op === 'lend' || ((command.op === 'clerk' || command.op === 'shift') && command.requestId.startsWith(DEMO_REQUEST_PREFIX));
+}
+
+/** Reports whether nobody has asked for a value. */
+export function isHousekeeping(value: ValueOutline): boolean {
+  return value.kind === 'no-op' || (value.kind === 'command' && value.isHousekeeping);
 }
 
 export function isSale(value: ValueOutline): boolean {

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { type Ballot, compareBallots, formatBallot, isSameBallot, type KioskId, type Slot } from '../../shared/ballot';
 import type { ChosenEvent, LinkEvent, MessageType, RoleEvent, SlotRange, TracedSlot, TraceEvent } from '../../shared/commands/trace';
-import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX } from '../../shared/commands/traceEvents';
+import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX, SHOWN_SLOTS } from '../../shared/commands/traceEvents';
 import type { Engine } from '../engine';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
@@ -13,10 +13,13 @@ import {
   describeValueOutline,
   type EntryOutline,
   findSlots,
+  isHousekeeping,
   isSale,
   type MessageOutline,
   outlineEntries,
   outlineMessage,
+  outlineValue,
+  type ValueOutline,
 } from './outline';
 
 /** So many events after an election count as a part of it, because they show how the new leader finishes the open slots. */
@@ -24,9 +27,7 @@ const AFTERMATH_EVENTS = 16;
 const ELECTION_MESSAGES: ReadonlySet<MessageType> = new Set<MessageType>(['prepare', 'promise', 'reject', 'hand-over']);
 /** For each link, so many messages that may be sent again are remembered. */
 const REPEATABLE_MAX = 32;
-/** How many of the last slots are shown. */
-const SHOWN_SLOTS = 6;
-/** The votes are kept for this many slots: those that are shown, and those that may be in flight. */
+/** The votes are kept for this many slots: those that may be shown, and those that may be in flight. */
 const TALLIES_MAX = 4 * ALPHA;
 
 interface MessageRecord {
@@ -168,17 +169,28 @@ export class Trace extends EventEmitter<{ change: [] }> {
   listEvents(after = 0, limit = RECENT_EVENTS_MAX): TraceEvent[] {
     return this.listRecords()
       .filter(({ seq, isElection }) => seq > after && (isElection || seq > this.seq - limit))
-      .map(({ seq, at, isElection, record }) => ({ seq, at, ...(isElection && { isElection }), ...describe(record) }));
+      .map(({ seq, at, isElection, record }) => ({
+        seq,
+        at,
+        ...(isElection && { isElection }),
+        ...(hasOnlyHousekeeping(record) && { isHousekeeping: true as const }),
+        ...describe(record),
+      }));
   }
 
-  /** Returns the last slots of this kiosk's log, oldest first. */
+  /** Returns the last slots of this kiosk's log, and the last ones that are no housekeeping, oldest first. */
   listLastSlots(): TracedSlot[] {
     const { commitIndex } = this.paxos;
-    const entries = this.paxos.listEntries(Math.max(1, commitIndex - SHOWN_SLOTS + 1)).slice(-SHOWN_SLOTS);
-    return outlineEntries(entries).map(({ slot, ballot, value }) => ({
+    const entries = this.paxos
+      .listEntries(Math.max(1, commitIndex - (TALLIES_MAX - ALPHA) + 1))
+      .map((entry) => ({ ...entry, value: outlineValue(entry.value) }));
+    const asked = entries.filter(({ value }) => !isHousekeeping(value)).slice(-SHOWN_SLOTS);
+    const shown = entries.filter((entry, index) => index >= entries.length - SHOWN_SLOTS || asked.includes(entry));
+    return shown.map(({ slot, ballot, value }) => ({
       slot,
       text: describeValueOutline(value),
       isSale: isSale(value),
+      isHousekeeping: isHousekeeping(value),
       isChosen: slot <= commitIndex,
       voters: this.listVoters(slot, ballot),
     }));
@@ -326,6 +338,14 @@ function countCopy(copies: Map<string, number>, id: string | null): number {
   copies.set(id, count);
   if (copies.size > REPEATABLE_MAX) copies.delete(copies.keys().next().value!);
   return count;
+}
+
+function hasOnlyHousekeeping(record: EventRecord): boolean {
+  const areAll = (entries: readonly { value: ValueOutline }[]) => entries.every(({ value }) => isHousekeeping(value));
+  if (record.kind === 'chosen') return record.entries.length > record.slots[1] - record.slots[0] && areAll(record.entries);
+  if (record.kind !== 'message') return false;
+  const { message } = record;
+  return message.t === 'forward' ? isHousekeeping(message.value) : message.t === 'accept' && !message.omitted && areAll(message.entries);
 }
 
 function describe(record: EventRecord) {

@@ -30,6 +30,8 @@ interface DiagramProps {
   readonly self: KioskId;
   readonly leader: KioskId | null;
   readonly lostKiosks: readonly KioskId[];
+  /** This kiosk's role and ballot. */
+  readonly state: string;
   readonly isPaused: boolean;
   /** The slot or election whose rows are highlighted, if any. */
   readonly topic: TraceTopic | null;
@@ -41,12 +43,14 @@ interface DiagramProps {
 }
 
 /** A sequence diagram: a line for each kiosk, and time running down. */
-export function Diagram({ rows, lanes, self, leader, lostKiosks, isPaused, topic, timeZone, ...scrollProps }: DiagramProps) {
+export function Diagram({ rows, lanes, self, leader, lostKiosks, state, isPaused, topic, timeZone, ...scrollProps }: DiagramProps) {
   const texts = messages.protocol;
   const laneList = lanes.join();
   return (
     <div className="diagram flex-column" data-paused={isPaused} style={{ '--lanes': lanes.length } as CSSProperties}>
-      <p className="diagram-scope">{isPaused ? texts.paused : texts.scope(self)}</p>
+      <p className="diagram-scope">
+        <strong data-testid="protocol-state">{state}</strong> · {isPaused ? texts.paused : texts.scope}
+      </p>
       <div className="diagram-head">
         {lanes.map((kiosk) => (
           <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self} data-lost={lostKiosks.includes(kiosk)}>

@@ -1,8 +1,9 @@
-import { Pause, Play, Snail } from 'lucide-react';
+import { BrushCleaning, ListChecks, Pause, Play, Snail } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { TracedSlot, TraceTopic } from '../../shared/commands/trace';
+import { SHOWN_SLOTS } from '../../shared/commands/traceEvents';
 import { isMember } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { useRoute, windowMode } from '../api/queries';
@@ -14,7 +15,7 @@ import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
-import { findLeader, findOutcome, listLanes, listLostKiosks, toRows } from './rows';
+import { findHousekeeping, findLeader, findOutcome, isAbout, listLanes, listLostKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
 
@@ -60,7 +61,14 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   const scroller = useRef<HTMLElement>(null);
   const { trace, leader, topic } = paused ?? current;
   const { events, kiosk: self } = trace;
-  const allRows = useMemo(() => toRows(events), [events]);
+  const housekeeping = useMemo(() => findHousekeeping(events), [events]);
+  // Whoever comes from a slot of housekeeping in the log has asked for it.
+  const [showsHousekeeping, setShowsHousekeeping] = useState(
+    () => topic !== null && events.some((event) => event.isHousekeeping && isAbout(event, topic)),
+  );
+  const hidden = showsHousekeeping ? undefined : housekeeping;
+  const allRows = useMemo(() => toRows(events, hidden), [events, hidden]);
+  const slots = trace.slots.filter(({ isHousekeeping }) => showsHousekeeping || !isHousekeeping).slice(-SHOWN_SLOTS);
   const rows = paused === null || paused.isScrolling ? allRows.slice(-LIVE_ROWS) : allRows;
   const lanes = listLanes([self, ...view.kiosks.filter(isMember).map(({ id }) => id)], rows);
 
@@ -93,19 +101,26 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
     if (paused === null && live.isSkipping) return [texts.tooFast];
     if (paused === null && view.connection !== 'starting' && view.memberCount > 0 && 2 * view.reachableMemberCount <= view.memberCount)
       return [texts.say.noMajority(view.reachableMemberCount, view.memberCount), ...(sellsFromReserve ? [texts.say.reserve] : [])];
-    return describeNewest(seenEvents, self);
+    return describeNewest(seenEvents, self, hidden);
   };
 
   return (
     <>
       <div className="protocol-head flex-row">
-        <div className="protocol-title fill">
-          <h2>{messages.nav.protocol}</h2>
-          <p className="note" data-testid="protocol-state">
-            {texts.state(texts.roles[trace.role], trace.ballot)}
-          </p>
-        </div>
-        {guide?.isHidden && <Button onClick={() => notify('setGuide', 'shown')}>{messages.guide.title}</Button>}
+        <h2 className="fill">{messages.nav.protocol}</h2>
+        {guide?.isHidden && (
+          <Button icon={ListChecks} onClick={() => notify('setGuide', 'shown')}>
+            {messages.guide.title}
+          </Button>
+        )}
+        <Button
+          icon={BrushCleaning}
+          title={texts.housekeepingHint}
+          aria-pressed={showsHousekeeping}
+          onClick={() => setShowsHousekeeping(!showsHousekeeping)}
+        >
+          {texts.housekeeping}
+        </Button>
         {windowMode() === 'demo' && (
           <Button
             icon={Snail}
@@ -131,6 +146,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         self={self}
         leader={seenSeq === Number.POSITIVE_INFINITY ? leader : findLeader(seenEvents, self)}
         lostKiosks={listLostKiosks(seenEvents)}
+        state={texts.state(texts.roles[trace.role], trace.ballot)}
         isPaused={paused !== null}
         topic={topic}
         timeZone={view.site.timeZone}
@@ -142,15 +158,15 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
           <p key={sentence}>{sentence}</p>
         ))}
       </div>
-      <section className="protocol-slots" aria-label={texts.lastSlots}>
+      <section className="protocol-slots" aria-label={texts.lastSlots} title={texts.votesHint}>
         <h3 className="label">{texts.lastSlots}</h3>
         <ol>
-          {trace.slots.map((traced) => (
+          {slots.map((traced) => (
             <SlotCard key={traced.slot} {...traced} />
           ))}
         </ol>
-        <p className="note">{texts.votesHint}</p>
       </section>
+      <p className="protocol-hint note">{texts.votesHint}</p>
     </>
   );
 }

@@ -1,5 +1,6 @@
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { TraceEvent, TraceTopic } from '../../shared/commands/trace';
+import { nameTraceEvent } from '../../shared/commands/traceEvents';
 
 /** After a pause of this length, the diagram shows the time. */
 const PAUSE_MS = 5_000;
@@ -16,12 +17,45 @@ export interface Row {
   readonly showsTime: boolean;
 }
 
-export function toRows(events: readonly TraceEvent[]): Row[] {
+/**
+ * Returns the events that are only about values that nobody has asked for. A vote or a Commit has no value, so the events before it tell.
+ * An election is never housekeeping.
+ */
+export function findHousekeeping(events: readonly TraceEvent[]): ReadonlySet<TraceEvent> {
+  const found = new Set<TraceEvent>();
+  /** The events that have shown values, the newest last. */
+  const proposals: TraceEvent[] = [];
+  const ballots = new Set<string>();
+  const isHousekeeping = (slot: Slot) => proposals.findLast((other) => isAbout(other, [slot, slot]))?.isHousekeeping;
+  for (const event of events) {
+    const name = nameTraceEvent(event);
+    if (name === 'accept' || name === 'chosen') proposals.push(event);
+    if (event.isHousekeeping) found.add(event);
+    if (event.kind !== 'message' || event.slots === undefined) continue;
+    const [first, last] = event.slots;
+    // A Commit that opens a ballot is how a follower hears who has won.
+    const isAnswer = name === 'accepted' || (name === 'commit' && ballots.has(`${event.ballot} ${event.to}`));
+    if (name === 'accept' || name === 'commit') ballots.add(`${event.ballot} ${event.to}`);
+    let slot = first;
+    while (isAnswer && slot <= last && isHousekeeping(slot)) slot += 1;
+    if (slot > last) found.add(event);
+  }
+  return found;
+}
+
+/** @param hidden events that get no row, and don't count as skipped either */
+export function toRows(events: readonly TraceEvent[], hidden: ReadonlySet<TraceEvent> = new Set()): Row[] {
   const rows: Row[] = [];
-  for (const [index, event] of events.entries()) {
-    const previous = events[index - 1];
-    const skippedCount = event.seq - (previous?.seq ?? 0) - 1;
+  let previous: TraceEvent | undefined;
+  let hiddenCount = 0;
+  for (const event of events) {
+    if (hidden.has(event)) {
+      hiddenCount += 1;
+      continue;
+    }
+    const skippedCount = event.seq - (previous?.seq ?? 0) - 1 - hiddenCount;
     const showsTime = previous === undefined || event.at - previous.at > PAUSE_MS;
+    [previous, hiddenCount] = [event, 0];
     const row = rows.at(-1);
     const receivers = event.kind === 'message' ? [event.to] : [];
     if (row !== undefined && skippedCount === 0 && !showsTime && isCopy(event, row))

@@ -11,9 +11,12 @@ const ROLES: readonly string[] = ['follower', 'candidate', 'leader'];
 /**
  * Says in one or two sentences what the newest of the events mean. It passes over those that add nothing, such as a vote that came too
  * late. The sentence about a key event stays above those that follow within STORY_MS, so that there is time to read it.
+ * @param hidden events that are not drawn, and so are not described
  */
-export function describeNewest(allEvents: readonly TraceEvent[], self: KioskId): string[] {
-  const events = allEvents.filter((event) => !isLateHeartbeat(event, allEvents) && !isLateRival(event, allEvents, self));
+export function describeNewest(allEvents: readonly TraceEvent[], self: KioskId, hidden?: ReadonlySet<TraceEvent>): string[] {
+  const events = allEvents.filter(
+    (event) => !hidden?.has(event) && !isLateHeartbeat(event, allEvents) && !isLateRival(event, allEvents, self),
+  );
   const since = (events.at(-1)?.at ?? 0) - STORY_MS;
   const keyEvents = events.filter((event) => event.at > since && isKey(event, events));
   const key = keyEvents.at(-1);

@@ -94,6 +94,8 @@ export type TraceEvent = (MessageEvent | ChosenEvent | LinkEvent | RoleEvent) & 
   readonly at: number;
   /** Set if the event belongs to an election. Sales don't push such events out. */
   readonly isElection?: true;
+  /** Set for a forward, an Accept or a `chosen` that has only values that nobody has asked for, such as no-ops and reserves. */
+  readonly isHousekeeping?: true;
   /** The event's contents, in the words of the transcripts in main/paxos. */
   readonly text: string;
 };
@@ -104,6 +106,7 @@ export interface TracedSlot {
   /** The slot's value in a few words. */
   readonly text: string;
   readonly isSale: boolean;
+  readonly isHousekeeping: boolean;
   /** If this is false, this kiosk has accepted the value, but does not know yet whether it is chosen. */
   readonly isChosen: boolean;
   /** The kiosks whose votes this kiosk has seen. */
