@@ -345,7 +345,8 @@ function hasOnlyHousekeeping(record: EventRecord): boolean {
   if (record.kind === 'chosen') return record.entries.length > record.slots[1] - record.slots[0] && areAll(record.entries);
   if (record.kind !== 'message') return false;
   const { message } = record;
-  return message.t === 'forward' ? isHousekeeping(message.value) : message.t === 'accept' && !message.omitted && areAll(message.entries);
+  if (message.t === 'accept') return !message.omitted && areAll(message.entries);
+  return message.t === 'sign' || (message.t === 'forward' && isHousekeeping(message.value));
 }
 
 function describe(record: EventRecord) {

@@ -4,7 +4,6 @@ import path from 'node:path';
 import { GUIDE_STEPS, type GuideStep, type GuideView } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
 import type { TraceEvent } from '../../shared/commands/trace';
-import { isMember } from '../../shared/readiness/members';
 import { createDurably } from '../storage/files';
 
 /** The story ends when the site has this many members. */
@@ -56,7 +55,7 @@ export class Guide {
       // A kiosk that catches up has cast no vote, and the sales that it fetches may be old.
       else if (event.voters.length > 0) steps.add('buy');
     }
-    const members = view.kiosks.filter(isMember);
+    const members = listVoters(view);
     const isSelling = view.connection === 'selling';
     // A new leader sells before the others hear of it, when their windows still show the election.
     if (isSelling && view.role === 'follower' && members.every(({ commitIndex }) => commitIndex === view.applied)) steps.add('restart');
@@ -65,11 +64,11 @@ export class Guide {
   }
 
   /** Call this when this kiosk has refused a sale. */
-  async onRefusedSale({ kiosks, isUnplugged }: KioskView): Promise<void> {
-    const members = kiosks.filter(isMember);
+  async onRefusedSale(view: KioskView): Promise<void> {
+    const members = listVoters(view);
     const linkedCount = members.filter(({ isConnected }) => isConnected).length;
     // An unplugged kiosk knows nothing about the others, which may well have a majority.
-    if (!isUnplugged && 2 * linkedCount <= members.length) await this.tickOff(new Set(['majority']));
+    if (!view.isUnplugged && 2 * linkedCount <= members.length) await this.tickOff(new Set(['majority']));
   }
 
   close(): void {
@@ -95,4 +94,8 @@ export class Guide {
   private file(name: string): string {
     return path.join(this.deps.folder, `guide-${name}`);
   }
+}
+
+function listVoters({ kiosks }: KioskView) {
+  return kiosks.filter(({ membership }) => membership === 'member');
 }

@@ -67,6 +67,7 @@ export function Diagram({ rows, lanes, self, leader, lostKiosks, state, isPaused
               return <line key={kiosk} x1={x} x2={x} y1="0" y2="100%" />;
             })}
           </svg>
+          <p className="diagram-hint note">{texts.votesHint}</p>
           <ol>
             {rows.map((row) => (
               <DiagramRow

@@ -94,7 +94,7 @@ export type TraceEvent = (MessageEvent | ChosenEvent | LinkEvent | RoleEvent) & 
   readonly at: number;
   /** Set if the event belongs to an election. Sales don't push such events out. */
   readonly isElection?: true;
-  /** Set for a forward, an Accept or a `chosen` that has only values that nobody has asked for, such as no-ops and reserves. */
+  /** Set for a `sign`, and for a forward, an Accept or a `chosen` whose values nobody has asked for, such as no-ops and reserves. */
   readonly isHousekeeping?: true;
   /** The event's contents, in the words of the transcripts in main/paxos. */
   readonly text: string;
