@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { fetchMembers, renewSeason } from '../scripts/start/demo.mjs';
+import { fetchMembers, putLeaderInSight, renewSeason } from '../scripts/start/demo.mjs';
 import { createSeason } from '../scripts/start/season.mjs';
 import { LiveSite, THREE_KIOSKS } from './harness/liveSite';
 
@@ -20,7 +20,7 @@ async function listResults(site: LiveSite): Promise<readonly boolean[]> {
   return (await site.log(1)).flatMap(({ commands }) => commands).flatMap(({ op, result }) => (op === 'event' ? [result.ok] : []));
 }
 
-it('npm start does not take a site that is not founded yet for one whose season is over', async () => {
+it('npm start does not take a site that is not founded yet for one whose season is over, and takes the lead from kiosk 1', async () => {
   const site = await createDemo(Date.now());
   await site.start(1);
   expect(await fetchMembers(site.siteFile)).toEqual(THREE_KIOSKS);
@@ -30,6 +30,9 @@ it('npm start does not take a site that is not founded yet for one whose season 
   await site.startAll([2, 3]);
   expect(await renewal).toBe(false);
   expect(await listResults(site)).toEqual([]);
+  await site.makeLeader(1);
+  await putLeaderInSight(site.siteFile);
+  await expect.poll(async () => (await site.status(3)).role).toBe('leader');
 });
 
 it('npm start renews a season that is over once, even if the first kiosk is gone', async () => {

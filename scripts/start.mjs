@@ -20,6 +20,7 @@ import {
   isDemoOfOtherVersion,
   lockDemo,
   makeDemoSite,
+  putLeaderInSight,
   renewSeason,
   resetGuide,
   setDemoAside,
@@ -313,6 +314,7 @@ async function main() {
     const readyMessages = await Promise.all(kiosks.map((kiosk) => kiosk.ready));
     const renewal = renewSeason(site).then((isRenewed) => {
       if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
+      return putLeaderInSight(site);
     });
     await Promise.race([Promise.all([renewal, waitForPictures(pictures)]), sleep(WELCOME_DELAY_MAX_MS)]);
     const members = await fetchMembers(site);
