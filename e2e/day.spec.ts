@@ -260,7 +260,7 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await fillCart(page(3), order);
     const shownSale = day.recordSale(3, order, await sellCart(page(3)));
     await day.crash(3);
-    await expect(page(3).getByTestId('open-sales')).toContainText(/sales? (is|are) not printed|sales? (was|were) answered/);
+    await expect(page(3).getByTestId('open-sales').first()).toContainText(/sales? (is|are) not printed|sales? (was|were) answered/);
     const messages = await openMessages(page(3));
     await printUnfinished(page(3), messages, shownSale.sale);
     await messages.getByRole('button', { name: 'Close' }).click();

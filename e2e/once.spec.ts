@@ -318,7 +318,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
   await expect(dialog(page)).toContainText('an earlier attempt was still being checked');
   await page.reload();
-  await expect(page.getByTestId('open-sales')).toContainText('1 action is being checked');
+  await expect(page.getByTestId('open-sales').first()).toContainText('1 action is being checked');
   await resume(cluster);
   await expect(page.getByTestId('delayed-action')).toContainText('Done · $50.00 paid out');
   await button(page, 'OK').click();

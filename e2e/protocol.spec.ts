@@ -49,6 +49,12 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   await expect(sentence(page)).toContainText('of 5 accepted it');
   await expect(page.locator('.diagram-lane')).toHaveCount(5);
   await auditScreen(page, 'protocol');
+  const noOps = page.locator('.diagram-row[data-type=chosen]', { hasText: /^chosen slots? [\d-]+: no-op$/ });
+  await press(page, 'Pause');
+  await expect(noOps).toHaveCount(0);
+  await press(page, 'Housekeeping');
+  await expect(noOps.first()).toBeAttached();
+  await press(page, 'Resume');
 
   await page.locator('.diagram-scroll').hover();
   await page.mouse.wheel(0, -300);

@@ -32,8 +32,9 @@ test.use({ site: ['--event', 'match=100:1200'] });
 
 const OTHER_KIOSKS = [2, 3];
 
+/** The most urgent of the header's messages about unfinished items. */
 function statusStrip(page: Page) {
-  return page.getByTestId('open-sales');
+  return page.getByTestId('open-sales').first();
 }
 
 function printedFiles(cluster: Cluster): Promise<readonly string[]> {

@@ -183,6 +183,11 @@ test(
   },
 );
 
+async function expectLargeDiagram(page: Page): Promise<void> {
+  expect(await page.locator('.diagram').evaluate((diagram) => diagram.clientHeight / innerHeight)).toBeGreaterThan(0.5);
+  await expect(page.getByTestId('protocol-sentence')).toBeInViewport({ ratio: 0.99 });
+}
+
 /** Confirms the open Crash dialog. The click may throw, because the page dies before it can acknowledge it. */
 function confirmCrash(page: Page): Promise<void> {
   return page
@@ -200,21 +205,25 @@ test('the guide leads through the story, and the diagram has what the other kios
   /** Waits until the paused diagram has, from the message with the given text on, just what these windows' kiosks have recorded. */
   const compareWith = (others: readonly Page[], since: string) =>
     expect(async () => {
-      await press(page, 'Pause');
+      await press(page, 'Pause', 'Housekeeping');
       try {
         for (const other of others) await expectSameMessages(page, 2, await call(other, 'trace', { after: 0 }), since);
       } finally {
-        await press(page, 'Resume');
+        await press(page, 'Housekeeping', 'Resume');
       }
     }).toPass({ timeout: START_TIMEOUT_MS });
   const animation = new Animation();
   await expectTiled(pages, 1366, 768, 0.81);
-  // Kiosk 3 leads first, unless it was slow to start.
+  // Kiosk 3 leads first. If it was slow to start, it may be kiosk 2, which shows the protocol too.
+  await expect(page.getByTestId('majority-bar')).toContainText(/[23] leads/);
   if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
-  await expect(guide).toContainText('Sell a ticket at kiosk 1');
+  await expect(guide).toContainText('At kiosk 1, press Buy and sell a ticket');
   await expectTicks(0);
-  for (const text of await leaderPage.locator('.identity-name, .log-label').all())
-    expect(await text.evaluate((box) => box.scrollWidth <= box.clientWidth && box.scrollHeight < box.clientHeight + 5)).toBe(true);
+  for (const watcher of [page, leaderPage]) {
+    await expectLargeDiagram(watcher);
+    await expect(watcher.locator('.diagram-row[data-type=accept], .protocol-slot').filter({ hasText: /lend|clerk|shift/ })).toHaveCount(0);
+  }
+  expect(await leaderPage.locator('.identity-name').evaluate((box) => box.scrollWidth <= box.clientWidth)).toBe(true);
   await checkThemes(page, 'the guide');
   await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
@@ -222,11 +231,13 @@ test('the guide leads through the story, and the diagram has what the other kios
   await press(buyPage, 'Later');
   await expectTicks(1);
   await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
+  await expect(leaderPage.getByTestId('protocol-sentence')).toContainText(/[23] of 3 accepted it/);
+  await expect(leaderPage.locator('.diagram-row[data-type=accept]').last().locator('[data-to]')).toHaveCount(2);
   await compareWith([leaderPage], ': buy 2');
-  await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [page, buyPage, leaderPage]);
+  await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [leaderPage, buyPage, page]);
 
   await press(page, 'Slow motion');
-  await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. It waits for a sale: sell a ticket at kiosk 1');
+  await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. At kiosk 1, press Buy');
   await checkThemes(page, 'slow motion');
   await demoButton(leaderPage, 'Crash').click();
   await press(leaderPage, 'Mid-sale');
@@ -240,6 +251,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await animation.addCloseUp('The others hold an election. A promise reports the open sale …', 5, page, buyPage);
   await expectTicks(2);
   await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
+  await expectLargeDiagram(page);
   await expect(resultPanel(buyPage)).toContainText('Tickets 3');
   await press(buyPage, 'Later');
   await animation.addCloseUp('… and the new leader finishes it. No sale is lost.', 5, page, buyPage);
@@ -249,6 +261,17 @@ test('the guide leads through the story, and the diagram has what the other kios
   await expect(guide).toContainText('Crash kiosk 1 too');
   await demoButton(buyPage, 'Crash').click();
   await confirmCrash(buyPage);
+  await expect(guide).toContainText('Press Buy below, and try to sell');
+  await expectTicks(2);
+  // The header has room for one message, and counts the unprinted sales of kiosk 1.
+  await expect(page.locator('.notices-count')).toHaveText('+1');
+  await expect(page.locator('.notices li:not(.visually-hidden)')).toHaveText([/^Keep working/]);
+  await demoButton(page, 'Buy').click();
+  await press(page, '1');
+  await expect(page.locator('#sell-why')).toContainText('No reserve here');
+  await expectCleanLayout(page, 'a refused sale');
+  await press(page, 'Clear');
+  await demoButton(page, 'Watch').click();
   await expectTicks(3);
   await expect(page.locator('.diagram-lane[data-lost=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
   await expect(sentence).toHaveText(
@@ -260,6 +283,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
   await expectTicks(4);
   await expect(guide).toContainText(/All have caught up, to slot \d+/);
+  await demoButton(thirdPage, 'Show').click();
   await expect(thirdPage.locator('.log-state')).toContainText('1,195 of 1,200 left');
   // A window that has restarted finds the ticks and the switch as they are.
   await demoButton(firstPage, 'Watch').click();
@@ -281,15 +305,18 @@ test('the guide leads through the story, and the diagram has what the other kios
     for (const other of [firstPage, thirdPage]) await expect(button(other, `Add kiosk ${kiosk}`)).toBeInViewport({ ratio: 0.99 });
     await demoButton(firstPage, 'Buy').click();
     await press(thirdPage, `Add kiosk ${kiosk}`);
-    await expect(thirdPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} is a member`, { timeout: START_TIMEOUT_MS });
+    // The good news is a line on the Kiosks screen and a toast on the others. Both go away without a tap.
+    if (kiosk === 5) await demoButton(thirdPage, 'Watch').click();
+    const news = thirdPage.getByTestId(kiosk === 5 ? 'toast' : 'change-result');
+    await expect(news).toContainText(`Kiosk ${kiosk} is a member`, { timeout: START_TIMEOUT_MS });
     windows.push(await windowOf(kiosk));
+    await expect(news).toBeHidden();
   }
   await expectTicks(5);
   // Nothing is left over for a dialog at the next start.
   await expect.poll(async () => (await call(thirdPage, 'actions')).actions).toEqual([]);
   await expect(guide).toContainText('That was Multi-Paxos');
   await expect(sentence).toContainText('makes kiosks 1, 2, 3, 4, 5 the members');
-  await demoButton(thirdPage, 'Watch').click();
   await expect(thirdPage.locator('.diagram-lane')).toHaveCount(5);
   await checkThemes(thirdPage, 'the guide in a half window');
   for (const watcher of [page, thirdPage])

@@ -186,7 +186,7 @@ export async function sellInConsole(page: Page, { lines, pay, given }: Order): P
 
 /** Dismisses the outcomes of actions that were decided while the kiosk was down. No other unfinished item may be listed. */
 export async function dismissOutcomes(page: Page): Promise<void> {
-  const strip = page.getByTestId('open-sales');
+  const strip = page.getByTestId('open-sales').first();
   await expect(async () => {
     if (await strip.isVisible()) {
       const messages = await openMessages(page);

@@ -118,10 +118,15 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
   }
   for (const tile of root.querySelectorAll<HTMLElement>('.tile'))
     if (tile.scrollWidth > tile.clientWidth) problems.push(`"${tile.textContent}" stands out of its tile`);
+  for (const notice of root.querySelectorAll('.notices li:not(.visually-hidden) .notice-words'))
+    if (notice.scrollHeight > notice.clientHeight + 2) problems.push(`the message "${notice.textContent}" is cut off`);
   for (const part of root.querySelectorAll('*')) {
     const { overflowX, textOverflow } = getComputedStyle(part);
     // Allow overflow where it is intended: events and fields scroll sideways, and some texts are only for screen readers.
-    if (part.scrollWidth <= part.clientWidth + 1 || part.matches('.events, .visually-hidden, .visually-hidden *, input, select, select *'))
+    if (
+      part.scrollWidth <= part.clientWidth + 1 ||
+      part.matches('.events, .notice-text, .visually-hidden, .visually-hidden *, input, select, select *')
+    )
       continue;
     if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button')))
       problems.push(`"${part.textContent}" is cut off`);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Ballot, ZERO_BALLOT } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { formatTraceEvents } from '../../shared/commands/trace';
-import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX } from '../../shared/commands/traceEvents';
+import { ELECTION_EVENTS_MAX, nameTraceEvent, RECENT_EVENTS_MAX } from '../../shared/commands/traceEvents';
 import type { Engine } from '../engine';
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
@@ -101,10 +101,30 @@ describe('the trace', () => {
     const value = batch([buy(1), buy(2)]);
     log.push({ slot: 2, ballot: SECOND, value });
     trace.onReceived(1, { t: 'accepted', ballot: FIRST, slots: [2] });
-    expect(trace.listLastSlots()).toEqual([{ slot: 2, text: 'buy 1 and 1 more', isSale: true, isChosen: false, voters: [] }]);
+    expect(trace.listLastSlots()).toEqual([
+      { slot: 2, text: 'buy 1 and 1 more', isSale: true, isHousekeeping: false, isChosen: false, voters: [] },
+    ]);
     trace.onDurable([{ t: 'accept', slot: 2, ballot: SECOND, value, commitIndex: 1 }]);
     trace.onReceived(1, { t: 'accepted', ballot: FIRST, slots: [2] });
     expect(trace.listLastSlots()[0]!.voters).toEqual([2]);
+  });
+
+  it('marks the values that nobody has asked for, and keeps a sale among the last slots when they follow it', () => {
+    const command = (op: string, fields = {}) => ({ ...BASE, op, ...fields }) as Command;
+    const [lend, shift] = [command('lend'), command('shift')];
+    const automatic = [lend, command('settle', { sales: [] }), ...['clerk', 'shift'].map((op) => command(op, { requestId: `demo-${op}` }))];
+    const housekeeping: Value[] = [{ kind: 'no-op' }, { kind: 'version', version: 2 }, batch([]), ...automatic.map((one) => batch([one]))];
+    const listMarked = (value: Value) =>
+      playElection(value)
+        .trace.listEvents()
+        .filter((event) => event.isHousekeeping)
+        .map(nameTraceEvent);
+    for (const value of housekeeping) expect(listMarked(value)).toEqual(['accept', 'chosen']);
+    for (const asked of [[lend, buy(1)], [lend, shift], [command('settle', { sales: [{}] })]]) expect(listMarked(batch(asked))).toEqual([]);
+
+    const { trace, log, paxos } = playElection(batch([buy(1)]));
+    for (const value of [...housekeeping, ...housekeeping, ...housekeeping]) log.push({ slot: ++paxos.commitIndex, ballot: SECOND, value });
+    expect(trace.listLastSlots().filter((slot) => !slot.isHousekeeping)).toMatchObject([{ text: 'buy 1', voters: [2, 3] }]);
   });
 
   it('names the heartbeat that brought the news of a slot before the Commit', () => {

@@ -15,17 +15,21 @@ function startGuide() {
   const onChange = vi.fn();
   const guide = new Guide({ folder: tempPath(), listEvents, onChange, log: expect.unreachable });
   onTestFinished(() => guide.close());
-  const see = ({ linked = 3, members = 3, isUnplugged = false, behind = 0, role = 'follower' }, ...newEvents: object[]) => {
-    events.push(...newEvents);
+  const toView = ({ linked = 3, members = 3, isUnplugged = false, behind = 0, role = 'follower' }) => {
     const kiosks = Array.from({ length: members }, (_, n) => ({
       membership: 'member',
       isConnected: n < linked,
       commitIndex: n >= linked ? null : n === 1 ? 9 - behind : 9,
     }));
     const connection = 2 * linked > members ? 'selling' : 'cut_off';
-    return guide.onView({ kiosks, isUnplugged, connection, role, applied: 9 } as unknown as KioskView);
+    return { kiosks, isUnplugged, connection, role, applied: 9 } as unknown as KioskView;
   };
-  return { guide, see, onChange };
+  const see = (state: Parameters<typeof toView>[0], ...newEvents: object[]) => {
+    events.push(...newEvents);
+    return guide.onView(toView(state));
+  };
+  const refuse = (state: Parameters<typeof toView>[0]) => guide.onRefusedSale(toView(state));
+  return { guide, see, refuse, onChange };
 }
 
 it('ticks off each step when it happens, for all windows', async () => {
@@ -34,7 +38,7 @@ it('ticks off each step when it happens, for all windows', async () => {
   await second.see({}, SALE);
   expect(second.guide.view().done).toEqual(['buy']);
   await first.see({ linked: 2 }, { ...SALE, finished: { isSale: true } });
-  await first.see({ linked: 1 });
+  await first.refuse({ linked: 1 });
   // A majority is not enough: all kiosks must be back, and have caught up.
   await first.see({ linked: 2 });
   await first.see({ behind: 1 });
@@ -50,21 +54,22 @@ it('ticks off each step when it happens, for all windows', async () => {
 });
 
 it('ticks off nothing for a fetched sale or another command, and no step before its turn', async () => {
-  const { guide, see } = startGuide();
+  const { guide, see, refuse } = startGuide();
   await see({}, { ...SALE, voters: [] }, { ...SALE, hasSale: false, finished: { isSale: false } });
   expect(guide.view().done).toEqual([]);
   await see({}, SALE);
-  await see({ linked: 1 });
+  await refuse({ linked: 1 });
   await see({});
   expect(guide.view().done).toEqual(['buy']);
 });
 
-it('takes neither a start nor a pulled cable for the loss of the majority', async () => {
-  await startGuide().see({}, SALE, { ...SALE, finished: { isSale: true } });
-  const { guide, see } = startGuide();
+it('ticks off the loss of the majority only for a sale that is refused for that reason', async () => {
+  const { guide, see, refuse } = startGuide();
+  await see({}, SALE, { ...SALE, finished: { isSale: true } });
   await see({ linked: 1 });
-  await see({});
-  await see({ linked: 1, isUnplugged: true });
-  await see({ linked: 1 });
+  await refuse({ linked: 2 });
+  await refuse({ linked: 1, isUnplugged: true });
   expect(guide.view().done).toEqual(['buy', 'rescue']);
+  await refuse({ linked: 2, members: 4 });
+  expect(guide.view().done).toEqual(['buy', 'rescue', 'majority']);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
-import { findLeader, listLanes, listLostKiosks, toRows } from './rows';
+import { findHousekeeping, findLeader, listLanes, listLostKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { addToTrace } from './useTrace';
 
@@ -137,5 +137,28 @@ describe('the rows', () => {
     const trace = addToTrace(addToTrace(null, response(5, 6)), response(6, 7));
     expect(trace).toMatchObject({ events: [{ seq: 5 }, { seq: 6 }, { seq: 7 }], isSkipping: false });
     expect(addToTrace(trace, response(9)).isSkipping).toBe(true);
+  });
+});
+
+describe('housekeeping', () => {
+  const round = (slot: number, fields = {}) => {
+    const slots = { slots: [slot, slot] };
+    const answers = [message(2, 3, 'accepted', slots), message(3, 2, 'commit', slots)];
+    return [message(3, 2, 'accept', { ...slots, ...fields }), ...answers, chosen(3, { ...slots, ...fields })];
+  };
+  const HOUSEKEEPING = { isHousekeeping: true };
+  const listShown = (events: readonly TraceEvent[]) => toRows(events, findHousekeeping(events));
+
+  it('takes its votes and Commits with it, is not called skipped, and is not described', () => {
+    const events = toEvents(...round(6, HOUSEKEEPING), ...round(7), ...round(8, HOUSEKEEPING));
+    expect(listShown(events)).toMatchObject([5, 6, 7, 8].map((lastSeq) => ({ lastSeq, skippedCount: 0 })));
+    expect(describeNewest(events, 2, findHousekeeping(events))).toEqual([expect.stringMatching(/^Slot 7 is chosen/)]);
+  });
+
+  it('hides no Commit that also announces a sale or a new leader, and no sale that takes its slot', () => {
+    const [accept] = round(7, HOUSEKEEPING);
+    expect(listShown(toEvents(accept!, message(3, 2, 'commit', { slots: [7, 8] })))).toHaveLength(1);
+    expect(listShown(toEvents(accept!, message(1, 2, 'commit', { ...SLOT, ballot: '3.0.1' })))).toHaveLength(1);
+    expect(listShown(toEvents(accept!, ...round(7)))).toHaveLength(4);
   });
 });
