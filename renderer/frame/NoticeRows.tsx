@@ -18,9 +18,11 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
   const sorted = sortByUrgency(notices);
   const [first, ...others] = sorted;
   const list = useRef<HTMLUListElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer fires at once, which fits a new text
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new text must be fitted too
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => fitFirstNotice(list.current!));
+    const fit = () => fitFirstNotice(list.current!);
+    fit();
+    const observer = new ResizeObserver(fit);
     observer.observe(list.current!);
     return () => observer.disconnect();
   }, [first && formatNotice(first)]);
