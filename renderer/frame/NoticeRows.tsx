@@ -20,9 +20,9 @@ export function HeaderNotices({ notices, onOpenMessages }: { notices: readonly N
   const list = useRef<HTMLUListElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new text must be fitted too
   useLayoutEffect(() => {
-    const fit = () => fitFirstNotice(list.current!);
-    fit();
-    const observer = new ResizeObserver(fit);
+    const update = () => fitFirstNotice(list.current!);
+    update();
+    const observer = new ResizeObserver(update);
     observer.observe(list.current!);
     return () => observer.disconnect();
   }, [first && formatNotice(first)]);
