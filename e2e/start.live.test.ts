@@ -30,9 +30,10 @@ it('npm start does not take a site that is not founded yet for one whose season 
   await site.startAll([2, 3]);
   expect(await renewal).toBe(false);
   expect(await listResults(site)).toEqual([]);
-  await site.makeLeader(1);
+  await site.changeMembership(1, 'leader', 1);
+  await site.expectStatus(1, { leader: 1 });
   await putLeaderInSight(site.siteFile);
-  await expect.poll(async () => (await site.status(3)).role).toBe('leader');
+  await site.expectStatus(1, { leader: 3 });
 });
 
 it('npm start renews a season that is over once, even if the first kiosk is gone', async () => {

@@ -110,7 +110,11 @@ export function setDemoAside() {
 function sendCommand(siteFile, kiosk, command) {
   const args = [builtProgramPath('cli'), 'client', String(kiosk), '--site', siteFile, '--json', ...command];
   return new Promise((resolve) => {
-    execFile(process.execPath, args, (_, stdout) => resolve(/^\{.*\}\s*$/s.test(stdout) ? JSON.parse(stdout) : null));
+    execFile(process.execPath, args, (_, stdout) => {
+      // The lines before the last one report progress.
+      const line = stdout.trim().split('\n').at(-1) ?? '';
+      resolve(/^\{.*\}$/s.test(line) ? JSON.parse(line) : null);
+    });
   });
 }
 
