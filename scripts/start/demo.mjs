@@ -59,7 +59,7 @@ function makeDemoSiteIn(folder) {
   // With this flag, the windows start with a signed-in clerk and an open shift.
   const settings = readJson(site);
   if (settings.demo !== true) {
-    // The guide crashes the leader. So kiosk 3, which only shows the log, leads first, and then kiosk 2, which shows the protocol.
+    // Kiosks 3 and 2 open on the Protocol screen, where a leader sees most. Kiosk 3 leads first, and kiosk 2 when the guide has crashed it.
     for (const kiosk of settings.kiosks) if (DEMO_KIOSKS.includes(kiosk.id)) kiosk.priority = kiosk.id - 1;
     writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
   }
@@ -116,7 +116,11 @@ export function setDemoAside() {
 function sendCommand(siteFile, kiosk, command) {
   const args = [builtProgramPath('cli'), 'client', String(kiosk), '--site', siteFile, '--json', ...command];
   return new Promise((resolve) => {
-    execFile(process.execPath, args, (_, stdout) => resolve(/^\{.*\}\s*$/s.test(stdout) ? JSON.parse(stdout) : null));
+    execFile(process.execPath, args, (_, stdout) => {
+      // The lines before the last one report progress.
+      const line = stdout.trim().split('\n').at(-1) ?? '';
+      resolve(/^\{.*\}$/s.test(line) ? JSON.parse(line) : null);
+    });
   });
 }
 
@@ -139,6 +143,16 @@ async function askMajority(siteFile, ...command) {
 export async function fetchMembers(siteFile) {
   const response = await sendCommand(siteFile, 1, ['status']);
   return response?.ok && response.op === 'status' && response.members.length > 0 ? response.members : DEMO_KIOSKS;
+}
+
+/**
+ * Hands the lead to kiosk 3 if kiosk 1 has won the first election, which happens when the others are slow to start. The window of kiosk 1
+ * opens on the Sell screen, so nobody would see the leader's messages.
+ * @param {string} siteFile
+ */
+export async function putLeaderInSight(siteFile) {
+  const response = await sendCommand(siteFile, 1, ['status']);
+  if (response?.ok && response.op === 'status' && response.leader === 1) await sendCommand(siteFile, 1, ['change', 'leader', '3']);
 }
 
 /**
