@@ -2,10 +2,10 @@
  * What the trace keeps of messages and values. An outline is small however large the original is, and it has no secrets and no names: of a
  * command it keeps only the operation and, for a sale, the number of tickets.
  */
+import { isAutomatic } from '../../shared/api/housekeeping';
 import type { Ballot, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { SlotRange } from '../../shared/commands/trace';
-import { DEMO_REQUEST_PREFIX } from '../../shared/constants';
 import type { Message } from '../log/messages';
 import type { Value } from '../log/values';
 import { ALPHA, type App, describeMessage, describeSlots, describeValue, type Message as PaxosMessage } from '../paxos';
@@ -96,16 +96,10 @@ export function outlineValue(value: Value): ValueOutline {
 function outlineCommands(commands: readonly Command[]): CommandOutline {
   const sale = commands.find((command) => command.op === 'buy');
   const tickets = sale?.items.reduce((sum, { n }) => sum + n, 0) ?? 0;
-  const asked = sale ?? commands.find((command) => !isAutomatic(command));
+  const asked = sale ?? commands.find((command) => !isAutomatic(command, command.op === 'settle' && command.sales.length > 0));
   // A batch without commands only sets the log's time.
   const op = (asked ?? commands[0])?.op ?? 'time';
   return { kind: 'command', op, tickets, count: commands.length, isHousekeeping: asked === undefined };
-}
-
-/** Kiosks take and return reserves by themselves, and in the demo they add a clerk and open shifts. A report of offline sales is news. */
-function isAutomatic(command: Command): boolean {
-  if (command.op === 'settle') return command.sales.length === 0;
-  return command.op === 'lend' || ((command.op === 'clerk' || command.op === 'shift') && command.requestId.startsWith(DEMO_REQUEST_PREFIX));
 }
 
 /** Reports whether nobody has asked for a value. */

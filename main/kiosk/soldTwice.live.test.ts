@@ -174,7 +174,7 @@ describe('nothing is sold twice', () => {
     }
     // All three share the site's folder. A keyring that is saved late would bring the keys back.
     const readEpochs = (kiosk: number) => unwrap(readKeyring(site.siteFolder, kiosk)).epochs;
-    for (const kiosk of [2, 3]) await expect.poll(() => readEpochs(kiosk)).toEqual(readEpochs(1));
+    await expect.poll(() => new Set(THREE_KIOSKS.map((kiosk) => JSON.stringify(readEpochs(kiosk)))).size).toBe(1);
     await site.kill(1, 'SIGTERM');
     await hosts.unplug(1);
     await rm(site.dataFolder(1), { recursive: true });

@@ -40,6 +40,7 @@ async function buildNextRelease(folder: string): Promise<string> {
     ['main/version.ts', `'${APP_VERSION}'`, `'${NEXT_VERSIONS.app}'`],
     ['shared/constants.ts', `COMMANDS_VERSION = ${COMMANDS_VERSION};`, `COMMANDS_VERSION = ${NEXT_VERSIONS.commands};`],
     ['main/kiosk/timing.ts', 'SNAPSHOT_INTERVAL_SLOTS = 4_096', 'SNAPSHOT_INTERVAL_SLOTS = 100'],
+    ['main/kiosk/timing.ts', 'KEPT_SLOTS = 512', 'KEPT_SLOTS = 64'],
     ['shared/commands/payment.ts', "{ op: z.literal('payment'),", "{ op: z.literal('payment'), note: z.string().optional(),"],
     [
       'shared/commands/payment.ts',

@@ -3,9 +3,17 @@
 import { DEMO_REQUEST_PREFIX } from '../constants';
 import type { LoggedCommand } from './log';
 
-/** Reports whether a kiosk did this by itself: it took or returned a reserve, or in the demo signed in its clerk. */
+/**
+ * Reports whether a kiosk sends a command by itself: it takes or returns a reserve, or in the demo adds its clerk or opens a shift.
+ * @param hasNews whether a `settle` reports offline work, which somebody did ask for
+ */
+export function isAutomatic({ op, requestId }: Pick<LoggedCommand, 'op' | 'requestId'>, hasNews: boolean): boolean {
+  if (op === 'settle') return !hasNews;
+  return op === 'lend' || ((op === 'clerk' || op === 'shift') && requestId.startsWith(DEMO_REQUEST_PREFIX));
+}
+
+/** Reports whether a command in the log is automatic, and has succeeded. */
 export function isHousekeeping(command: LoggedCommand): boolean {
   if (!command.result.ok) return false;
-  if (command.op === 'settle') return command.result.sales.length === 0 && command.result.notes.length === 0;
-  return command.op === 'lend' || ((command.op === 'clerk' || command.op === 'shift') && command.requestId.startsWith(DEMO_REQUEST_PREFIX));
+  return isAutomatic(command, command.op === 'settle' && command.result.sales.length + command.result.notes.length > 0);
 }
