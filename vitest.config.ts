@@ -11,12 +11,16 @@ const PLATFORMS = 'e2e/platforms/*.test.ts';
 /** Restores timers, spies, environment variables and globals after each test. */
 const RESTORE = 'shared/testing/restore.ts';
 
-/** Unit tests that `npm test` leaves to `npm test -- all`, because nearly all their cases start programs, make keys or wait for timeouts. */
+/** Unit tests that `npm test` leaves to `npm test -- all`, because most of their cases start programs, make keys, or run for long. */
 const SLOW_FILES = [
-  'main/mesh/{floods,servers}.test.ts',
-  'main/operator/{newSite,retiredBackup}.test.ts',
-  'main/printing/escpos/profiles.test.ts',
-  'main/storage/diskErrors.test.ts',
+  'main/history/history.test.ts',
+  'main/mesh/{floods,servers,strangers,trust}.test.ts',
+  'main/operator/{audit,automaticBackups,backup,doctor/doctor,newSite,ownFiles,retiredBackup}.test.ts',
+  'main/printing/{queue,escpos/profiles}.test.ts',
+  'main/requests/{codes,pinGuard,pinReset}.test.ts',
+  'main/simulator/scenarios/{adversary,cutOff,idle,quiet}.test.ts',
+  'main/storage/{anchor,diskErrors,ledgerFile}.test.ts',
+  'main/window/setup/*.test.ts',
   'scripts/{checkout,dependencies,programs,setup/runtime}.test.ts',
 ];
 const LEFT_OUT = process.env.QK_DEPTH === 'quick' ? SLOW_FILES : [];

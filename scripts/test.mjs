@@ -21,7 +21,7 @@ npm test -- lint types        run only these, as deep as in all
   unit      every folder, with the simulator
   live      real kiosks without windows, and the red variants of the simulator
   platforms kiosks and npm scripts with Node for Windows under Wine, and actionlint
-  selling   the main job in real windows, a part of e2e
+  selling   one sale, printed and seen in three real windows; a part of e2e
   e2e       all tests with windows, and the packaged app
   nemesis   real kiosks with real faults, and a check of all answers
 
@@ -153,7 +153,14 @@ const RUNNERS = {
   unit: () => runVitest('unit'),
   live: () => runVitest('live'),
   platforms: () => runVitest('platforms'),
-  selling: () => runPlaywright('selling.spec', '--project', isFallbackRuntime() && findChromium() !== null ? 'chromium' : 'electron'),
+  selling: () =>
+    runPlaywright(
+      'selling.spec',
+      '--grep',
+      'golden path',
+      '--project',
+      isFallbackRuntime() && findChromium() !== null ? 'chromium' : 'electron',
+    ),
   e2e: () => runPlaywright(),
   nemesis: async () => {
     const results = [];

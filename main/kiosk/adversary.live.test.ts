@@ -16,7 +16,7 @@ import { buildKeyring } from '../site/keyring';
 import { MARKER_FILE } from '../storage/format';
 import { FATAL_STATUS } from './failStop';
 
-/** Attacks real kiosks over real links. `simulator/scenarios/adversary.test.ts` has more cases. */
+/** Attacks real kiosks over real links. The simulator has more cases in `rights.test.ts` and `adversary.test.ts`. */
 
 const ABSENT = 4;
 const STOLEN = 5;

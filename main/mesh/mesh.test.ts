@@ -2,7 +2,7 @@ import net from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
-import { slowIt } from '../../shared/testing/slow';
+import { slowDescribe, slowIt } from '../../shared/testing/slow';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
@@ -254,8 +254,8 @@ describe('start and end', () => {
 });
 
 // These tests spend their time waiting for heartbeats, so they run side by side.
-describe.concurrent('over several heartbeats, links', () => {
-  slowIt('last on a network where an answer takes two seconds', async () => {
+slowDescribe('over several heartbeats, links', () => {
+  it.concurrent('last on a network where an answer takes two seconds', async () => {
     const { one, two } = await linkThroughProxy(1_000);
     await setTimeout(2 * PING_INTERVAL_MS + PING_TIMEOUT_MS);
     one.mesh.send(2, makeMessage(1));
@@ -264,7 +264,7 @@ describe.concurrent('over several heartbeats, links', () => {
     expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
   });
 
-  slowIt('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
+  it.concurrent('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
     const { one, two, proxy } = await linkThroughProxy();
     const heldAt = performance.now();
     proxy.hold();

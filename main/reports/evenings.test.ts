@@ -5,6 +5,7 @@ import { toDateInput } from '../../shared/domain/day';
 import { SHIFT_PAYMENT_KINDS, type TotalsByPaymentKind } from '../../shared/domain/shifts';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
 import { sample } from '../../shared/testing/depth';
+import { slowIt } from '../../shared/testing/slow';
 import { toLogEntryView } from '../history/logEntryView';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { Random } from '../simulator/random';
@@ -220,7 +221,7 @@ it.each(sample(SEEDS, { quick: 7 }))(
   },
 );
 
-it('the evenings have everything that moves money or tickets', () => {
+slowIt('the evenings have everything that moves money or tickets', () => {
   const happenings = SEEDS.flatMap((seed) => {
     const evening = new Evening(new Random(seed), 'USD');
     for (let step = 0; step < STEP_COUNT; step += 1) evening.step();

@@ -7,11 +7,11 @@ import { NO_FAULTS } from './faults';
 import { CELLS, type Cell, describeCell, pickCell, runGray } from './gray';
 import { fillLog, type GrayFaultName } from './grayFaults';
 import { checkIdle } from './idle';
-import { awaitResult, leaderFirst, openSite, SEEDS, sell, waitUntil } from './scenarios/harness';
+import { awaitResult, leaderFirst, openSite, SLOW_SEEDS, sell, waitUntil } from './scenarios/harness';
 import { type ClientRequest, Site } from './site';
 
 /** The suite runs every this many-th cell. The numbers are prime, so the cells differ in every dimension. `--gray` runs them all. */
-const CELL_STRIDE = byDepth({ quick: 997, all: 149, nightly: 47 });
+const CELL_STRIDE = byDepth({ quick: CELLS.length, all: 149, nightly: 47 });
 
 describe('while faults last, healthy kiosks serve their customers in time', () => {
   const withSecond = (fault: GrayFaultName): Cell[] => [
@@ -22,12 +22,14 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
   ];
   const commonFaults = ['fsync hangs', 'fsync takes 3 s', 'fsync takes 0.7 s', '30 % loss', '56 kbit/s', 'clock ten years behind'] as const;
   const partlyLinked: Cell = { members: 5, reserves: false, atLeader: true, faults: ['linked to half of the others', 'fsync hangs'] };
-  it.each(sample([1, 2, 3, 4], { quick: 4 }))(`${describeCell(partlyLinked)}, seed %i`, (seed) => runGray(seed, partlyLinked));
+  it.each(byDepth({ quick: [], all: [1, 2], nightly: [1, 2, 3, 4] }))(`${describeCell(partlyLinked)}, seed %i`, (seed) =>
+    runGray(seed, partlyLinked),
+  );
   // A lossy leader is slow only by chance, its hand-over may be late, and it may be the last to hear of its successor.
   const lossyLeader: Cell = { members: 3, reserves: true, atLeader: true, faults: ['30 % loss'] };
   it.each(sample([19, 88, 91, 105, 170, 255], { quick: 6 }))(`${describeCell(lossyLeader)}, seed %i`, (seed) => runGray(seed, lossyLeader));
   const twoSlowDisks: Cell = { members: 3, reserves: false, atLeader: true, faults: ['fsync takes 3 s', 'fsync takes 0.7 s'] };
-  it(`${describeCell(twoSlowDisks)}, with a sale during the hand-over`, () => runGray(300735, twoSlowDisks));
+  slowIt(`${describeCell(twoSlowDisks)}, with a sale during the hand-over`, () => runGray(300735, twoSlowDisks));
   // The only majority needs a narrow link, whose queue of several seconds must not pass for its latency.
   const narrowLink = (atLeader: boolean, fault: GrayFaultName): Cell => ({
     members: 3,
@@ -35,9 +37,9 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
     atLeader,
     faults: [fault, '56 kbit/s'],
   });
-  it('a queue behind lost packets', () => runGray(1052228330178, narrowLink(false, '30 % loss')));
+  slowIt('a queue behind lost packets', () => runGray(1052228330178, narrowLink(false, '30 % loss')));
   slowIt('a queue behind a catch-up', () => runGray(56501537140, narrowLink(true, 'far behind, at 1 Mbit/s')));
-  it.each(sample(commonFaults.flatMap(withSecond), { quick: 5 }).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) =>
+  it.each(sample(commonFaults.flatMap(withSecond), { quick: 7 }).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) =>
     runGray(1, cell),
   );
 
@@ -63,7 +65,7 @@ function expectSoldOnline(site: Site, sales: readonly ClientRequest[]): void {
   expect(sales.filter(({ result, failure }) => !result!.ok || 'unreported' in result! || failure !== undefined)).toEqual([]);
 }
 
-describe.each(SEEDS)('a kiosk whose commands commit stays online, seed %i', (seed) => {
+describe.each(SLOW_SEEDS)('a kiosk whose commands commit stays online, seed %i', (seed) => {
   it.each([
     { delayMin: 600, delayMax: 600 },
     { delayMin: 250, delayMax: 550 },
@@ -74,7 +76,7 @@ describe.each(SEEDS)('a kiosk whose commands commit stays online, seed %i', (see
     expectSoldOnline(site, sellFor(site, [1, 2, 3], 10_000));
   });
 
-  slowIt('if its own command waits for seconds in a long queue', () => {
+  it('if its own command waits for seconds in a long queue', () => {
     const site = openSiteWithReserves(seed, { faults: { ...NO_FAULTS, syncMin: 200, syncMax: 200 }, batchesInFlight: 1 });
     const [leader, ...followers] = leaderFirst(site);
     const startedAt = site.now;
@@ -117,7 +119,7 @@ describe.each(SEEDS)('a kiosk whose commands commit stays online, seed %i', (see
   });
 });
 
-describe.each(SEEDS)('the leadership, seed %i', (seed) => {
+describe.each(SLOW_SEEDS)('the leadership, seed %i', (seed) => {
   it.each<[string, (site: Site, kiosk: number) => void]>([
     ['a disk that takes 0.7 s', (site, kiosk) => site.slowDisk(kiosk, 700)],
     ['a link that takes 100 ms each way', (site, kiosk) => site.lines.set(kiosk, { delayMs: 100 })],

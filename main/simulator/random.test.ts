@@ -6,7 +6,7 @@ import { BranchCoverage } from './coverage';
 import type { CrashPoint } from './kiosk';
 import { Random } from './random';
 
-const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 4, all: 32, nightly: 100 }));
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 2, all: 32, nightly: 100 }));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /**
  * The number of message types, except the four for the history, the printers and the addresses, which only real kiosks have, and except

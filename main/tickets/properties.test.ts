@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
+import { byDepth } from '../../shared/testing/depth';
+import { slowIt } from '../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
@@ -10,7 +12,7 @@ import { batch, bootstrap, event, fakeEnrolment, PIN, setTime } from './fixtures
 import { Tickets } from './index';
 import { listTickets, Model } from './testing/model';
 
-const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: byDepth({ quick: 10, all: 200, nightly: 200 }) }, (_, seed) => seed);
 const SLOT_COUNT = 60;
 const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 
@@ -197,7 +199,7 @@ function readState(tickets: Tickets) {
   ];
 }
 
-it('random logs reach every outcome', () => {
+slowIt('random logs reach every outcome', () => {
   const results = LOGS.flatMap(({ entries }) => entries.flatMap((entry) => entry.results));
   const reachedOutcomes = new Set(results.map((result) => `${result.op} ${result.ok ? 'ok' : result.said.code}`));
   const expectedOutcomes = Object.entries(OUTCOMES).flatMap(([op, codes]) => codes.split(/\s+/).map((code) => `${op} ${code}`));

@@ -1,4 +1,4 @@
-import { it, type TestFunction } from 'vitest';
+import { describe, it, type TestFunction } from 'vitest';
 import { DEPTH } from './depth';
 
 const SLOW_TIMEOUT_MS = 600_000;
@@ -6,4 +6,9 @@ const SLOW_TIMEOUT_MS = 600_000;
 /** Like `it`, for a test that takes seconds however it is sampled. `npm test` leaves it out, and does not count it as skipped. */
 export function slowIt(name: string, test: TestFunction): void {
   if (DEPTH !== 'quick') it(name, { timeout: SLOW_TIMEOUT_MS }, test);
+}
+
+/** Like `describe`, for a group of such tests. */
+export function slowDescribe(name: string, defineTests: () => void): void {
+  if (DEPTH !== 'quick') describe(name, () => defineTests());
 }

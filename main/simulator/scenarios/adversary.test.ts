@@ -2,32 +2,19 @@ import { describe, expect, it, vi } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
-import { sample } from '../../../shared/testing/depth';
 import type { CommandBody } from '../../engine';
 import { Forwarder } from '../../engine/forwarder';
 import { CUT_OFF_MS } from '../../engine/progress';
 import { FREE_EPOCHS } from '../../log/epochs';
-import { type Message, messageSchema } from '../../log/messages';
+import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import type { Site } from '../site';
-import { ABSENT, Attack, checkRule, endAdditionWithoutLeader, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
-import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil, withRandomSeed } from './harness';
-
-it('every attack is a valid message, so that it gets past the mesh', () => {
-  const self = { node: 9, incarnation: '0123456789abcdef' };
-  const attacks = listAttacks({ self, members: MEMBERS, commitIndex: 5, round: 1, epochs: { applied: 5, epochs: [] } });
-  for (const message of Object.values(attacks).flat()) expect(messageSchema.safeParse(message).error, message.t).toBeUndefined();
-});
-
-describe.each(sample(TARGETS, { quick: 3 }))('at %s', (target) => {
-  it.each(Object.keys(KEYS) as Key[])('the %s key says everything, and gets only what its standing allows', (key) => {
-    withRandomSeed((seed) => checkRule(new Attack(key, target), seed));
-  });
-});
+import { ABSENT, Attack, endAdditionWithoutLeader, KEYS, MEMBERS } from './adversary';
+import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil } from './harness';
 
 describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news meets a %s key', (key) => {
   const open = () => {

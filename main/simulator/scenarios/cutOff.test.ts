@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../../shared/testing/depth';
 import { CUT_OFF_MS } from '../../engine/progress';
 import { claimToBeAhead } from '../attacks';
 import { DISTURBANCES, offerPagesDuring } from './cutOff';
 import { addKiosks, awaitResult, execute, openSite, sell, waitUntil, withRandomSeed } from './harness';
 
 describe.each(Object.keys(DISTURBANCES) as (keyof typeof DISTURBANCES)[])('a vouched key is not believed while members %s', (name) => {
-  it.each(sample([[[0]], [[1]], [[0, 1]], [[1, 2]], [[0, 1, 2]]], { quick: 5 }))('%j, of which 0 is the leader', (ranks) => {
+  it.each([[[0]], [[1]], [[0, 1]], [[1, 2]], [[0, 1, 2]]])('%j, of which 0 is the leader', (ranks) => {
     withRandomSeed((seed) => offerPagesDuring(name, ranks, seed));
   });
 });

@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { SAMPLES } from '../../../e2e/fuzz/messages';
 import { COMMANDS_VERSION } from '../../../shared/constants';
 import { TURN_MS } from '../../../shared/domain/updates';
+import { slowIt } from '../../../shared/testing/slow';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('leading, seed %i', (seed) => {
-  it('change leader hands over without a pause: with a sale every 10 ms at each kiosk, none waits', () => {
+  slowIt('change leader hands over without a pause: with a sale every 10 ms at each kiosk, none waits', () => {
     const site = openSite(seed);
     for (let round = 0; round < 3; round += 1) {
       const [leader, successor] = leaderFirst(site);
@@ -160,7 +161,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   });
 });
 
-it('a finish that did not take effect at the time does not close the way back later', () => {
+slowIt('a finish that did not take effect at the time does not close the way back later', () => {
   const version = COMMANDS_VERSION + 1;
   const site = openSite(1, { supports: new Map([1, 2, 3].map((id) => [id, version])) });
   site.crash(3);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { slowIt } from '../../../shared/testing/slow';
 import { type ClientRequest, Site } from '../site';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
@@ -92,7 +93,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     expect(awaitResult(site, addRequest)).toMatchObject({ ok: true });
   });
 
-  it('a new kiosk that crashes at any moment never delays sales', () => {
+  slowIt('a new kiosk that crashes at any moment never delays sales', () => {
     for (let moment = 0; moment < 10; moment += 1) {
       const site = openSite(seed, { kiosks: 4, snapshotEvery: 10, keptSlots: 2 });
       site.isolate(4);
