@@ -10,7 +10,7 @@ import { Terminal } from './harness/terminal';
 
 const [CTRL_C, CTRL_D, CTRL_Z] = ['\x03', '\x04', '\x1a'];
 /** A line of a kiosk's log, or one that says what a change waits for. Whether they appear depends on the machine's speed. */
-const INCIDENTAL = /^(\d{4}-\d\d-\d\dT|waiting for|Killed$)/;
+const INCIDENTAL = /^(\d{4}-\d\d-\d\dT|waiting for|no answer from kiosk \d yet|Killed$)/;
 
 /** Opens a machine that has no demo site yet. The demo has fixed ports, so its terminals are in a network namespace. */
 async function openMachine(context: TestContext) {
@@ -71,17 +71,23 @@ it('the transcript in the README is true, and so is what it says to try next', a
     else expect(await type(kiosk, line), line).toEqual(normalize(shown));
   }
 
+  // Whoever stops waiting for a command gets its id, and can withdraw it.
+  const abandoned = await terminalOf(2).enter('add_kiosk 5', CTRL_C);
+  expect(abandoned.join(' ')).toMatch(/npm run kiosk -- 5 --headless.*outcome unknown.*--id c-/);
+  expect(await type(2, 'change remove 5')).toEqual(['kiosk 5 is not a member; members 1 2 3 4']);
   start(5);
   expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is now a member; members 1 2 3 4 5']);
   expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is already a member; members 1 2 3 4 5']);
+  for (const kiosk of [3, 4, 5]) await type(kiosk, 'exit');
+  await expect.poll(() => demo.status(1)).toMatchObject({ connected: [2] });
+  expect((await type(1, 'buy 1', false)).join(' ')).toMatch(
+    /^nothing was sold: .*majority.* kiosks 3 4 5 .* npm run kiosk -- 3 --headless$/,
+  );
+  start(5);
   expect(await type(5, 'buy 95')).toEqual([expect.stringMatching(/^sold tickets 6-100 .*; 0 left$/)]);
   const [refusal, advice = ''] = await type(1, 'buy 1');
   expect(refusal).toContain('UCSB v UCLA is sold out');
   expect(await type(1, advice.split('type: ')[1]!)).toEqual([expect.stringMatching(/^sold ticket \d+ for UCSB v Cal Poly/)]);
-  for (const kiosk of [3, 4, 5]) await type(kiosk, 'exit');
-  expect((await type(1, 'buy 1', false))[0]).toMatch(/^nothing was sold: .*majority/);
-  start(3);
-  expect((await type(3, 'show --last 1'))[0]).toMatch(/^UCSB v UCLA: 0 of 100 left/);
 });
 
 it('a kiosk survives the end of its input and the background, and the prompts end with it', async (context) => {
@@ -99,6 +105,11 @@ it('a kiosk survives the end of its input and the background, and the prompts en
   expect((await terminal.enter('status'))[0]).toMatch(/^kiosk 1 is /);
   expect(await terminal.enter(CTRL_C)).toContainEqual(expect.stringMatching(/^stopping/));
   expect(await terminal.enter('echo $?')).toEqual(['0']);
+
+  // A shell repairs the terminal after a job that was killed, but a script does not.
+  await terminal.enter(`sh -c 'npm run -s kiosk -- 1 --headless; stty -a | grep -o ".icanon"'`);
+  await demo.ask(1, { op: 'exit' });
+  await expect.poll(() => terminal.lines.at(-2)).toMatch(/ icanon$/);
 
   await terminal.enter('npm run -s kiosk -- 1 --headless > /dev/null 2>&1 &');
   await expectRunning();

@@ -32,3 +32,8 @@ export function writeLines(stream: NodeJS.WritableStream, text: string): boolean
   prompt?.draw();
   return hasRoom;
 }
+
+/** Gives the terminal its usual mode back, if a prompt is reading keys. Call it before this process kills itself. */
+export function restoreTerminal(): void {
+  if (process.stdin.isRaw && !process.stdin.isPaused()) process.stdin.setRawMode(false);
+}

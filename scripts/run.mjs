@@ -45,8 +45,7 @@ async function runWithWindow({ id, siteFile, paths }) {
   forwardErrors(child, printError);
   createInterface({ input: child.stdout }).on('line', (line) => {
     print(line);
-    if (line.startsWith('ready {'))
-      void runKioskPrompt(JSON.parse(line.slice('ready '.length)).kiosk, paths, (signal) => child.kill(signal));
+    if (line.startsWith('ready {')) void runKioskPrompt(JSON.parse(line.slice('ready '.length)).kiosk, paths, () => child.kill('SIGKILL'));
   });
   for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => child.kill('SIGTERM'));
   child.on('close', async (code, signal) => {

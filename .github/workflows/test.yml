@@ -43,7 +43,8 @@ jobs:
       - name: Check that Electron is the official one, not the fallback
         id: electron
         run: node -e "import('./scripts/setup/runtime.mjs').then((runtime) => process.exit(Number(runtime.isFallbackRuntime())))"
-      - run: npm test
+      # Named groups run all their tests, not only those of the quick run.
+      - run: npm test -- lint types unit selling
       - run: npm run dist
         id: dist
         if: ${{ !cancelled() && steps.electron.outcome == 'success' }}

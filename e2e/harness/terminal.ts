@@ -22,11 +22,19 @@ export class Terminal {
     return this.process.stdout.split(/\r*\n/).map((line) => stripVTControlCharacters(line.split(/\r|\x1b\[1G/).at(-1)!));
   }
 
-  /** Types a line at the prompt, or a control key, and resolves with the lines that are shown before the next prompt. */
-  async enter(keys: string): Promise<readonly string[]> {
+  /**
+   * Types a line at the prompt, or a control key, and resolves with the lines that are shown before the next prompt.
+   * @param then what to type once the command has shown a line, if it does not end by itself
+   */
+  async enter(keys: string, then?: string): Promise<readonly string[]> {
+    const type = (text: string) => this.process.write(/^\p{Cc}$/u.test(text) ? text : `${text}\r`);
     await expect.poll(() => this.lines.at(-1)).toMatch(PROMPT_PATTERN);
     const { length } = this.lines;
-    this.process.write(/^\p{Cc}$/u.test(keys) ? keys : `${keys}\r`);
+    type(keys);
+    if (then !== undefined) {
+      await expect.poll(() => this.lines.length).toBeGreaterThan(length + 1);
+      type(then);
+    }
     await expect.poll(() => this.lines.slice(length).join('\n').split('\n').at(-1), { message: keys }).toMatch(PROMPT_PATTERN);
     return this.lines.slice(length, -1);
   }

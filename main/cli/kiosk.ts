@@ -38,10 +38,7 @@ async function runHeadless(args: KioskArguments, options: KioskOptions): Promise
   const { kiosk } = startResult;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void kiosk.stop());
   print(`ready ${JSON.stringify(kiosk.readyInfo)}`);
-  void runKioskPrompt(args.kiosk, { ...options, headless: true }, (signal) =>
-    // On Windows, any signal kills.
-    signal === 'SIGTERM' ? void kiosk.stop() : process.kill(process.pid, signal),
-  );
+  void runKioskPrompt(args.kiosk, { ...options, headless: true }, () => process.kill(process.pid, 'SIGKILL'));
   const status = await kiosk.stopped;
   flushLog();
   process.exit(status);

@@ -8,7 +8,7 @@ import { Client } from '../client/client';
 import { formatResponse } from '../client/format';
 import { createLineScheduler } from '../client/lineOrder';
 import { locateKiosk, type Result } from '../site/load';
-import { isInstalled, toolCommand } from '../site/remedies';
+import { isInstalled, quotePath, toolCommand } from '../site/remedies';
 import { setPrompt, writeLines } from '../terminal';
 import { print, printError } from './command';
 import type { PathOptions } from './options';
@@ -58,7 +58,7 @@ async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<Res
 function formatStartCommand(kiosk: KioskId, { site, data, headless }: ClientFlags): string {
   // An installed kiosk needs no arguments.
   if (isInstalled()) return toolCommand('kiosk');
-  return [toolCommand('kiosk'), kiosk, site && `--site ${site}`, data && `--data ${data}`, headless && '--headless']
+  return [toolCommand('kiosk'), kiosk, site && `--site ${quotePath(site)}`, data && `--data ${quotePath(data)}`, headless && '--headless']
     .filter(Boolean)
     .join(' ');
 }
@@ -71,33 +71,46 @@ export async function runClientPrompt(client: Client, kiosk: KioskId, json: bool
 /**
  * Gives a kiosk a prompt for as long as it runs in the foreground of a terminal. Other input is never read, and the end of the input never
  * ends the kiosk.
- * @param end ends the kiosk's process with a signal
+ * @param kill kills the kiosk's process, which works even if it hangs
  */
-export async function runKioskPrompt(kiosk: KioskId, flags: ClientFlags, end: (signal: 'SIGTERM' | 'SIGKILL') => void): Promise<void> {
+export async function runKioskPrompt(kiosk: KioskId, flags: ClientFlags, kill: () => void): Promise<void> {
   if (!isatty(0) || !isatty(1)) return;
   const client = await createClient(kiosk, flags);
   await waitForForeground();
   print('Type help for the commands.');
   while (process.stdin.readable) {
-    const ending = await readCommands(client, kiosk, { json: false, isOwn: true });
-    if (ending === 'suspend') await suspend();
-    else if (ending === 'end of input') print('The kiosk goes on. To end it, type stop or exit.');
-    else {
-      print(formatResponse({ ok: true, op: ending === 'exit' ? 'exit' : 'stop' }, ''));
-      return end(ending === 'exit' ? 'SIGKILL' : 'SIGTERM');
+    switch (await readCommands(client, kiosk, { json: false, isOwn: true })) {
+      case 'suspend':
+        await suspend();
+        break;
+      case 'end of input':
+        print('The kiosk goes on. To end it, type stop or exit.');
+        break;
+      case 'interrupt':
+        return client.run(0, 'stop');
+      case 'stop':
+        return;
+      case 'exit':
+        print(formatResponse({ ok: true, op: 'exit' }, ''));
+        return kill();
     }
   }
 }
 
 /**
  * Reads and runs commands until the prompt ends, and leaves the terminal as it has found it.
- * @param isOwn whether this is the kiosk's own terminal. `exit` and `stop` are then left to the caller, and no response is waited for.
+ * @param isOwn whether this is the kiosk's own terminal. `exit` is then left to the caller.
  */
 async function readCommands(client: Client, kiosk: KioskId, { json, isOwn }: { json: boolean; isOwn: boolean }): Promise<Ending> {
   const isTerminal = process.stdin.isTTY === true;
   // The client's standard output has only responses.
   const output = isOwn ? process.stdout : process.stderr;
   const lines = createInterface({ input: process.stdin, output, terminal: isTerminal, prompt: `kiosk ${kiosk}> `, history });
+  const inFlight = new Set<Promise<void>>();
+  let watching = new AbortController();
+  let lineCount = 0;
+  /** The lines up to this one are not run any more. */
+  let lastDroppedLine = 0;
   let ending = 'end of input' as Ending;
   let isOpen = true;
   const close = (why: Ending) => {
@@ -107,42 +120,57 @@ async function readCommands(client: Client, kiosk: KioskId, { json, isOwn }: { j
   const showPrompt = () => {
     if (isTerminal && isOpen) setPrompt({ output, draw: () => lines.prompt(true) });
   };
+  /** Ends what is running. A request that was sent then prints its id, because it may still take effect. */
+  const abandon = async () => {
+    lastDroppedLine = lineCount;
+    watching.abort();
+    watching = new AbortController();
+    await client.close();
+    await Promise.all(inFlight);
+  };
+  /** After a stop by a signal, the shell has reset the terminal, and may have put the job into the background. */
+  const onContinue = async () => {
+    process.stdin.pause();
+    await waitForForeground();
+    if (isOpen) process.stdin.setRawMode(false).setRawMode(true).resume();
+  };
+  if (isTerminal) process.on('SIGCONT', onContinue);
   lines.on('close', () => {
     isOpen = false;
+    process.off('SIGCONT', onContinue);
     setPrompt(null);
     // A key has closed the prompt in the middle of its line.
     if (isTerminal && ending !== 'exit' && ending !== 'stop') writeLines(output, '');
   });
   // A terminal that was closed reports an error.
   lines.on('error', () => lines.close());
-  lines.on('SIGINT', () => client.endWatches() || close('interrupt'));
+  lines.on('SIGINT', () => (inFlight.size > 0 ? abandon() : close('interrupt')));
   lines.on('SIGTSTP', () => close('suspend'));
-  const inFlight = new Set<Promise<void>>();
   const schedule = createLineScheduler({ json, isTerminal });
-  let lineCount = 0;
   showPrompt();
   for await (const text of lines) {
     setPrompt(null);
     const command = text.trim();
     const endsKiosk = command === 'exit' || command === 'stop';
     if (endsKiosk) close(command);
-    if (endsKiosk && isOwn) break;
+    if (command === 'exit' && isOwn) {
+      await abandon();
+      break;
+    }
     lineCount += 1;
-    const lineNumber = lineCount;
-    const running = schedule(text, () => client.run(lineNumber, text)).finally(() => {
+    const [lineNumber, { signal }] = [lineCount, watching];
+    const run = async () => (lineNumber > lastDroppedLine ? client.run(lineNumber, text, signal) : printError(`not sent: ${command}`));
+    const running = schedule(text, run).finally(() => {
       inFlight.delete(running);
       showPrompt();
     });
     inFlight.add(running);
-    if (endsKiosk) {
-      await running;
-      break;
-    }
+    if (endsKiosk) break;
     if (inFlight.size >= IN_FLIGHT_MAX) await Promise.race(inFlight);
   }
   // A watch that was piped in goes on after the end of the input.
-  if (isTerminal || ending !== 'end of input') client.endWatches();
-  if (!isOwn && ending !== 'suspend') await Promise.all(inFlight);
+  if (isTerminal || ending !== 'end of input') watching.abort();
+  if (ending !== 'suspend') await Promise.all(inFlight);
   return ending;
 }
 

@@ -14,6 +14,7 @@ import { dataFolder } from '../site/folders';
 import { formatFingerprint } from '../site/keys';
 import { loadSite, locateKiosk, siteFilePath } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
+import { quotePath } from '../site/remedies';
 import { exists } from '../storage/files';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { createDataOption, createFingerprintOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
@@ -104,7 +105,7 @@ async function restoreWithNewKeys(
   printRestoreResult(data, restored);
   const fingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${fingerprint}, backup code ${restored.keys.backupCode}`);
-  print(`next: start kiosk ${kiosk} with --site ${siteFile}; then let the other machines join it`);
+  print(`next: start kiosk ${kiosk} with --site ${quotePath(siteFile)}; then let the other machines join it`);
 }
 
 function printRestoreResult(data: string, { slot, generation, offline, notes, signer, heldBack }: RestoreResult): void {

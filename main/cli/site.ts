@@ -7,7 +7,7 @@ import { formatAddress } from '../mesh/addresses';
 import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFilePath } from '../site/load';
-import { toolCommand } from '../site/remedies';
+import { quotePath, toolCommand } from '../site/remedies';
 import { loadTemplate } from '../site/template';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { createIntegerParser, parseKioskId, parsePath } from './options';
@@ -110,7 +110,7 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
   print(
     `made site ${newSite.site} in ${folder}: ${newSite.kiosks.length} kiosks, members ${newSite.members.join(' ')}, events ${eventIds}`,
   );
-  print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${siteFilePath(folder)}`);
+  print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${quotePath(siteFilePath(folder))}`);
 }
 
 async function runAdd(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {

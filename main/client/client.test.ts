@@ -173,10 +173,10 @@ describe('a single command', () => {
       }),
     );
     const client = startClient('add_kiosk', '4', '--id', 'slow');
-    await client.waitForLine(/^waiting/);
+    await client.waitForLine(/^no answer/);
     hasReadProgress();
     expect(await client.finish()).toMatchObject({
-      stderr: 'waiting for kiosk 4 to answer; to start kiosk 4, run in another terminal: npm run kiosk -- 4\n',
+      stderr: 'no answer from kiosk 4 yet; if it is not running, start it: npm run kiosk -- 4\n',
       stdout: 'kiosk 4 is now a member; members 1 2 3 4\n',
     });
     const jsonRun = await run('--json', 'add_kiosk', '4', '--id', 'c');
@@ -306,7 +306,8 @@ describe('a prompt', () => {
     const ids = service.requests.map((request) => ('id' in request ? request.id! : ''));
     expect(ids.map((id) => id.split(':')[1])).toEqual(['1', '2', '3']);
     expect(new Set(ids.map((id) => id.split(':')[0])).size, 'no id can be guessed from the one before').toBe(3);
-    expect(result.stdout.split('\n')).toHaveLength(4);
+    expect(result.stdout.split('\n').map((line) => line.slice(0, 4))).toEqual(['sold', 'not ', 'the ', 'sold', '']);
+    expect(result.stdout).toContain(`the id of this request is ${ids[1]}`);
   });
 
   it('runs piped commands in order, so that `show` includes the sale before it', async () => {

@@ -15,7 +15,7 @@ import { type Result, toFailure } from '../site/load';
 import { writeLines } from '../terminal';
 import { findEndpoint } from './address';
 import { Connection, createClientRefusal } from './connection';
-import { formatProgress, formatResponse } from './format';
+import { formatProgress, formatResponse, formatSilence } from './format';
 import { collectShowResponse, startShow } from './show';
 import { ShowText } from './showText';
 
@@ -31,7 +31,7 @@ export interface ClientOptions {
   readonly dataFolder: Result<string>;
   /** The command that starts the kiosk. It is suggested to the user if the kiosk is not running. */
   readonly startCommand: string;
-  /** Returns the command that starts another kiosk of the site. It is suggested while a change waits for that kiosk. */
+  /** Returns the command that starts another kiosk of the site. It is suggested if that kiosk is needed, and does not answer. */
   readonly formatPeerStartCommand: (kiosk: KioskId) => string;
   readonly output: Writable;
   readonly printProgress: (text: string) => void;
@@ -43,8 +43,6 @@ export class Client {
   /** Everything is printed through this queue, so that the responses of concurrent commands are not interleaved. */
   private readonly outputQueue = new SerialQueue();
   private idCounter = 0;
-  /** One object for each `--watch` that is running. A watch ends when its object is removed. */
-  private readonly watches = new Set<object>();
   private pendingOpen: Promise<Result<Connection>> | null = null;
   private currency: Promise<string> | null = null;
 
@@ -55,8 +53,12 @@ export class Client {
     return this.status;
   }
 
-  /** Runs one line of input and resolves when its last response is printed. `line` is the line number, starting at 1. */
-  async run(line: number, text: string): Promise<void> {
+  /**
+   * Runs one line of input and resolves when its last response is printed.
+   * @param line the line number, starting at 1
+   * @param signal ends a `--watch`
+   */
+  async run(line: number, text: string, signal?: AbortSignal): Promise<void> {
     const importArguments = /^\s*event\s+import(?:\s|$)(.*)/s.exec(text)?.[1];
     if (importArguments !== undefined) return this.importEvents(line, importArguments);
     const parsed = await this.parse(text);
@@ -72,16 +74,9 @@ export class Client {
     if (!openResult.ok) return this.printResponse(line, createClientRefusal(request, 'unreachable', openResult.message));
     const connection = openResult.value;
     if (request.op === 'show') return this.show(connection, line, request);
-    if (request.op === 'trace') return this.trace(line, request);
-    if (request.op === 'status' && request.watch) return this.watch(line);
+    if (request.op === 'trace') return this.trace(line, request, signal);
+    if (request.op === 'status' && request.watch) return this.watch(line, signal);
     return this.printResponse(line, await this.executeWithProgress(connection, line, request), connection);
-  }
-
-  /** Ends every `--watch`, and reports whether there was one. */
-  endWatches(): boolean {
-    const wasWatching = this.watches.size > 0;
-    this.watches.clear();
-    return wasWatching;
   }
 
   private async executeWithProgress(connection: Connection, line: number, request: Request): Promise<Response> {
@@ -112,12 +107,10 @@ export class Client {
     return openResult.ok ? openResult.value.execute(request) : createClientRefusal(request, 'unreachable', openResult.message);
   }
 
-  /** Polls the status until `endWatches`, and prints every change, including when the kiosk stops or restarts. */
-  private async watch(line: number): Promise<void> {
+  /** Polls the status until the signal, and prints every change, including when the kiosk stops or restarts. */
+  private async watch(line: number, signal?: AbortSignal): Promise<void> {
     let previousText = '';
-    const token = {};
-    this.watches.add(token);
-    while (this.watches.has(token)) {
+    while (previousText === '' || !signal?.aborted) {
       const response = await this.execute({ op: 'status' });
       const text = JSON.stringify(response);
       if (text !== previousText) await this.printResponse(line, response);
@@ -126,14 +119,12 @@ export class Client {
     }
   }
 
-  /** Prints the kiosk's protocol events. With `watch`, it goes on to print the new ones until `endWatches`, also after a restart. */
-  private async trace(line: number, { watch, json: wantsJson }: TraceRequest): Promise<void> {
+  /** Prints the kiosk's protocol events. With `watch`, it goes on to print the new ones until the signal, also after a restart. */
+  private async trace(line: number, { watch, json: wantsJson }: TraceRequest, signal?: AbortSignal): Promise<void> {
     const json = wantsJson ?? this.options.json;
     /** The start of the kiosk whose events were printed last, and the last of those events. It is null while the kiosk is unreachable. */
     let printed: { readonly startedAt: number; readonly seq: number } | null = null;
-    const token = {};
-    if (watch) this.watches.add(token);
-    for (let isFirst = true; isFirst || this.watches.has(token); isFirst = false) {
+    for (let isFirst = true; isFirst || !signal?.aborted; isFirst = false) {
       const after: number = printed?.seq ?? 0;
       const response = await this.execute({ op: 'trace', after });
       if (!response.ok || response.op !== 'trace') {
@@ -151,8 +142,8 @@ export class Client {
     }
   }
 
+  /** Closes the connection. A request that is in flight then gets the response that its outcome is unknown. */
   async close(): Promise<void> {
-    this.endWatches();
     const openResult = await this.pendingOpen;
     if (openResult?.ok) openResult.value.close();
   }
@@ -237,7 +228,10 @@ export class Client {
   /** `from` is the connection that the response came over. It is needed for a response with amounts or events. */
   private printResponse(line: number, response: Response, from: Connection | null = null, json = this.options.json): Promise<void> {
     this.status = Math.max(this.status, getExitStatus(response));
-    return this.print(json ? formatJson(line, response) : formatResponse(response, from?.currency ?? NO_CURRENCY, from?.nameEvent));
+    if (json) return this.print(formatJson(line, response));
+    const text = formatResponse(response, from?.currency ?? NO_CURRENCY, from?.nameEvent);
+    const silentKiosks = response.ok ? undefined : response.silentKiosks;
+    return this.print(silentKiosks === undefined ? text : `${text}\n${formatSilence(silentKiosks, this.options.formatPeerStartCommand)}`);
   }
 
   private print(text: string): Promise<void> {

@@ -40,6 +40,7 @@ export class Connection {
   private readonly pending = new Map<number, PendingRequest>();
   private seq = 0;
   private isClosed = false;
+  private closeCause = 'the kiosk ended before it answered';
   private siteCurrency = NO_CURRENCY;
   private readonly eventNames = new Map<string, string>();
 
@@ -97,6 +98,7 @@ export class Connection {
 
   /** Closes the connection immediately. A hung kiosk would never close its side, and the open socket would keep this process alive. */
   close(): void {
+    this.closeCause = 'the client has stopped waiting';
     this.socket.destroy();
   }
 
@@ -115,7 +117,7 @@ export class Connection {
 
   private onClose(): void {
     this.isClosed = true;
-    for (const { request, resolve } of this.pending.values()) resolve(responseOnClose(request));
+    for (const { request, resolve } of this.pending.values()) resolve(responseOnClose(request, this.closeCause));
   }
 }
 
@@ -126,9 +128,9 @@ function responseTimeoutMs(request: Request): number {
 }
 
 /** Returns the response to a request whose connection was lost. For `exit` and `stop`, losing the connection means success. */
-function responseOnClose(request: Request): Response {
+function responseOnClose(request: Request, cause: string): Response {
   if (request.op === 'exit' || request.op === 'stop') return { ok: true, op: request.op };
-  return createFallbackResponse(request, 'the kiosk ended before it answered');
+  return createFallbackResponse(request, cause);
 }
 
 /** Returns a substitute for a response that never arrived. If the request changes the state, its outcome is unknown. */

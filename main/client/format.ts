@@ -11,8 +11,11 @@ export function formatResponse(response: Response, currency: string, nameEvent: 
   );
 }
 
-function formatRefusal({ message, next }: Refusal): string {
-  return next === undefined ? message : `${message}\nfor ${next.name}, type: buy ${next.n} ${next.event}`;
+function formatRefusal({ message, next, reason, requestId }: Refusal): string {
+  // Only a request whose outcome is unknown needs its id, to be repeated or cancelled.
+  if (reason === 'timeout' && requestId !== undefined && !message.includes(requestId))
+    return `${message}\nthe id of this request is ${requestId}`;
+  return next === undefined ? message : `${message}\nfor ${next.name}, type: ${next.command}`;
 }
 
 /** Breaks long lines after punctuation only, so that a command that the reader is to type stays in one piece. */
@@ -21,7 +24,8 @@ export function breakLines(text: string): string {
   return text
     .split('\n')
     .flatMap(breakAt(/(?<=;|[a-z)]\.) /))
-    .flatMap(breakAt(/(?<=[,:]) /))
+    .flatMap(breakAt(/(?<=[,+]) /))
+    .flatMap(breakAt(/(?<=:) /))
     .join('\n');
 }
 
@@ -30,18 +34,22 @@ export function breakLines(text: string): string {
  * @param formatStartCommand returns the command that starts a kiosk
  */
 export function formatProgress(
-  { kiosk, progress, percent, awaited }: ProgressResponse,
+  { progress, percent, awaited, silent }: ProgressResponse,
   formatStartCommand: (kiosk: number) => string,
 ): string {
-  const kiosks = `kiosk${awaited.length === 1 ? '' : 's'} ${awaited.join(' ')}`;
-  switch (progress) {
-    case 'contacting':
-      return breakLines(
-        `waiting for ${kiosks} to answer; to start kiosk ${awaited[0]}, run in another terminal: ${formatStartCommand(awaited[0] ?? kiosk)}`,
-      );
-    case 'catching_up':
-      return `waiting for ${kiosks} to load the log (${percent} %)`;
-    case 'voting':
-      return `waiting for the votes of ${awaited.length === 1 ? '' : 'a majority of '}${kiosks}`;
-  }
+  const kiosks = formatKiosks(awaited);
+  if (progress === 'contacting' || silent) return formatSilence(awaited, formatStartCommand);
+  if (progress === 'catching_up') return `waiting for ${kiosks} to load the log (${percent} %)`;
+  return `waiting for the votes of ${awaited.length === 1 ? '' : 'a majority of '}${kiosks}`;
+}
+
+/** Says which kiosks don't answer, and how to start the first. */
+export function formatSilence(kiosks: readonly number[], formatStartCommand: (kiosk: number) => string): string {
+  const [first = 0] = kiosks;
+  const advice = `if ${kiosks.length === 1 ? 'it' : `kiosk ${first}`} is not running, start it: ${formatStartCommand(first)}`;
+  return breakLines(`no answer from ${formatKiosks(kiosks)} yet; ${advice}`);
+}
+
+function formatKiosks(kiosks: readonly number[]): string {
+  return `kiosk${kiosks.length === 1 ? '' : 's'} ${kiosks.join(' ')}`;
 }

@@ -10,6 +10,7 @@ import { formatLogEntry, ShowText } from './showText';
 
 const BASE = { requestId: 'r', kiosk: 1, clerk: 'operator', at: 0 } as const;
 const LEND: LoggedCommand = { ...BASE, op: 'lend', result: { ok: true, reserve: '2.1', lent: [{ event: 'gala', tickets: [1, 2] }] } };
+const LONG_ID = '2027-01-06-long-beach-state-university';
 const ADD: LoggedCommand = { ...BASE, kiosk: 3, op: 'change', change: 'add 4', result: { ok: true } };
 
 function buy(sale: string, event = 'match', overrides: Partial<LoggedCommand<'buy'>> = {}): LoggedCommand {
@@ -136,7 +137,9 @@ it('hides no alarm, and says if the event does not exist', () => {
 });
 
 it('accounts for every slot in order, under its own ballot, wherever the pages end', () => {
-  const commands = fc.option(fc.array(fc.constantFrom(LEND, buy('4.1'), ADD), { maxLength: 3 }));
+  const commands = fc.option(
+    fc.array(fc.constantFrom(LEND, buy('4.1'), buy('4.2', LONG_ID, { requestId: LONG_ID }), ADD), { maxLength: 3 }),
+  );
   const step = fc.record({ commands, isNewBallot: fc.nat(5), isNewPage: fc.boolean(), skipped: fc.constantFrom(0, 0, 0, 2) });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40, size: 'max' }), fc.nat(1e7), fc.boolean(), (steps, firstSlot, all) => {
@@ -157,7 +160,7 @@ it('accounts for every slot in order, under its own ballot, wherever the pages e
       expect(lines.filter((line) => line.includes('buy 3'))).toHaveLength(
         steps.flatMap((s) => s.commands ?? []).filter(({ op }) => op === 'buy').length,
       );
-      expect(lines.filter((line) => line.length > LINE_WIDTH)).toEqual([]);
+      expect(lines.flatMap((line) => line.split('\n')).filter((line) => line.length > LINE_WIDTH)).toEqual([]);
     }),
   );
 });

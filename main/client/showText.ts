@@ -4,7 +4,7 @@ import type { ShowResponse } from '../../shared/api/responses';
 import { findBallotLeader, type Slot } from '../../shared/ballot';
 import { findLoggedDefinition } from '../../shared/commands';
 import { findShownEvent, formatStock, type ShowRequest, show } from '../../shared/commands/show';
-import { quote } from '../../shared/commands/typedText';
+import { breakLine, quote } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
 import { formatMoney } from '../../shared/domain/money';
 import { formatReserve } from '../../shared/i18n/reserveText';
@@ -106,7 +106,8 @@ export class ShowText {
 
   private formatRow(slots: string, ballot: string, [kiosk, entry]: Cells): string {
     const slotWidth = Math.max('slot'.length, 2 * String(this.response.state.applied).length + 1);
-    return `${slots.padEnd(slotWidth)}  ${ballot.padEnd('ballot'.length)}  ${kiosk.padEnd('kiosk'.length)}  ${entry}`;
+    const columns = `${slots.padEnd(slotWidth)}  ${ballot.padEnd('ballot'.length)}  ${kiosk.padEnd('kiosk'.length)}  `;
+    return breakLine(`${columns}${entry}`, /(?<=[,+]) | (?=->|\[|until )/, ' '.repeat(columns.length + 2));
   }
 }
 
@@ -116,9 +117,11 @@ export function formatLogEntry(entry: LogEntryView, currency: string): string {
   return `${entry.slot}  ${entry.ballot}  ${texts.join('; ')}`;
 }
 
-/** Reports whether a command is only a step of another: the printing of a sale, or an attempt that is repeated once reserves are back. */
-function isSideStep({ op, result }: LoggedCommand): boolean {
-  return op === 'print' || op === 'confirm' || (!result.ok && result.reason === 'lent');
+/** Reports whether a command is only a step of another: a sale's first print, or an attempt that is repeated once reserves are back. */
+function isSideStep(command: LoggedCommand): boolean {
+  if (!command.result.ok) return command.result.reason === 'lent';
+  if (command.op === 'print') return command.result.copies.every((copy) => copy === 0);
+  return command.op === 'confirm' && !command.missing;
 }
 
 function formatHolds({ name, holds = [] }: EventState): readonly string[] {

@@ -13,10 +13,12 @@ afterEach(async () => {
 
 /** Runs a line until the test ends. A watch that went on would run into the fake timers of a later test. */
 function watch(client: Client, line: string): void {
-  const running = client.run(1, line);
+  const controller = new AbortController();
+  const running = client.run(1, line, controller.signal);
   onTestFinished(async () => {
-    await client.close();
+    controller.abort();
     await running;
+    await client.close();
   });
 }
 

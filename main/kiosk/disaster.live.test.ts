@@ -91,7 +91,7 @@ describe('a site that is lost', () => {
     await site.killKiosks([2, 3]);
     await site.start(1);
     expect(await site.runJsonCommand(1, 'buy 1 --id refused --timeout 3000')).toMatchObject({ ok: false, reason: 'no_majority' });
-    const advice = /a majority needs some of the kiosks 2, 3; start them or, if they are lost for good, use: recover test/;
+    const advice = /a majority needs some of the kiosks 2, 3; only if too many are lost for good, use: recover test/;
     expect(await site.changeMembership(1, 'remove', 2)).toMatchObject({
       ok: false,
       reason: 'no_majority',

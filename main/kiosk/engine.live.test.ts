@@ -179,7 +179,7 @@ describe('lost data', () => {
     expect(await site.changeMembership(leader, 'readmit', victim)).toMatchObject({
       ok: false,
       reason: 'no_majority',
-      message: expect.stringContaining(`some of the kiosks`),
+      message: expect.stringContaining('a majority needs'),
     });
     await site.start(follower);
     await expect.poll(() => site.changeMembership(leader, 'readmit', victim)).toMatchObject({ ok: true });

@@ -18,13 +18,13 @@ import {
   withSyscallLog,
 } from '../../e2e/harness/strace';
 import { type Ballot, compareBallots } from '../../shared/ballot';
-import { byDepth } from '../../shared/testing/depth';
+import { DEPTH } from '../../shared/testing/depth';
 import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** The tests sell until the first snapshot is only this many sales away. */
 const SALES_BEFORE_SNAPSHOT = 16;
 /** Each test run kills the kiosk at only one in this many steps of a restart, starting at a random offset. */
-const STRIDE = byDepth({ quick: 24, all: 24, nightly: 6 });
+const STRIDE = DEPTH === 'nightly' ? 6 : 24;
 
 /** The system calls that may write a journal record. */
 const APPEND_CALLS = 'write,pwrite64,writev,pwritev';

@@ -113,7 +113,8 @@ describe('this version', () => {
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
     site = await Site.create({ events: ['match=100000:1200'] });
-    const [oldProgram, nextProgram] = [BUILD_FOLDER, await buildNextRelease(path.join(site.folder, 'next'))];
+    const oldProgram = BUILD_FOLDER;
+    const nextProgram = await buildNextRelease(path.join(site.folder, 'next'));
     await start(oldProgram);
     const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
     await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });

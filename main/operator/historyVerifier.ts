@@ -24,7 +24,7 @@ export interface InvalidEntry {
   readonly slot: Slot;
   /** A description of what is wrong with the entry. */
   readonly what: string;
-  /** The entry as `show` prints it, or as JSON if it is invalid. */
+  /** The entry as one line of text, or as JSON if it is invalid. */
   readonly entry: string;
 }
 
@@ -208,7 +208,7 @@ export class HistoryVerifier {
   }
 }
 
-/** Formats an entry as one line, as `show` does, or as JSON if it is invalid. */
+/** Formats an entry as one line, or as JSON if it is invalid. */
 export function formatEntry(entry: unknown, currency: string): string {
   try {
     return formatLogEntry(toLogEntryView(entry as AppliedEntry), currency);

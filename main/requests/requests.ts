@@ -21,6 +21,7 @@ import { OPERATOR } from '../../shared/domain/clerks';
 import { findNextTimeOfDay } from '../../shared/domain/day';
 import { toBuyItems } from '../../shared/domain/reserves';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
+import { isMember } from '../../shared/readiness/members';
 import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Inviter } from '../pairing/inviter';
 import type { Reports } from '../reports/reports';
@@ -29,6 +30,7 @@ import { measureCode } from '../site/ticketCode';
 import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
+import { restoreTerminal } from '../terminal';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addCodeDigests } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
@@ -112,8 +114,12 @@ export class Requests implements KioskService {
 
   async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const response = await this.respond(request, actor, onProgress);
-    if (request.op === 'buy' && !response.ok && response.reason === 'no_majority') this.onNoMajority();
-    return response;
+    if (response.ok || response.reason !== 'no_majority') return response;
+    if (request.op === 'buy') this.onNoMajority();
+    const { kiosks, notSellingCause } = this.deps.feed.sharedView;
+    const members = notSellingCause?.kind === 'founding' ? notSellingCause.awaited : kiosks.filter(isMember).map(({ id }) => id);
+    const silentKiosks = members.filter((member) => !kiosks.some(({ id, isConnected }) => id === member && isConnected));
+    return silentKiosks.length === 0 ? response : { ...response, silentKiosks };
   }
 
   private async respond(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
@@ -265,7 +271,10 @@ export class Requests implements KioskService {
         deps.stop();
         return { ok: true, op: 'stop' };
       case 'exit':
-        setTimeout(() => process.kill(process.pid, 'SIGKILL'), EXIT_DELAY_MS);
+        setTimeout(() => {
+          restoreTerminal();
+          process.kill(process.pid, 'SIGKILL');
+        }, EXIT_DELAY_MS);
         return { ok: true, op: 'exit' };
     }
   }
@@ -339,13 +348,22 @@ export class Requests implements KioskService {
     // Say why the offline reserve couldn't make the sale. Keep the reason, because the outbox would treat the reserve's reason as final.
     if (command.op === 'buy' && reason === 'no_majority')
       return { ...refusal, ...this.deps.engine.escrow.offlineHandler.findRefusal(command), reason };
-    if (command.op === 'buy' && reason === 'sold_out' && refusal.remaining === 0 && command.items.length === 1) {
-      const { event, n } = command.items[0]!;
-      const pools = this.deps.engine.tickets.inventory.listByDate(command.at);
-      const next = pools.find(({ spec, isOnSale, remaining }) => spec.id !== event && isOnSale && remaining >= n);
-      if (next !== undefined) return { ...refusal, next: { event: next.spec.id, name: next.spec.name, n } };
-    }
+    const next = command.op === 'buy' && reason === 'sold_out' && refusal.remaining === 0 && this.suggestNextEvent(command);
+    if (next) return { ...refusal, next };
     return refusal;
+  }
+
+  /** Returns the same order for the soonest other event that can fill it, if there is one and the order is a plain one. */
+  private suggestNextEvent({ items, payment, guest, hold, at }: BuyCommand): Refusal['next'] {
+    if (items.length > 1 || guest !== undefined || hold !== undefined || payment?.kind === 'split') return undefined;
+    const { inventory } = this.deps.engine.tickets;
+    const { event, category, n } = items[0]!;
+    const isFirstPrice = inventory.get(event)?.categories[0]?.id === category;
+    const next = inventory
+      .listByDate(at)
+      .find((pool) => pool.spec.id !== event && pool.isOnSale && pool.remaining >= n && (isFirstPrice || pool.indexOf(category) !== -1));
+    const options = `${isFirstPrice ? '' : `/${category}`}${payment?.kind === 'card' ? ' --pay card' : ''}`;
+    return next && { name: next.spec.name, command: `buy ${n} ${next.spec.id}${options}` };
   }
 
   /** Sends a saved command again, unchanged. `restored` means that an earlier process saved it. */

@@ -24,3 +24,8 @@ export function replacementRemedy(file: string, manualAdvice: string): string {
   const isOwnFile = isInstalled() && path.resolve(file).startsWith(appHomeFolder() + path.sep);
   return isOwnFile ? 'set this kiosk up again' : manualAdvice;
 }
+
+/** Quotes a path for a command that the user is to type, if it has a space. Double quotes work in every shell. */
+export function quotePath(file: string): string {
+  return /\s/.test(file) ? `"${file}"` : file;
+}

@@ -3,12 +3,15 @@ import type { Fault, FaultKind } from '../../shared/domain/faults';
 
 /** How long a start excuses slowness. The start itself takes a few seconds, and a slow link is remembered for ten more. */
 export const START_GRACE_MS = 20_000;
+/** A link that opens again within this time is not excused again, or a link that keeps dropping would never be named. */
+const EXCUSE_INTERVAL_MS = 120_000;
 const SLOWNESS: readonly FaultKind[] = ['link', 'processor', 'behind'];
 
 /** Decides which of the faults that the replica measures are worth a warning. */
 export class FaultFilter {
-  /** Since when each peer has been linked. That counts as its start. */
-  private linkedSince = new Map<KioskId, number>();
+  private linked: readonly KioskId[] = [];
+  /** When each peer's link last opened with an excuse. That counts as its start. */
+  private readonly linkedSince = new Map<KioskId, number>();
   private slowSince = new Map<KioskId, number>();
 
   /**
@@ -22,8 +25,11 @@ export class FaultFilter {
 
   /** Call it regularly, so that it notices when links open and when slowness begins. */
   filter(faults: readonly Fault[], linked: readonly KioskId[], now: number): readonly Fault[] {
-    const isSlowness = ({ kind }: Fault) => SLOWNESS.includes(kind);
-    this.linkedSince = new Map(linked.map((kiosk) => [kiosk, this.linkedSince.get(kiosk) ?? now]));
+    // On one machine, a busy processor delays the end of a write too.
+    const isSlowness = ({ kiosk, kind }: Fault) => SLOWNESS.includes(kind) || (kind === 'disk' && this.isLocal(kiosk));
+    for (const kiosk of linked.filter((other) => !this.linked.includes(other)))
+      if (now - (this.linkedSince.get(kiosk) ?? Number.NEGATIVE_INFINITY) >= EXCUSE_INTERVAL_MS) this.linkedSince.set(kiosk, now);
+    this.linked = linked;
     this.slowSince = new Map(faults.filter(isSlowness).map(({ kiosk }) => [kiosk, this.slowSince.get(kiosk) ?? now]));
     // On one machine, a kiosk that starts slows the others down before they can know of it. So there only lasting slowness counts.
     const findStart = (kiosk: KioskId) => (this.isLocal(kiosk) ? this.slowSince : this.linkedSince).get(kiosk) ?? this.startedAt;

@@ -31,6 +31,8 @@ const JOIN_GRACE_MS = MINUTE_MS;
 const WRITE_STALLED_MS = 5_000;
 /** How long a link must be down before the kiosk shows a warning. */
 const UNLINKED_WARNING_MS = 10_000;
+/** A fault that comes and goes is logged again only after it has been gone for this long. */
+const FAULT_REPEAT_MS = 10 * MINUTE_MS;
 const DISK_FAILURES: Readonly<Record<string, Failure>> = {
   ENOSPC: 'disk_full',
   EDQUOT: 'disk_full',
@@ -66,6 +68,8 @@ interface RequestsStatus {
 /** Builds the view for this kiosk's screens and the report for the other kiosks, and writes new warnings to the log file. */
 export class Status {
   private loggedWarnings: readonly string[] = [];
+  /** When each fault was last present, by its text. */
+  private readonly faultSeenAt = new Map<string, number>();
   /** The members that other kiosks can reach but this one can't, each with the time when that was first noticed. */
   private unlinkedSince = new Map<KioskId, number>();
   /** The selling mode after the last engine step. */
@@ -152,7 +156,12 @@ export class Status {
   tick(): void {
     // A kiosk that is switched off is no news, and every start would log one.
     const faults = this.listFaults().filter(({ kind }) => kind !== 'silent');
-    const warnings = [...this.listWarnings(), ...faults.map(describeFault)];
+    const now = this.deps.driver.now();
+    for (const text of faults.map((fault) => toEnglish(describeFault(fault)))) {
+      if (now - (this.faultSeenAt.get(text) ?? Number.NEGATIVE_INFINITY) >= FAULT_REPEAT_MS) this.deps.log(`warning: ${text}`);
+      this.faultSeenAt.set(text, now);
+    }
+    const warnings = this.listWarnings();
     // A warning about clocks shows times, and so changes every minute.
     const identify = (warning: LocalizedMessage) => (warning.code.startsWith('clock') ? warning.code : toEnglish(warning));
     for (const warning of warnings) if (!this.loggedWarnings.includes(identify(warning))) this.deps.log(`warning: ${toEnglish(warning)}`);

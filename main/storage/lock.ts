@@ -35,7 +35,7 @@ export async function lockFolder(folder: string): Promise<Lock> {
 
 async function acquireLock(key: string, description: string): Promise<net.Server> {
   const lockedError = () =>
-    new StorageError('locked', `another process already uses ${description}; end it first, or give this kiosk a folder of its own`);
+    new StorageError('locked', `another process already uses ${description}; if this kiosk is running already, use that one or end it`);
   const address = lockAddress(`quorum-kiosk-${sha256(key).slice(0, 32)}`);
   if (address.startsWith('/')) {
     if (await isListening(address)) throw lockedError();

@@ -34,6 +34,8 @@ export interface ProgressResponse {
   readonly percent: number;
   /** The kiosks that the change waits for: to answer, to catch up, or to vote. */
   readonly awaited: readonly KioskId[];
+  /** Set if the votes of the awaited kiosks are needed, but they don't answer. */
+  readonly silent?: true;
 }
 
 /** A callback that is called whenever a membership change makes progress. */
@@ -55,8 +57,10 @@ export interface Refusal extends RefusalDetails {
   readonly ticket?: { readonly sale: string; readonly event: string; readonly number: number };
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
   readonly undone?: AuditStamp;
-  /** For a buy whose event is sold out: the soonest event that still has enough tickets, and how many were requested. */
-  readonly next?: { readonly event: string; readonly name: string; readonly n: number };
+  /** For `no_majority`: the members that this kiosk has no link with. Omitted if there are none. */
+  readonly silentKiosks?: readonly KioskId[];
+  /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
+  readonly next?: { readonly name: string; readonly command: string };
 }
 
 export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal;

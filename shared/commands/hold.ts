@@ -95,7 +95,7 @@ export const hold = {
   parse(words): HoldRequest {
     if (words[0] === 'release') {
       const { positional, options } = splitOptions(words.slice(1), REQUEST_OPTIONS);
-      const id = requireOneArgument(positional, 'say which hold: hold release <hold>, for example hold release 12.1');
+      const id = requireOneArgument(positional, 'say which hold: hold release <hold>, for example hold release 12-1');
       return { op: 'hold', action: { kind: 'release', hold: parseHoldId(id) }, ...parseRequestOptions(options) };
     }
     const { before, text } = splitFreeText(words, 'for', CUSTOMER_NAME_LENGTH_MAX);

@@ -5,6 +5,7 @@ import type { ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { CommandDefinition } from './definition';
 import { parseEventId, parseIntegerOption, parseOptional, rejectExtraWords, splitOptions } from './parsing';
+import { LINE_WIDTH } from './typedText';
 
 export const SHOW_ENTRIES_MAX = 10_000;
 
@@ -74,10 +75,9 @@ export const show = {
     const others = state.events.length - 1;
     const othersText = others > 0 ? ` (and ${others} more event${others === 1 ? '' : 's'})` : '';
     const leaderText = state.leader === null ? 'no leader' : `leader ${state.leader}`;
-    return (
-      `${event === undefined ? 'no events yet' : `${event.name}: ${formatStock(event)}${othersText}`} | ` +
-      `members ${state.members.join(' ') || 'none'}, ${confirmed ? leaderText : `not confirmed, ${ageSeconds} s old`}`
-    );
+    const stock = event === undefined ? 'no events yet' : `${event.name}: ${formatStock(event)}`;
+    const site = ` | members ${state.members.join(' ') || 'none'}, ${confirmed ? leaderText : `not confirmed, ${ageSeconds} s old`}`;
+    return `${stock}${(stock + othersText + site).length > LINE_WIDTH ? '' : othersText}${site}`;
   },
 } as const satisfies CommandDefinition;
 

@@ -66,7 +66,7 @@ export const writeOff = {
       change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
     }),
     result: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
-    formatCommand: ({ reserve, change }) => `write-off ${formatId(reserve)} ${change}`,
+    formatCommand: ({ reserve, change }) => `write-off ${formatId(reserve)} ${change}`.trim(),
     formatResult: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;

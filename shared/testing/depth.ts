@@ -9,11 +9,7 @@ export function byDepth<T>(values: Readonly<Record<Depth, T>>): T {
   return values[DEPTH];
 }
 
-/**
- * Returns every n-th case of a matrix, beginning with the first. The nightly run gets all of them. Choose strides that don't divide the
- * length of any of the matrix's dimensions, so that the cases differ in all of them.
- */
-export function sample<T>(cases: readonly T[], strides: { readonly quick: number; readonly all?: number }): readonly T[] {
-  const stride = byDepth({ all: 1, ...strides, nightly: 1 });
-  return cases.filter((_, index) => index % stride === 0);
+/** Returns the cases of a matrix: for `npm test` only the first and then every `quick`-th, and otherwise all of them. */
+export function sample<T>(cases: readonly T[], { quick }: { readonly quick: number }): readonly T[] {
+  return DEPTH === 'quick' ? cases.filter((_, index) => index % quick === 0) : cases;
 }

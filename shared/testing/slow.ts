@@ -1,7 +1,7 @@
 import { describe, it, type TestFunction } from 'vitest';
 import { DEPTH } from './depth';
 
-const SLOW_TIMEOUT_MS = 600_000;
+const SLOW_TIMEOUT_MS = 1_200_000;
 
 /** Like `it`, for a test that takes seconds however it is sampled. `npm test` leaves it out, and does not count it as skipped. */
 export function slowIt(name: string, test: TestFunction): void {

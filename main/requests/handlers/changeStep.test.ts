@@ -26,22 +26,26 @@ function describeWait(change: string, { peers, members = [1, 2, 3], chosenSlot }
 }
 
 const DEAD = { isReachable: false, commitIndex: 0, firstSlot: 0 };
-const awaitStart = (kiosk: number) => `kiosk ${kiosk} to answer; to start kiosk ${kiosk}, run in another terminal: start ${kiosk}`;
+const awaitStart = (kiosk: number) => `no answer from kiosk ${kiosk} yet; if it is not running, start it: start ${kiosk}`;
 
 it.each<[string, string, Situation]>([
   ['add 4', awaitStart(4), { peers: { 2: {}, 3: {} } }],
   ['add 4', awaitStart(4), { peers: { 2: {}, 3: {}, 4: DEAD } }],
   ['readmit 3', awaitStart(3), { peers: { 2: {}, 3: DEAD } }],
-  ['add 4', 'kiosk 4 to load the log (40 %)', { peers: { 2: {}, 4: { commitIndex: 40 } } }],
-  ['add 4', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 4: {} } }],
-  ['add 3', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {} } }],
-  ['add 4', 'the votes of a majority of kiosks 1 2 3 4', { peers: { 2: {}, 4: {} }, members: [1, 2, 3, 4], chosenSlot: 90 }],
-  ['add 4', awaitStart(3).replace('kiosk 3', 'kiosks 3 4'), { peers: { 2: {} }, members: [1, 2, 3, 4], chosenSlot: 90 }],
+  ['add 4', 'waiting for kiosk 4 to load the log (40 %)', { peers: { 2: {}, 4: { commitIndex: 40 } } }],
+  ['add 4', 'waiting for the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 4: {} } }],
+  ['add 3', 'waiting for the votes of a majority of kiosks 1 2 3', { peers: { 2: {} } }],
+  ['add 4', 'waiting for the votes of a majority of kiosks 1 2 3 4', { peers: { 2: {}, 4: {} }, members: [1, 2, 3, 4], chosenSlot: 90 }],
+  [
+    'add 4',
+    'no answer from kiosks 3 4 yet; if kiosk 3 is not running, start it: start 3',
+    { peers: { 2: {} }, members: [1, 2, 3, 4], chosenSlot: 90 },
+  ],
   ['remove 2', awaitStart(3), { peers: { 2: {}, 3: DEAD } }],
-  ['remove 2', 'kiosk 3 to load the log (25 %)', { peers: { 2: {}, 3: { firstSlot: 76 } } }],
-  ['remove 3', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 3: DEAD } }],
-  ['remove 1', 'the votes of kiosk 1', { peers: {}, members: [1] }],
-  ['leader 2', 'the votes of a majority of kiosks 1 2 3', { peers: { 2: {} } }],
-])('change %s waits for %s', (change, text, situation) => {
-  expect(describeWait(change, situation)).toBe(`waiting for ${text}`);
+  ['remove 2', 'waiting for kiosk 3 to load the log (25 %)', { peers: { 2: {}, 3: { firstSlot: 76 } } }],
+  ['remove 3', 'waiting for the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 3: DEAD } }],
+  ['remove 1', 'waiting for the votes of kiosk 1', { peers: {}, members: [1] }],
+  ['leader 2', 'waiting for the votes of a majority of kiosks 1 2 3', { peers: { 2: {} } }],
+])('change %s: %s', (change, text, situation) => {
+  expect(describeWait(change, situation)).toBe(text);
 });

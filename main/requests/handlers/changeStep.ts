@@ -4,7 +4,7 @@ import type { MembershipChangeSpec } from '../../../shared/commands/change';
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 
-export type ChangeStep = Pick<ProgressResponse, 'progress' | 'percent' | 'awaited'>;
+export type ChangeStep = Pick<ProgressResponse, 'progress' | 'percent' | 'awaited' | 'silent'>;
 
 export interface ChangeFacts {
   readonly replica: Pick<EngineView, 'members' | 'peers' | 'applied' | 'commitIndex'>;
@@ -31,7 +31,7 @@ export function findStep({ kind, kiosk }: MembershipChangeSpec, { replica, self,
   const isRemoving = chosenSlot === null && kind === 'remove' && members.includes(kiosk) && members.length > 1;
   const needed = isRemoving ? members.filter((id) => id !== kiosk) : members;
   const silent = needed.filter(isSilent);
-  if (silent.length > 0 && 2 * silent.length >= needed.length) return { progress: 'contacting', percent: 0, awaited: silent };
+  if (silent.length > 0 && 2 * silent.length >= needed.length) return { progress: 'voting', percent: 0, awaited: silent, silent: true };
   if (isRemoving) {
     // A majority of those who stay must have the whole history.
     const histories = needed

@@ -145,7 +145,7 @@ export const errors = {
     `${name} needs at least ${smallest} tickets for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
   none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
   no_reserve_here: (name: string) =>
-    `nothing was sold: this kiosk has no majority, and no reserve for ${name}; start the other kiosks, or sell at one that has a majority`,
+    `nothing was sold: this kiosk has no majority, and no reserve for ${name}; try again when more than half of the members answer`,
   few_left_here: (name: string, remaining: number) => `this kiosk is cut off and has only ${remaining} of ${name} left; choose fewer`,
   needs_network: () => 'this kiosk is cut off, and held tickets and prices with a quota need the network; sell other tickets, or wait',
   sale_unreported: (sale: string, kiosk: number) =>
@@ -349,7 +349,7 @@ export const errors = {
   unable: (refusalPhrase: RefusalPhrase, why: NotSelling | null, kiosk: number) =>
     `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
   majority_away: (kiosks: readonly number[], site: string) =>
-    `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, use: recover ${site}`,
+    `nothing was changed: a majority needs ${kiosks.length === 1 ? 'kiosk' : 'some of the kiosks'} ${kiosks.join(', ')}; only if too many are lost for good, use: recover ${site}`,
   unknown_yet: (id: string) => `outcome unknown: the request may still complete; repeat it, at any connected kiosk, with --id ${id}`,
   sold_and_unsure: (id: string) =>
     `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with --id ${id}`,
