@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { MINUTE_MS } from '../shared/constants';
 import { LANGUAGES } from '../shared/i18n/languages';
-import { type Cluster, expect, test } from './harness/cluster';
+import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
 import { createManager, goToScreen, openShift, openSoloKiosk, resize, SCREEN_NAMES } from './helpers/clerk';
 import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
@@ -86,31 +86,35 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
 
 for (const [venueName, createVenue] of Object.entries(VENUES))
   for (const language of LANGUAGES)
-    test(`every screen can be read and used at every size, with ${venueName}, in ${language}`, async ({ soloSite }, info) => {
-      const { app, page } = await openVenue(soloSite, createVenue());
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await saveSettings(page, { language, printsAtOnce: false });
-      await page.reload();
-      await expect(page.locator('html')).toHaveAttribute('lang', language);
-      for await (const screen of visitScreens(page))
-        for (const [width, height] of VIEWPORT_SIZES) {
-          const name = `${screen}, ${width}x${height}`;
-          const errorCount = info.errors.length;
-          await resize(app, page, width, height);
-          await expectCleanLayout(page, name);
-          await expectReadable(page, name);
-          if (createVenue === createCampus && screen === 'cart')
-            for (const price of await page.locator('.categories .choice').all())
-              await expect.soft(price, name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
-          if (createVenue === createCampus && screen === 'events dialog' && width >= 1_024) {
-            await expect.soft(page.locator('.event-form .button').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
-            const findCut = (fields: HTMLInputElement[]) =>
-              fields.flatMap((field) => (field.scrollWidth > field.clientWidth ? field.value : []));
-            expect.soft(await page.locator('.event-form input').evaluateAll(findCut), name).toEqual([]);
+    test(
+      `every screen can be read and used at every size, with ${venueName}, in ${language}`,
+      (createVenue === createCampus) === (language === 'en') ? {} : NIGHTLY,
+      async ({ soloSite }, info) => {
+        const { app, page } = await openVenue(soloSite, createVenue());
+        await page.emulateMedia({ reducedMotion: 'reduce' });
+        await saveSettings(page, { language, printsAtOnce: false });
+        await page.reload();
+        await expect(page.locator('html')).toHaveAttribute('lang', language);
+        for await (const screen of visitScreens(page))
+          for (const [width, height] of VIEWPORT_SIZES) {
+            const name = `${screen}, ${width}x${height}`;
+            const errorCount = info.errors.length;
+            await resize(app, page, width, height);
+            await expectCleanLayout(page, name);
+            await expectReadable(page, name);
+            if (createVenue === createCampus && screen === 'cart')
+              for (const price of await page.locator('.categories .choice').all())
+                await expect.soft(price, name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+            if (createVenue === createCampus && screen === 'events dialog' && width >= 1_024) {
+              await expect.soft(page.locator('.event-form .button').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+              const findCut = (fields: HTMLInputElement[]) =>
+                fields.flatMap((field) => (field.scrollWidth > field.clientWidth ? field.value : []));
+              expect.soft(await page.locator('.event-form input').evaluateAll(findCut), name).toEqual([]);
+            }
+            if (info.errors.length > errorCount) await page.screenshot({ path: info.outputPath(`${name}.png`) });
           }
-          if (info.errors.length > errorCount) await page.screenshot({ path: info.outputPath(`${name}.png`) });
-        }
-    });
+      },
+    );
 
 test('the check finds sliced text, a control that is out of reach, and two choices that read the same', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { computeTileBounds } from '../main/window/layout';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
-import { expect, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness/cluster';
+import { expect, NIGHTLY, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness/cluster';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
@@ -338,7 +338,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await expectTicks(5);
 });
 
-test.describe(() => {
+test.describe('a large screen', NIGHTLY, () => {
   test.use({ desktop: '3840x2160' });
   test('on a 4K screen the three windows fill it, in larger print', ELECTRON_ONLY, async ({ windowOf }) => {
     const pages = await Promise.all([1, 2, 3].map(windowOf));
@@ -348,7 +348,7 @@ test.describe(() => {
   });
 });
 
-test.describe('npm run dev', () => {
+test.describe('npm run dev', NIGHTLY, () => {
   test.use({ startArgs: ['--dev'] });
 
   test('replaces an edited style in place, and reloads the page for an edited script', ELECTRON_ONLY, async ({ windowOf }) => {

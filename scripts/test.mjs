@@ -161,7 +161,7 @@ const RUNNERS = {
       '--project',
       isFallbackRuntime() && findChromium() !== null ? 'chromium' : 'electron',
     ),
-  e2e: () => runPlaywright(),
+  e2e: () => runPlaywright(...(process.env.QK_DEPTH === 'nightly' ? [] : ['--grep-invert', '@nightly'])),
   nemesis: async () => {
     const results = [];
     for (const group of NEMESIS_RUNS) results.push(...(await Promise.all(group.map(runNemesis))));

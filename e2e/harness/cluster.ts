@@ -226,6 +226,9 @@ export function runInPage(app: ElectronApplication, script: string): Promise<unk
     .catch(() => null);
 }
 
+/** The details of a test that `npm test -- all` leaves to the nightly run, because it is slow and others cover most of it. */
+export const NIGHTLY = { tag: '@nightly' };
+
 /** Returns the tag for a test that needs Electron's own window or process, and so can't run in a separate Chromium. */
 export function onlyInElectron(reason: string) {
   return { tag: '@electron', annotation: { type: 'only in Electron', description: reason } };

@@ -2,7 +2,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
-import { expect, test } from '../harness/cluster';
+import { expect, NIGHTLY, test } from '../harness/cluster';
 import { execOutput, ROOT, TestProcess } from '../harness/process';
 import { whyNoUserSystemd } from '../harness/userManager';
 import { BUILD_TIMEOUT_MS, findRelease, RELEASE_FOLDER, runDist, UNPACKED_FOLDER } from './release';
@@ -108,7 +108,7 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
   expect(manPage).toContain(`Quorum Kiosk ${JSON.parse(await readFile(path.join(RELEASE_FOLDER, '../package.json'), 'utf8')).version}`);
 });
 
-test('from the first start to five kiosks, a theft and a restore, by touches alone', async ({ cups }, info) => {
+test('from the first start to five kiosks, a theft and a restore, by touches alone', NIGHTLY, async ({ cups }, info) => {
   test.skip(whyNoUser() !== null, whyNoUser() ?? '');
   // Five windows run at once, and another test may be running beside them.
   test.slow();
