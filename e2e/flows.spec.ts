@@ -303,6 +303,10 @@ test('a needless recovery is undone by a rejoin that says whom it will trust', a
   await openFlowFromNotice(page, 'Rejoin', null);
   await expect(flowDialog(page)).toContainText('It undoes the recovery');
   await tick(page, 'Kiosk 2 is running');
+  // A relaunched window would race with the start below for the data folder, and outlive the test.
+  await app.evaluate((electron) => {
+    electron.app.relaunch = () => undefined;
+  });
   const exited = once(app.process(), 'exit');
   await tapInFlow(page, 'Set aside and restart');
   await exited;

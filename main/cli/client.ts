@@ -1,12 +1,15 @@
 import type { Command } from 'commander';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { KioskId } from '../../shared/ballot';
+import type { Client } from '../client/client';
 import { CommandError, printError, UsageError } from './command';
 import { createDataOption, createSiteOption, parseKioskId } from './options';
 import { type ClientFlags, createClient, runClientPrompt } from './prompt';
 
 /** The exit status after an internal error. It must differ from 1, which says that a request was refused and had no effect. */
 const FATAL_STATUS = 70;
+/** What a shell reports after Ctrl-C. */
+const INTERRUPTED_STATUS = 130;
 
 export function defineSubcommand(command: Command, installedSite?: string): void {
   command
@@ -46,10 +49,22 @@ async function runClient(kiosk: KioskId, line: string | null, options: ClientFla
   const client = await createClient(kiosk, options);
   try {
     if (line === null) await runClientPrompt(client, kiosk, options.json === true);
-    else await client.run(1, line);
+    else if (await runLine(client, line)) return client.exitStatus || INTERRUPTED_STATUS;
   } finally {
     // An open connection would keep the process from ending.
     await client.close();
   }
   return client.exitStatus;
+}
+
+/** Runs one command, and reports whether Ctrl-C has interrupted it. A request that may still take effect then prints its id. */
+async function runLine(client: Client, line: string): Promise<boolean> {
+  const watching = new AbortController();
+  const stopWaiting = () => {
+    watching.abort();
+    void client.close();
+  };
+  process.on('SIGINT', stopWaiting);
+  await client.run(1, line, watching.signal).finally(() => process.off('SIGINT', stopWaiting));
+  return watching.signal.aborted;
 }

@@ -133,6 +133,7 @@ async function readCommands(client: Client, kiosk: KioskId, { json, isOwn }: { j
     process.stdin.pause();
     await waitForForeground();
     if (isOpen) process.stdin.setRawMode(false).setRawMode(true).resume();
+    if (inFlight.size === 0) showPrompt();
   };
   if (isTerminal) process.on('SIGCONT', onContinue);
   lines.on('close', () => {

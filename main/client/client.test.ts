@@ -9,6 +9,7 @@ import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { ShowRequest } from '../../shared/commands/show';
 import { tempPath } from '../../shared/testing/folder';
+import { skipBecause } from '../../shared/testing/skip';
 import { slowIt } from '../../shared/testing/slow';
 import { type CliRun, cli } from '../cli/testing/run';
 import { prepareEndpoint } from './address';
@@ -133,6 +134,16 @@ describe('a single command', () => {
     const result = await run('--json', ...command.split(' '));
     expect(result.status).toBe(status);
     expect(parseResponses(result)).toEqual([{ ...response, line: 1 }]);
+  });
+
+  it('says its id if Ctrl-C interrupts it', async (context) => {
+    if (process.platform === 'win32') skipBecause(context, 'Windows has no signals');
+    const received: Request[] = [];
+    await startRawServer(({ request }) => received.push(request));
+    const client = startClient('buy', '1', '--id', 'mine', '--timeout', '600000');
+    await expect.poll(() => received).toHaveLength(1);
+    expect(await client.end('SIGINT')).toBe(4);
+    expect(client.stdout).toMatch(/outcome unknown.*--id mine/s);
   });
 
   it('is refused with a message if it is invalid, and not sent', async () => {

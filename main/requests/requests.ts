@@ -21,7 +21,7 @@ import { OPERATOR } from '../../shared/domain/clerks';
 import { findNextTimeOfDay } from '../../shared/domain/day';
 import { toBuyItems } from '../../shared/domain/reserves';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
-import { isMember } from '../../shared/readiness/members';
+import { isMember, isOnline } from '../../shared/readiness/members';
 import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Inviter } from '../pairing/inviter';
 import type { Reports } from '../reports/reports';
@@ -118,7 +118,7 @@ export class Requests implements KioskService {
     if (request.op === 'buy') this.onNoMajority();
     const { kiosks, notSellingCause } = this.deps.feed.sharedView;
     const members = notSellingCause?.kind === 'founding' ? notSellingCause.awaited : kiosks.filter(isMember).map(({ id }) => id);
-    const silentKiosks = members.filter((member) => !kiosks.some(({ id, isConnected }) => id === member && isConnected));
+    const silentKiosks = members.filter((member) => !kiosks.some((kiosk) => kiosk.id === member && isOnline(kiosk)));
     return silentKiosks.length === 0 ? response : { ...response, silentKiosks };
   }
 

@@ -57,7 +57,7 @@ export interface Refusal extends RefusalDetails {
   readonly ticket?: { readonly sale: string; readonly event: string; readonly number: number };
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
   readonly undone?: AuditStamp;
-  /** For `no_majority`: the members that this kiosk has no link with. Omitted if there are none. */
+  /** For `no_majority`: the members that don't answer this kiosk. Omitted if there are none. */
   readonly silentKiosks?: readonly KioskId[];
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
   readonly next?: { readonly name: string; readonly command: string };
