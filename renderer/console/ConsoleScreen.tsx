@@ -72,7 +72,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
           <div key={entry.key} className="console-entry">
             <p className="console-line">&gt; {entry.line}</p>
             {entry.summary !== undefined && <p className="console-summary">{entry.summary}</p>}
-            <pre className={!entry.ok ? 'console-refused' : /^\s*trace\s*$/.test(entry.line) ? 'console-columns' : ''}>
+            <pre className={!entry.ok ? 'console-refused' : /^\s*(trace\s*$|show\b)/.test(entry.line) ? 'console-columns' : ''}>
               <Output text={entry.text ?? getWaitingText(entry.line, view)} timeZone={view.site.timeZone} />
             </pre>
           </div>

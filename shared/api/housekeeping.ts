@@ -4,12 +4,12 @@ import { DEMO_REQUEST_PREFIX } from '../constants';
 import type { LoggedCommand } from './log';
 
 /**
- * Reports whether a kiosk sends a command by itself: it takes or returns a reserve, or in the demo adds its clerk or opens a shift.
+ * Reports whether nobody has asked for a command: it takes or returns a reserve, or gives the demo its clerk, a shift or its leader.
  * @param hasNews whether a `settle` reports offline work, which somebody did ask for
  */
 export function isAutomatic({ op, requestId }: Pick<LoggedCommand, 'op' | 'requestId'>, hasNews: boolean): boolean {
   if (op === 'settle') return !hasNews;
-  return op === 'lend' || ((op === 'clerk' || op === 'shift') && requestId.startsWith(DEMO_REQUEST_PREFIX));
+  return op === 'lend' || (['clerk', 'shift', 'change'].includes(op) && requestId.startsWith(DEMO_REQUEST_PREFIX));
 }
 
 /** Reports whether a command in the log is automatic, and has succeeded. */
