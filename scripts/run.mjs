@@ -62,7 +62,7 @@ function findKiosk() {
   try {
     const { values, positionals } = parseArgs({
       args,
-      options: { ...options, headless: flag, rejoin: flag, 'undo-recovery': flag },
+      options: { ...options, headless: flag, rejoin: flag },
       allowPositionals: true,
     });
     const { site, data, join, headless = false } = values;

@@ -4,9 +4,9 @@ import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { MeshIncident } from '../../shared/domain/incidents';
 import type { KioskSpec } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { type Engine, haveLogsDiverged } from '../engine';
+import type { Engine } from '../engine';
 import type { History } from '../history/history';
-import type { Hello, LogStatus, Message } from '../log/messages';
+import { areOtherLogs, type Hello, type Message } from '../log/messages';
 import type { Member, Value } from '../log/values';
 import { AddressBook, chooseListenHost } from '../mesh/addresses';
 import type { Discovery } from '../mesh/discovery';
@@ -14,6 +14,7 @@ import { Mesh } from '../mesh/mesh';
 import type { DynamicHello, LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from '../mesh/options';
 import type { Identity } from '../paxos';
 import type { SiteFiles } from '../site/siteFiles';
+import { isBeforeRecovery } from '../tickets';
 import { APP_VERSION } from '../version';
 import type { Driver } from './driver';
 import { HistoryExchange } from './historyExchange';
@@ -25,16 +26,9 @@ import { Trace } from './trace';
 const DISCOVERY_DELAY_MS = 500;
 /** A linked kiosk counts as running if it was heard from within this time. That is long enough for the slow heartbeats of an idle site. */
 const PEER_SILENCE_TIMEOUT_MS = 3_000;
-/**
- * A lost kiosk (one that predates a restore from backup) counts as running for this long after its last TLS handshake with this kiosk. A
- * running kiosk redials every few seconds, so this leaves a wide margin.
- */
-const LOST_KIOSK_TTL_MS = 15_000;
 
 /** A kiosk that has failed keeps its links open for this long, because a message that arrives together with the close is dropped. */
 const LAST_REPORT_MS = 2_000;
-
-const NO_LOG: LogStatus = { generation: 0, recovery: '', openMs: null, soldMs: null, recoveries: [] };
 
 export interface LinksDeps {
   readonly self: KioskSpec;
@@ -45,8 +39,6 @@ export interface LinksDeps {
   readonly slowMotion: SlowMotion;
   /** Called when a kiosk's report has changed, or this kiosk is told that it runs twice. */
   readonly onChange: () => void;
-  /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
-  readonly onLostKiosk: () => void;
   readonly onIncident: (incident: MeshIncident) => void;
   readonly log: (line: string) => void;
 }
@@ -65,8 +57,6 @@ export class Links {
   private readonly heardAt = new Map<KioskId, number>();
   /** The hello and the IP address of each linked kiosk. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
-  /** The time of the last TLS handshake with each lost kiosk (one that predates a restore from backup), on the monotonic clock. */
-  private readonly lostSeenAt = new Map<KioskId, number>();
   private hasDuplicateId = false;
   private hasFailed = false;
   /** Whether the demo is simulating an unplugged network cable. */
@@ -125,7 +115,9 @@ export class Links {
       buildDynamicHello: (to) => this.buildDynamicHello(to),
       findLinkRefusal: (hello) => this.findLinkRefusal(hello),
       believes: (kiosk, type) => engine.peers.believes(kiosk, type),
-      onLostKioskHandshake: (kiosk) => this.onLostKiosk(kiosk),
+      getLogStatus: () => engine.guard.logStatus,
+      // The call is deferred, because the mesh is in the middle of a handshake.
+      onLogStatus: (kiosk, status) => void setImmediate(() => driver.dispatch({ type: 'log-status', kiosk, status })),
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
       onRefusedBy: (kiosk, notice) => this.onRefusedBy(kiosk, notice),
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
@@ -160,15 +152,6 @@ export class Links {
   get linkError(): LocalizedMessage | null {
     const { engine, self } = this.deps;
     return engine.fences.reason ?? (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ?? this.mesh?.linkError ?? null;
-  }
-
-  /** Returns the id of a kiosk that predates a restore or a recovery but is still running, or null. It may be selling the same tickets. */
-  findLostKiosk(): KioskId | null {
-    const { keyring } = this.deps.files;
-    // A kiosk that was retired or stolen before the backup sells nothing, and must not be able to stop the site.
-    for (const [kiosk, seenAt] of this.lostSeenAt)
-      if (performance.now() - seenAt < LOST_KIOSK_TTL_MS && keyring.mayHaveOldLog(kiosk)) return kiosk;
-    return null;
   }
 
   /** Returns the milliseconds since a disconnected kiosk was last heard from, or null if it has not been heard from since startup. */
@@ -284,42 +267,28 @@ export class Links {
   private buildDynamicHello(to: KioskId): DynamicHello {
     const { peers, guard } = this.deps.engine;
     return {
-      ...(peers.mayTell(to, 'log-status') ? guard.logStatus(this.deps.driver.now()) : NO_LOG),
+      log: guard.logStatus.log,
       ...(peers.mayTell(to, 'epochs') ? peers.epochs : { applied: 0, epochs: [] }),
       remembers: peers.mayTell(to, 'remembered-votes') ? [...this.deps.engine.observedVotes(to)] : [],
     };
   }
 
-  private onLostKiosk(kiosk: KioskId): void {
-    this.lostSeenAt.set(kiosk, performance.now());
-    this.deps.onLostKiosk();
-  }
-
   private findLinkRefusal(hello: Hello): LinkRefusal | null {
-    const { self, engine, driver } = this.deps;
+    const { self, engine } = this.deps;
     const { kiosk } = hello;
-    const logStatus = engine.guard.logStatus(driver.now());
-    this.reportPeerLogStatus(toIdentity(hello), hello);
-    if (haveLogsDiverged(hello, logStatus) && engine.peers.mayTell(kiosk, 'log-status')) {
-      // The recovery may have missed its enrolment. Its word is not believed, so it stops the sales only while it answers.
-      if (hello.sellingWith !== undefined && logStatus.generation > 1 && engine.peers.standing(kiosk) === 'vouched')
-        setImmediate(() => this.onLostKiosk(this.deps.files.keyring.findChainHead(kiosk)));
-      const message = `since a recovery kiosk ${kiosk} (generation ${hello.generation}) and kiosk ${self.id} (generation ${logStatus.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`;
-      return { reason: 'other-log', message, logStatus };
-    }
+    if (areOtherLogs(hello, engine.guard.logStatus) && engine.peers.believes(kiosk, 'log-status'))
+      return { reason: 'other-log', message: `since a recovery, kiosks ${kiosk} and ${self.id} have different logs of the site` };
     const bar = engine.peers.findBar(toIdentity(hello), hello);
     if (bar === null) return this.refuseDuplicate(hello);
     const { standing, notice } = bar;
     if (standing === 'stolen')
       return { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, ...notice };
     if (standing !== 'vouched') {
-      const mayWantUndo = engine.tickets.applied === 0 && this.deps.files.keyring.lastDropped.includes(kiosk);
-      const hint = mayWantUndo ? `. If you have that machine and want its log, restart kiosk ${self.id} with --undo-recovery` : '';
-      return {
-        reason: 'retired',
-        message: `kiosk ${kiosk} was removed from the site; add it again with add_kiosk ${kiosk}${hint}`,
-        ...notice,
-      };
+      const remedy =
+        standing === 'dropped' || isBeforeRecovery(engine.tickets, kiosk)
+          ? 'start over on that machine'
+          : `add it again with add_kiosk ${kiosk}`;
+      return { reason: 'retired', message: `kiosk ${kiosk} was removed from the site; ${remedy}`, ...notice };
     }
     this.addresses.noteCaller(hello);
     this.deps.onChange();
@@ -329,7 +298,7 @@ export class Links {
     };
   }
 
-  private onRefusedBy(kiosk: KioskId, { removedFrom, isStolen, isDouble, logStatus }: RefusalNotice): void {
+  private onRefusedBy(kiosk: KioskId, { removedFrom, isStolen, isDouble }: RefusalNotice): void {
     const { engine, driver, onChange } = this.deps;
     if (engine.peers.believes(kiosk, 'you-are-barred')) {
       if (removedFrom !== undefined) driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom } });
@@ -339,17 +308,11 @@ export class Links {
       this.hasDuplicateId = true;
       onChange();
     }
-    if (logStatus !== undefined) this.reportPeerLogStatus({ node: kiosk, incarnation: '' }, logStatus);
   }
 
   private onReportedStolen(): void {
     const { driver, self } = this.deps;
     driver.dispatch({ type: 'fence', kind: 'revoked', cause: { reason: localized('own_certificate_revoked', self.id) } });
-  }
-
-  /** Passes a peer's log status to the engine. The call is deferred, because the mesh is in the middle of a handshake. */
-  private reportPeerLogStatus(from: Identity, status: LogStatus): void {
-    setImmediate(() => this.deps.driver.dispatch({ type: 'handshake', from, status, linked: false }));
   }
 
   private async shutDown(): Promise<void> {
@@ -381,7 +344,6 @@ export class Links {
     // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
     if (engine.peers.standing(hello.kiosk, hello) === 'vouched') this.addresses.noteCaller(hello);
     else this.addresses.learnFromLink(hello, address);
-    driver.dispatch({ type: 'handshake', from: toIdentity(hello), status: hello, linked: true });
     const observedVote = hello.remembers.find((vote) => vote.node === self.id && vote.incarnation === incarnation) ?? null;
     driver.dispatch({
       type: 'connected',

@@ -3,7 +3,7 @@ import type { ChangeCommand } from '../../shared/commands/change';
 import { isOutOfEpochs } from '../log/epochs';
 import { type ConfigurationEntry, MEMBERS_MAX, type Member, type Shop } from '../log/values';
 import { isSameIdentity, type Leadership, type Millis } from '../paxos';
-import { findSignerStanding } from '../tickets';
+import { findSignerStanding, isBeforeRecovery } from '../tickets';
 import type { EngineDeps } from './effects';
 import { RETRY_MS } from './retry';
 
@@ -53,7 +53,8 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
         return withOutcome(hasLostData ? 'not_allowed' : 'already');
       }
       if (tickets.roster.isWithdrawn(command)) return withOutcome('withdrawn');
-      if (members.length >= MEMBERS_MAX || tickets.roster.isStolen(change.kiosk)) return withOutcome('not_allowed');
+      if (members.length >= MEMBERS_MAX || tickets.roster.isStolen(change.kiosk) || isBeforeRecovery(tickets, change.kiosk))
+        return withOutcome('not_allowed');
       const newcomer = findReadyKiosk(deps, change.kiosk);
       return isChangePending || newcomer === null ? null : toConfigurationEntry(command, [...members, newcomer]);
     }
@@ -95,11 +96,11 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
 
 /**
  * Plans the removal of a kiosk that is not a member, which withdraws all earlier requests to add it. For a retired kiosk it succeeds even
- * if no request is queued, because a kiosk that is off may hold such a request.
+ * if no request is queued, because a kiosk that is off may hold such a request. It retires a kiosk that was left behind.
  */
 function planWithdrawal({ now, tickets }: ChangeDeps, { queued, leadsSince }: LeaderState, command: ChangeCommand): Plan | null {
   const { kiosk } = command.change;
-  const isRetired = findSignerStanding(tickets(), kiosk) === 'retired' && !tickets().roster.isDropped(kiosk);
+  const isRetired = findSignerStanding(tickets(), kiosk) === 'retired';
   if (isRetired || queued.some(({ change }) => change.kind === 'add' && change.kiosk === kiosk)) return { ...command, outcome: 'done' };
   return now() - leadsSince < ADDITIONS_GRACE_MS ? null : { ...command, outcome: 'unknown_kiosk' };
 }

@@ -65,7 +65,7 @@ export interface ReadEvent {
 }
 
 /** The types of replica input that the engine generates itself. Callers can't pass them in as events. */
-type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'read' | 'write' | 'hand-over' | 'suspend';
+type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'read' | 'write' | 'hand-over';
 
 /** Starts sending a command to the leader, or stops sending it; see `Forwarder`. */
 export type CommandInput =
@@ -90,12 +90,8 @@ export type Event =
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
   /** This kiosk has learned that it was removed from the site or reported as stolen, so it must stop selling. */
   | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
-  /** Code outside the engine has found a reason not to sell. A null `reason` clears it. The reason is not saved across restarts. */
-  | { readonly type: 'blocker'; readonly reason: LocalizedMessage | null }
-  /** A peer has sent the status of its log in a handshake. `linked` is true if the link has been established. */
-  | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
-  /** Supplies the time of the newest archived command, in ms since 1970. It is ignored if the engine found a command in the journal. */
-  | { readonly type: 'last-command-time'; readonly at: number }
+  /** A key of this site has said which log it has. */
+  | { readonly type: 'log-status'; readonly kiosk: KioskId; readonly status: LogStatus }
   /** The kiosk is about to shut down gracefully, and should return its offline reserve to the pool. */
   | { readonly type: 'stopping' }
   /** The kiosk has failed, or is shutting down if `failure` is null. All pending and future requests and reads end immediately. */

@@ -29,7 +29,7 @@ import {
 import { listDepartures, Tickets, toShiftView } from '../tickets';
 import { Batcher } from './batcher';
 import { type EngineView, toEngineView } from './consensus';
-import type { Effect, EngineConfig, EngineDeps, Event, LogInput, StopReason } from './effects';
+import type { Effect, EngineConfig, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
 import { Forwarder } from './forwarder';
@@ -132,7 +132,7 @@ export class Engine {
     this.peers = new Peers(deps);
     this.reads = new Reads(deps);
     this.fences = new Fences(deps, persisted.fences ?? {});
-    this.guard = new SplitBrainGuard(deps, this.fences, persisted.records);
+    this.guard = new SplitBrainGuard(deps, this.fences, this.peers);
     this.escrow = new Escrow(deps, persisted.ledger ?? [], this.requests, this.guard, this.fences);
     this.reconciler = new Reconciler(deps);
   }
@@ -207,12 +207,17 @@ export class Engine {
     return this.replica.canPropose;
   }
 
-  /** Why this kiosk must not sell, apart from network problems; null if there is no reason. */
+  /** Why this kiosk must not take any command, apart from network problems; null if there is no reason. */
   get problem(): LocalizedMessage | null {
     return this.guard.problem;
   }
 
-  /** Whether this kiosk is allowed to sell, reaches a leader, and sees the log make progress. */
+  /** Why this kiosk sells nothing, although its log may go on: another log is in sight. It is null if none is. */
+  get otherLog(): LocalizedMessage | null {
+    return this.guard.otherLog;
+  }
+
+  /** Whether this kiosk has no `problem`, reaches a leader, and sees the log make progress. */
   get isOnline(): boolean {
     return this.problem === null && this.progress.isOnline;
   }
@@ -247,10 +252,19 @@ export class Engine {
 
   /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */
   private handle(event: Event): void {
-    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.offlineHandler.withLedgerFields(event.command) });
+    if (event.type === 'request') this.startRequest({ ...event, command: this.escrow.offlineHandler.withLedgerFields(event.command) });
     else if (event.type === 'read') this.reads.start(event);
     else if (event.type === 'halt') this.halt(event.failure);
     else if (!this.stopped && !this.escrow.intercept(event)) this.dispatch(event);
+  }
+
+  private startRequest(request: RequestEvent): void {
+    const { command, handle } = request;
+    const isBarredSale = command.op === 'buy' && this.guard.otherLog !== null;
+    // A repeated request must still learn what became of it.
+    if (isBarredSale && this.requests.mayRefuse(command) && !this.wasServedOffline(command.requestId))
+      this.effects.push({ type: 'response', handle, outcome: { kind: 'faulty' } });
+    else this.requests.start(request);
   }
 
   private dispatch(event: Exclude<Event, { type: 'request' | 'read' | 'halt' }>): void {
@@ -267,9 +281,6 @@ export class Engine {
       case 'fence':
         this.fences.raise(event.kind, event.cause);
         return;
-      case 'blocker':
-        this.guard.setBlocker(event.reason);
-        return;
       case 'fences-saved':
         this.fences.onSaved(event.fences);
         this.guard.reevaluate();
@@ -280,15 +291,8 @@ export class Engine {
       case 'disconnected':
         this.peers.onDisconnected(event.node);
         return;
-      case 'handshake': {
-        const mayBeRival = !event.linked && this.tickets.memberships.some(({ kind }) => kind === 'recovery');
-        if (!this.peers.believes(event.from.node, mayBeRival ? 'rival-log-status' : 'log-status')) return;
-        if (event.linked) this.guard.onLinked(event.status);
-        else this.guard.onPeerLogStatus(event.from, event.status);
-        return;
-      }
-      case 'last-command-time':
-        this.guard.ownCommandAt ??= event.at;
+      case 'log-status':
+        this.guard.onPeerLogStatus(event.kiosk, event.status);
         return;
       case 'message': {
         const message = this.peers.receive(event.from, event.message);
@@ -301,11 +305,7 @@ export class Engine {
         this.enqueueInput({ ...event, message });
         return;
       }
-      case 'slept':
-        this.guard.resetSellingSince();
-        break;
       case 'recover':
-        this.guard.resetSellingSince();
         this.enqueueInput({
           ...event,
           ...listDepartures(this.tickets, this.config.keyring, this.config.self.node),
@@ -373,10 +373,7 @@ export class Engine {
    */
   private afterStep(isTick: boolean): void {
     const { replica, progress, guard, requests } = this;
-    if (progress.isOnline) {
-      guard.onSelling();
-      this.fences.lift();
-    }
+    if (progress.isOnline) this.fences.lift();
     // If a stalled disk has stopped sales, check after every step whether it has recovered, instead of waiting for the next tick.
     if (guard.problem?.code === 'disk_silent') guard.reevaluate();
     if (requests.awaitsMembershipChange) {

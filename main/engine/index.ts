@@ -3,7 +3,6 @@ export { AUTO_ID_PREFIX, type CommandBody } from './automatic';
 export type { EngineView } from './consensus';
 export type { Effect, EngineConfig, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';
-export { haveLogsDiverged } from './otherLogs';
 export { NO_MAJORITY_MS } from './pendingRequests';
 export { RIGHTS, type Standing, type Statement } from './rights';
-export { chooseRecoveryTime, DISK_STALL_MS } from './splitBrainGuard';
+export { DISK_STALL_MS } from './splitBrainGuard';

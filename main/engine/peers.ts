@@ -72,7 +72,7 @@ export class Peers {
     const standing = this.findKeyStanding(kiosk);
     const link = epochs === undefined ? this.links.get(kiosk) : undefined;
     const relation = this.findRelation(kiosk, epochs);
-    if ((standing === 'retired' || standing === 'dropped') && relation === 'ahead' && this.isVouchedHere(kiosk)) return 'vouched';
+    if (standing === 'retired' && relation === 'ahead' && this.isVouchedHere(kiosk)) return 'vouched';
     if (standing === 'retired' && link?.wasReader) return 'leaving';
     if (relation === 'diverged' && RIGHTS.hello.from.includes(standing)) return 'diverged';
     if (standing === 'member' && link !== undefined && this.awaitsReadmission(link.peer))
@@ -121,16 +121,12 @@ export class Peers {
   }
 
   /** Returns what the keyring copies about the log's kiosks; see `LoggedKiosks`. */
-  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'lastDropped' | 'fellows', readonly KioskId[]>> {
-    const { roster, members, memberships, epochs } = this.deps.tickets();
+  listKiosks(): Readonly<Record<'retired' | 'dropped' | 'fellows', readonly KioskId[]>> {
+    const { roster, members } = this.deps.tickets();
     const kiosks = listRetiredKiosks(this.deps.tickets()).filter((kiosk) => this.isRetired(kiosk));
-    const dropped = kiosks.filter((kiosk) => roster.isDropped(kiosk));
-    const recoverySlot = memberships.findLast(({ kind }) => kind === 'recovery')?.slot ?? 0;
-    const barredBefore = epochs.findLast(({ slot }) => slot < recoverySlot)?.barred ?? [];
     return {
       retired: kiosks.filter((kiosk) => !roster.isDropped(kiosk)),
-      dropped,
-      lastDropped: dropped.filter((kiosk) => !barredBefore.includes(kiosk)),
+      dropped: kiosks.filter((kiosk) => roster.isDropped(kiosk)),
       fellows: isMember(members, this.deps.config.self) ? [...members.map(({ node }) => node), ...roster.joiningKiosks] : [],
     };
   }
@@ -366,12 +362,13 @@ export class Peers {
   private findKeyStanding(kiosk: KioskId): Standing {
     const { config, tickets } = this.deps;
     const trust = tickets().roster.isStolen(kiosk) ? 'stolen' : config.keyring.trustLevel(kiosk);
-    if (trust === 'stolen' || trust === 'lost' || trust === 'unknown') return trust;
+    if (trust === 'stolen' || trust === 'unknown') return trust;
+    if (trust === 'lost') return config.keyring.isRetired(kiosk) ? 'retired' : trust;
     const isRetired = this.isRetired(kiosk);
     if (trust === 'pinned' && !isRetired) return this.isMember(kiosk) ? 'member' : 'learner';
+    if (isRetired && (this.goesByKeyring ? config.keyring : tickets().roster).isDropped(kiosk)) return 'dropped';
     if (this.isInvited(kiosk)) return 'invited';
-    if (!isRetired) return 'vouched';
-    return tickets().roster.isDropped(kiosk) && !this.goesByKeyring ? 'dropped' : 'retired';
+    return isRetired ? 'retired' : 'vouched';
   }
 
   /** Reports whether any incarnation of a kiosk decides an uncommitted slot, or has yet to see its removal take effect. */

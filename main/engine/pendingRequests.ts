@@ -350,7 +350,7 @@ export class PendingRequests {
    * Reports whether it is safe to tell the client that its command had no effect. It is not safe if the command is in flight or already has
    * a result. For example, a membership change has a result once it is chosen, although it takes effect later.
    */
-  private mayRefuse(command: Command): boolean {
+  mayRefuse(command: Command): boolean {
     return !this.byId.get(command.requestId)?.isInFlight && this.results.findResult(command) === null;
   }
 

@@ -35,7 +35,7 @@ export class ProgressMonitor {
   committedCount = 0;
   /** Since when this kiosk has waited without seeing a commit, as a reading of `Health.runningMs`. Null while it does not wait. */
   private waitingSince: Millis | null = null;
-  /** Since when this kiosk has had no route to a leader. Null while it has one, or a suspension explains why it has none. */
+  /** Since when this kiosk has had no route to a leader. Null while it has one. */
   private leaderlessSince: Millis | null = null;
   /** When the leader last reported that its majority is too slow. */
   private tooSlowAt: Millis = Number.NEGATIVE_INFINITY;
@@ -70,9 +70,8 @@ export class ProgressMonitor {
 
   /** Call this at the end of every step. `oldestCommand` says when this kiosk's oldest uncommitted command was submitted. */
   update(oldestCommand: Mark | null): void {
-    const { canPropose, commitIndex, health, peers, route, isSuspended } = this.replica;
-    // A dropped kiosk can suspend members at will, and must not be able to cut a member off that way.
-    if (route !== null || isSuspended || (peers.reachesMajority() && peers.reachesSuspendedMember())) this.leaderlessSince = null;
+    const { canPropose, commitIndex, health, peers, route } = this.replica;
+    if (route !== null) this.leaderlessSince = null;
     else this.leaderlessSince ??= health.runningMs;
     const hasAdvanced = commitIndex > this.commitIndex;
     this.commitIndex = commitIndex;

@@ -19,7 +19,7 @@ export const STANDINGS = [
   'vouched',
   /** It was retired while the link was open. The link closes a moment later. */
   'leaving',
-  /** A recovery has removed it, so it may still be selling from the old log. */
+  /** A recovery has left it behind for good. It may still be selling from the old log. */
   'dropped',
   /** It was removed, or its enrolment was withdrawn. */
   'retired',
@@ -31,8 +31,7 @@ export const STANDINGS = [
 export type Standing = (typeof STANDINGS)[number];
 
 /** A message, or something that a kiosk says when a link opens or is refused. */
-export type Statement =
-  Message['t'] | 'hello' | 'log-status' | 'rival-log-status' | 'remembered-votes' | 'you-are-barred' | 'you-run-twice';
+export type Statement = Message['t'] | 'hello' | 'log-status' | 'remembered-votes' | 'you-are-barred' | 'you-run-twice';
 
 export interface Rights {
   /** The standings from which the statement is believed. */
@@ -58,9 +57,8 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   epochs: { from: LINKED, fromIfCutOff: ['vouched'], to: [...LINKED, 'vouched'] },
 
   // Each of these can stop a kiosk, or its sales from the reserve.
-  'log-status': { from: [...MEMBERS, 'dropped'], to: [...LINKED, 'vouched', 'dropped', 'retired'] },
-  // The same, said to a site that was recovered. The recovery may have missed that a learner has become a member.
-  'rival-log-status': { from: [...MEMBERS, 'dropped', 'learner'], to: [...LINKED, 'vouched', 'dropped', 'retired'] },
+  // Everybody is told which log this kiosk has. A recovery may have missed that a learner has become a member.
+  'log-status': { from: [...PROPOSERS, 'diverged', 'dropped', 'lost'], to: STANDINGS },
   'remembered-votes': { from: MEMBERS, to: [...READERS, 'vouched'] },
   'you-are-barred': { from: MEMBERS, to: [...READERS, 'leaving', 'dropped', 'retired', 'stolen'] },
   'you-run-twice': { from: MEMBERS, to: READERS },

@@ -3,7 +3,6 @@ import type { Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import { type AppliedEntry, appliedEntrySchema } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
-import { commandsIn } from '../log/values';
 import { SerialQueue } from '../serialQueue';
 import type { Archive } from '../storage';
 import { chainHash, INITIAL_HASH } from '../tickets';
@@ -64,17 +63,6 @@ export class History {
   /** The last slot in the history, whether its entry is queued, archived or covered by the snapshot. */
   get lastSlot(): Slot {
     return Math.max(this.queue.at(-1)?.slot ?? 0, this.archive.last, this.base.slot);
-  }
-
-  /** Returns the wall-clock time of the newest command in the archive, or null if there is none. */
-  async findLastCommandTime(): Promise<number | null> {
-    for (let to = this.archive.last; to > 0; ) {
-      const entries = await this.archive.readBackward(to, PEER_PAGE_BYTES);
-      const command = entries.flatMap(({ value }) => commandsIn(value)).at(-1);
-      if (entries.length === 0 || command !== undefined) return command?.at ?? null;
-      to = entries[0]!.slot - 1;
-    }
-    return null;
   }
 
   /** The slot from which the history has no gaps; 1 if no entries are missing. */

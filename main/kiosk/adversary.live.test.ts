@@ -23,6 +23,8 @@ const STOLEN = 5;
 const RETIRED = 6;
 const LISTED = 7;
 
+const FALSE_LOG = 'badbadbadbadbad0';
+
 /** Everything that a refusal can claim. */
 const FALSE_REFUSAL: LinkRefusal = {
   reason: 'stolen',
@@ -30,7 +32,6 @@ const FALSE_REFUSAL: LinkRefusal = {
   isStolen: true,
   isDouble: true,
   removedFrom: 99_999,
-  logStatus: { generation: 2, recovery: '9.9:x', openMs: 1e6, soldMs: 0, recoveries: [{ incarnation: '0123456789abcdef', ms: 0 }] },
 };
 
 /** Opens a site of six with reserves. While kiosk 4 is off, kiosk 5 is stolen and kiosk 6 is retired. */
@@ -91,7 +92,14 @@ class Attacker {
     // He claims to remember a vote that the victim has lost, unless he passes for a member: then that would work.
     const ballot = { round: 99, priority: 0, node: victim, incarnation };
     const remembers = victim === ABSENT ? [] : [{ node: victim, incarnation, ballot, slot: 99_999 }];
-    const hello = makeHello(kiosk, { site: file.site, uid: file.uid, incarnation: attacker.self.incarnation, ...epochs, remembers });
+    const hello = makeHello(kiosk, {
+      site: file.site,
+      uid: file.uid,
+      incarnation: attacker.self.incarnation,
+      log: null,
+      ...epochs,
+      remembers,
+    });
     const ignore = () => undefined;
     attacker.mesh = await Mesh.start({
       hello,
@@ -109,7 +117,9 @@ class Attacker {
       onDisconnected: () => Object.assign(attacker, { isLinked: false }),
       onMessage: (_from, message) => attacker.received.push(message),
       onRefused: (line) => Object.assign(attacker, { isRefused: attacker.isRefused || line.startsWith(`no link with kiosk ${victim} `) }),
-      onLostKioskHandshake: ignore,
+      // A kiosk that has missed the theft would stop selling, and could not be deceived.
+      getLogStatus: () => ({ log: FALSE_LOG, hasLeader: victim !== ABSENT }),
+      onLogStatus: ignore,
       onPairing: (socket) => socket.destroy(),
       onRefusedBy: ignore,
       onIncident: ignore,
@@ -233,30 +243,16 @@ describe('an attacker', () => {
     );
   });
 
-  it('with a dropped key links with an emptied kiosk only after an operator has undone the recovery, whatever he claims', async () => {
-    const site = await LiveSite.create({ kiosks: 4, members: 3 });
-    await site.startSelling();
-    await site.sellWithRetry(1);
+  it('with a left-behind key gets no link, and stops the sales only until that key is retired', async () => {
+    const site = await LiveSite.open();
     await site.killKiosks([2, 3]);
     await expect.poll(() => site.runClient(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
-    await site.start(4);
-    expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
-    const dropped = await readDisk(site, 3);
-    const logStatus = { generation: 1, recovery: '', openMs: 1e9, soldMs: 0, sellingWith: [3], recoveries: [] };
-    const rival = await Attacker.dial(site, dropped, 1, { ...NO_EPOCHS, ...logStatus });
-    await site.expectStatus(1, { problem: expect.stringContaining('kiosk 3 and others are still selling') });
-    await rival.leave();
-    await site.kill(4);
-    const ahead = claimToBeAhead(NO_EPOCHS);
-    const vouched = await enrol(99, await readDisk(site, 4));
-    for (const flag of ['--rejoin', '--undo-recovery']) {
-      await site.kill(1, 'SIGTERM');
-      await site.start(1, { args: [flag] });
-      // Once it is cut off, it takes the log from any key that may have joined meanwhile.
-      await expect.poll(() => links(site, vouched, 1, ahead)).toBe(true);
-      for (const keys of [dropped, await enrol(98, dropped)]) expect(await links(site, keys, 1, ahead)).toBe(flag === '--undo-recovery');
-      expect(site.stderr(1)).toContain(flag === '--rejoin' ? 'restart kiosk 1 with --undo-recovery' : 'trusted again: 2, 3');
-    }
+    const rival = await Attacker.dial(site, await readDisk(site, 3), 1, claimToBeAhead(NO_EPOCHS));
+    await site.expectStatus(1, { problem: expect.stringContaining('kiosk 3 has another log') });
+    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
+    await site.sellWithRetry(1);
+    expect(await site.changeMembership(1, 'add', 3)).toMatchObject({ said: { code: 'kiosk_left_behind' } });
+    expect(rival.isLinked).toBe(false);
   });
 
   it('deceives a kiosk that has missed the theft; it passes nothing on, rejoins, and keeps its unreported sale', async () => {

@@ -1,12 +1,11 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isDeepStrictEqual } from 'node:util';
 import type { KioskId } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { SeenMark } from '../../shared/domain/incidents';
 import type { KioskSpec } from '../../shared/domain/site';
-import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { appError, describeError, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Driver, type DriverListener, type KioskEffect } from '../driver/driver';
 import { Links } from '../driver/links';
@@ -25,7 +24,6 @@ import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { hashResetCode } from '../site/backupCode';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
-import { writeKeyring } from '../site/keyFiles';
 import { type Failure, toFailure } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { buildRecoverySheet } from '../site/recoverySheet';
@@ -61,8 +59,6 @@ export interface KioskArguments {
   readonly dataPath: string | null;
   /** Whether to quarantine the existing data and join the site as a new incarnation. */
   readonly rejoin: boolean;
-  /** Whether the rejoin goes back to the kiosks that the last recovery has dropped. */
-  readonly undoRecovery?: true;
   /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
 }
@@ -83,16 +79,13 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   const { kiosk: id, sitePath, rejoin, log } = options;
   const files = await readSiteFiles(sitePath, id);
   if (!files.ok) return files;
-  const { site, keyring } = files.value;
+  const { site } = files.value;
   const folder = options.dataPath ?? dataFolder(site.site, id);
   let store: Store | null = null;
   try {
     const joinsLater = !site.members.includes(id);
     store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
-    const trusted = rejoin && options.undoRecovery ? keyring.undoRecovery() : [];
-    if (trusted.length > 0) await writeKeyring(path.dirname(sitePath), id, keyring.serialize());
     await options.onFolderLocked(folder);
-    if (trusted.length > 0) log(`the last recovery is undone, so these kiosks are trusted again: ${trusted.join(', ')}`);
     for (const note of store.notes) log(note);
     const [fences, backOffFile, incidentFile] = await Promise.all([
       readFences(folder),
@@ -139,7 +132,6 @@ class Kiosk implements DriverListener {
   private housekeepingTimer: NodeJS.Timeout | undefined;
   private periodicTasksTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
-  private blocker: LocalizedMessage | null = null;
   private beforeStopTask: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopPromise: Promise<void> | null = null;
   private resolveStopped: (status: number) => void = () => {};
@@ -162,10 +154,7 @@ class Kiosk implements DriverListener {
 
     this.self = self;
     this.files = new SiteFiles(options.sitePath, siteFiles, {
-      onKeyringChange: () => {
-        this.links.tick();
-        this.checkBlockers();
-      },
+      onKeyringChange: () => this.links.tick(),
       onSiteChange: (site) => this.links.addresses.learnFromSite(site),
       log,
     });
@@ -216,7 +205,6 @@ class Kiosk implements DriverListener {
         incidents.tick();
         feed.scheduleUrgentUpdate(FOLLOW_UP_VIEW_MS);
       },
-      onLostKiosk: () => this.checkBlockers(),
       onIncident: (incident) => incidents.onMeshIncident(incident),
     });
     this.reports = createReports(files, history, engine, this.links);
@@ -252,19 +240,10 @@ class Kiosk implements DriverListener {
 
   /**
    * Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation.
-   * @param undoRecovery as in `KioskArguments`
-   * @throws StorageError, or AppError if the keyring can't be saved
+   * @throws StorageError
    */
-  async markDataUnusable(undoRecovery: boolean): Promise<void> {
-    try {
-      if (undoRecovery) await this.files.updateKeyring((keyring) => keyring.undoRecovery());
-      if (undoRecovery && !this.files.isKeyringSaved) throw appError('keyring_not_saved');
-      await this.store.retire('a manager asked for it');
-    } catch (error) {
-      // The kiosk stays with its log, so the keyring must too.
-      this.syncRoster();
-      throw error;
-    }
+  markDataUnusable(): Promise<void> {
+    return this.store.retire('a manager asked for it');
   }
 
   /** Marks incidents as seen by a manager, here and at the other kiosks. */
@@ -315,14 +294,10 @@ class Kiosk implements DriverListener {
 
   /** Opens the links to other kiosks, the socket for local clients, and the metrics server. @throws if the kiosk can't listen */
   async open(): Promise<void> {
-    const { engine, driver } = this;
-    // The split-brain guard supplies the log status for handshakes, so it must be initialized before the links open. The first tick starts
-    // the guard, and the `last-command-time` event tells it when the log was last used.
+    const { driver } = this;
+    // The first tick starts the engine, which must be running before the links open.
     driver.dispatch({ type: 'tick' });
-    const lastCommandAt = engine.guard.lastCommandAt ?? (await this.history.findLastCommandTime());
-    if (lastCommandAt !== null) driver.dispatch({ type: 'last-command-time', at: lastCommandAt });
     this.syncRoster();
-    this.checkBlockers();
     void this.runPeriodicTasks();
     this.status.onOpen();
     try {
@@ -429,17 +404,7 @@ class Kiosk implements DriverListener {
     this.links.learnEnrolledAddresses();
   }
 
-  /** Tells the engine to block sales while a kiosk from before a restore or a recovery is running, and can't be told to stop. */
-  private checkBlockers(): void {
-    const lostKiosk = this.links.findLostKiosk();
-    const reason = lostKiosk === null ? null : localized('lost_kiosk_runs', lostKiosk);
-    if (isDeepStrictEqual(reason, this.blocker)) return;
-    this.blocker = reason;
-    this.driver.dispatch({ type: 'blocker', reason });
-  }
-
   private tick(): void {
-    this.checkBlockers();
     this.status.tick();
     if (this.hasFailed) return;
     this.links.historyExchange.tick();

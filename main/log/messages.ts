@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { kioskReportSchema } from '../../shared/api/kioskReport';
-import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { ballotSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { commandSchema } from '../../shared/commands';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { hostSchema, portSchema } from '../../shared/domain/site';
@@ -47,29 +47,26 @@ export function isPaxosMessage(message: Message): message is z.infer<typeof paxo
   return PAXOS_TYPES.has(message.t);
 }
 
-/** The maximum length of a handshake's `recoveries` and `remembers` lists, which have one item per incarnation. */
+/** The maximum length of a hello's `remembers`, which has one item per incarnation. */
 const INCARNATIONS_MAX = 1_000;
 
-/** Identifies the log that a kiosk has, and says when that log was in use. Each forced recovery starts a new log. */
-export const logStatusSchema = z.object({
-  /** The site's generation; 0 for a kiosk without a log. */
-  generation: z.int().min(0),
-  /** Identifies the recovery that started this generation by its slot, kiosk and incarnation. It is empty for the first generation. */
-  recovery: z.string().max(80),
-  /** How long the site has been selling from this log; null if it has not started selling. */
-  openMs: z.number().min(0).nullable(),
-  /** The age in ms of the newest command that this kiosk found at startup or heard of in a peer's handshake; null if unknown. */
-  soldMs: z.number().min(0).nullable(),
-  /** The members, if this kiosk is selling with a majority of them right now. */
-  sellingWith: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The recoveries in this log, oldest first: which incarnation was recovered, and how long ago. */
-  recoveries: z.array(z.object({ incarnation: incarnationSchema, ms: z.number().min(0) })).max(INCARNATIONS_MAX),
-});
-export type LogStatus = z.infer<typeof logStatusSchema>;
+export const LOG_ID_LENGTH = 16;
+
+/** What a kiosk tells whoever completes TLS. Each recovery or restore starts a new log. */
+export interface LogStatus {
+  /** The log's id, of `LOG_ID_LENGTH` hexadecimal digits. It is null for a kiosk without a log. */
+  readonly log: string | null;
+  readonly hasLeader: boolean;
+}
+
+/** Reports whether two kiosks have different logs. A kiosk without a log can take any. */
+export function areOtherLogs(a: Pick<LogStatus, 'log'>, b: Pick<LogStatus, 'log'>): boolean {
+  return a.log !== null && b.log !== null && a.log !== b.log;
+}
 
 /** The message that each side sends when a link opens. It carries no credentials, because TLS has already authenticated the kiosk. */
-export const helloSchema = logStatusSchema.extend({
-  ...epochListSchema.shape,
+export const helloSchema = epochListSchema.extend({
+  log: z.string().length(LOG_ID_LENGTH).nullable(),
   site: z.string().max(64),
   uid: z.string().max(64),
   protocol: z.int(),

@@ -12,15 +12,15 @@ const isHello = createQuickCheck(helloSchema);
 
 type RefusalResult = { readonly ok: false } & LinkRefusal;
 
-/** The result of `checkKey`. `kiosk` is the owner of the key. */
-export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId } | RefusalResult;
+/** The result of `checkKey`. `kiosk` is the owner of the key. A refusal has it only if the key was left behind. */
+export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId } | (RefusalResult & { readonly kiosk?: KioskId });
 
 export type Admission = { readonly ok: true; readonly hello: Hello } | RefusalResult;
 
-type KeyOptions = Pick<MeshOptions, 'keyring' | 'onLostKioskHandshake'>;
+type KeyOptions = Pick<MeshOptions, 'keyring'>;
 
 /** Checks a peer's key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
-export function checkKey({ keyring, onLostKioskHandshake }: KeyOptions, peer: PeerKey | null): KeyCheck {
+export function checkKey({ keyring }: KeyOptions, peer: PeerKey | null): KeyCheck {
   if (peer === null) return refuse('no-key', 'it is not a kiosk: it shows no key');
   const identity = keyring.identify(peer.link, peer.chain);
   if (identity === null) {
@@ -33,14 +33,9 @@ export function checkKey({ keyring, onLostKioskHandshake }: KeyOptions, peer: Pe
   }
   keyring.markVouched(identity);
   const { kiosk } = identity;
-  if (identity.isFormer) {
-    onLostKioskHandshake(kiosk);
-    return refuse(
-      'before-restore',
-      `it is kiosk ${kiosk}, or was let in by it, before the site was restored or recovered: switch it off, or let it leave the site`,
-    );
-  }
-  return { ok: true, kiosk };
+  if (!identity.isFormer) return { ok: true, kiosk };
+  const message = `it is kiosk ${kiosk}, or was let in by it, before the site was restored or recovered: start over on that machine`;
+  return { ...refuse('before-restore', message), kiosk };
 }
 
 /** Returns how many bytes a kiosk may send between the TLS handshake and the link. */

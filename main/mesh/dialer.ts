@@ -3,9 +3,10 @@ import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket
 import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { formatAddress } from './addresses';
-import { admit, checkKey, findHelloBytesMax, isThrottled } from './admission';
+import { admit, checkKey, findHelloBytesMax, isThrottled, type KeyCheck } from './admission';
 import { peerAddress } from './connectionLimiter';
 import { HostResolver } from './hostResolver';
+import { readLogStatus, sendLogStatus } from './logStatus';
 import { type AddressGroup, createWorkBudget, Meter } from './meter';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { describeOversizedMessage, isOversizedMessageError, sanitizeForLog } from './refusals';
@@ -27,7 +28,7 @@ import {
   REFUSED_RETRY_MS,
   SELECT_LINK_EVENT,
 } from './settings';
-import { connectTls, createAgent, type TlsConnection } from './tls';
+import { connectTls, createAgent, LINK_PROTOCOL, type TlsConnection } from './tls';
 import { guardConnection, StrictWebSocket } from './transport';
 
 const NOT_A_KIOSK_MESSAGE = 'the program that answers there is not a kiosk: correct the address, or end that program';
@@ -195,15 +196,34 @@ export class Dialer {
     const attempt = new AbortController();
     this.attempt = attempt;
     const { signal } = attempt;
-    const connection = await connectTls({ host: address, port, keys: this.options.keys, signal, meter }).catch((error: Error) => error);
+    const connection = await connectTls({ host: address, port, keys: this.options.keys, protocol: LINK_PROTOCOL, signal, meter }).catch(
+      (error: Error) => error,
+    );
     if (signal.aborted) return;
     if (connection instanceof Error) return this.logAndFail(isNonKioskError(connection) ? NOT_A_KIOSK_MESSAGE : null);
-    if (!meter.run(() => this.onHandshake(connection, address, target))) this.fail();
+    if (!meter.run(() => this.onHandshake(connection, address, target, signal))) this.fail();
   }
 
-  private onHandshake(connection: TlsConnection, address: string, target: string): void {
-    const { kiosk } = this.peer;
+  private onHandshake(connection: TlsConnection, address: string, target: string, signal: AbortSignal): void {
+    const { socket } = connection;
     const check = checkKey(this.options, connection.peer);
+    const proceed = () => this.onKeyChecked(connection, check, address, target);
+    if (socket.alpnProtocol !== LINK_PROTOCOL) return void proceed();
+    // The status takes another round trip, which may be slow.
+    if (check.kiosk !== undefined) this.failAfter(CONNECT_TIMEOUT_MS);
+    const onClose = () => signal.aborted || this.fail();
+    socket.once('close', onClose);
+    sendLogStatus(socket, this.options.getLogStatus());
+    readLogStatus(socket, (status) => {
+      socket.off('close', onClose);
+      if (signal.aborted) return;
+      if (check.kiosk !== undefined) this.callbacks.onLogStatus(check.kiosk, status);
+      proceed();
+    });
+  }
+
+  private onKeyChecked(connection: TlsConnection, check: KeyCheck, address: string, target: string): void {
+    const { kiosk } = this.peer;
     if (check.ok && check.kiosk !== kiosk) this.shared.noteWrongAnswer(target, check.kiosk);
     if (!check.ok) this.logAndFail(check.message);
     // This kiosk's own number is dialled only to see whether a key from before a restore answers.

@@ -5,7 +5,7 @@ import { afterAll, afterEach, expect } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { MeshIncident } from '../../shared/domain/incidents';
-import type { Hello, Message } from '../log/messages';
+import type { Hello, LogStatus, Message } from '../log/messages';
 import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, type PrivateKeys, signEnrolment } from '../site/keys';
@@ -14,6 +14,7 @@ import type { LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNoti
 import type { LinkKeys } from './tls';
 
 export const UID = 'uid00000';
+export const LOG_ID = '0123456789abcdef';
 const HOST = '127.0.0.1';
 
 export interface TestKeys extends PrivateKeys, LinkKeys {
@@ -58,11 +59,7 @@ export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello 
     name: `Kiosk ${kiosk}`,
     priority: 0,
     version: '1.2.3',
-    generation: 1,
-    recovery: '',
-    openMs: null,
-    soldMs: null,
-    recoveries: [],
+    log: LOG_ID,
     supports: 1,
     remembers: [],
     applied: 0,
@@ -85,8 +82,8 @@ export class TestMesh {
   readonly incidents: MeshIncident[] = [];
   /** What other kiosks have told this one when they refused a link. */
   readonly notices: RefusalNotice[] = [];
-  /** The kiosks from before a restore that have proved their keys. */
-  readonly lostKeys: number[] = [];
+  /** What other kiosks have said about their logs. */
+  readonly logStatuses: ({ readonly kiosk: number } & LogStatus)[] = [];
   private readonly waiters = new Set<() => void>();
 
   /** Resolves when the condition holds. It is checked after each callback, until the test times out. */
@@ -151,7 +148,8 @@ export class TestNetwork {
       buildDynamicHello: () => makeHello(kiosk, options.hello),
       findLinkRefusal: options.findLinkRefusal ?? (() => null),
       believes: options.believes ?? (() => true),
-      onLostKioskHandshake: (other) => node.record(node.lostKeys, other),
+      getLogStatus: () => ({ log: LOG_ID, hasLeader: kiosk === 1 }),
+      onLogStatus: (other, status) => node.record(node.logStatuses, { kiosk: other, ...status }),
       onPairing: options.onPairing ?? ((socket) => socket.destroy()),
       onRefusedBy: (_other, notice) => node.record(node.notices, notice),
       listen: { host: options.host ?? HOST, port: options.port ?? 0 },

@@ -7,6 +7,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/m
 import type { Hello } from '../log/messages';
 import { admit, checkKey, findHelloBytesMax, findRefusal, isThrottled } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
+import { readLogStatus, sendLogStatus } from './logStatus';
 import type { Meter } from './meter';
 import { encodeChainRecord, isFirstByteOfKiosk, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
 import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
@@ -23,7 +24,7 @@ import {
   REQUEST_HEADER_BYTES_MAX,
   SELECT_LINK_EVENT,
 } from './settings';
-import { PAIRING_PROTOCOL, tlsOptions } from './tls';
+import { HTTP_PROTOCOL, LINK_PROTOCOL, PAIRING_PROTOCOL, tlsOptions } from './tls';
 import { guardConnection } from './transport';
 
 /** All refusals of strangers share this key, so a flood gets one line in the log, whatever it sends and wherever it comes from. */
@@ -156,7 +157,7 @@ export class Listener {
           secureContext: this.secureContext,
           requestCert: true,
           rejectUnauthorized: false,
-          ALPNProtocols: ['http/1.1', PAIRING_PROTOCOL],
+          ALPNProtocols: [LINK_PROTOCOL, HTTP_PROTOCOL, PAIRING_PROTOCOL],
         }),
       () => socket.write(this.chainRecord),
     );
@@ -177,17 +178,28 @@ export class Listener {
       return;
     }
     const check = checkKey(this.options, peer);
-    if (!check.ok) return void this.refuse(socket, check);
-    limitBytes(findHelloBytesMax(this.options, check.kiosk));
-    this.callers.set(socket, { key: peer, tcpSocket, limitBytes, hasGreeted: false });
-    this.http.emit('connection', socket);
+    const { kiosk } = check;
+    const serve = () => {
+      if (!check.ok) return this.refuse(socket, check);
+      limitBytes(findHelloBytesMax(this.options, check.kiosk));
+      this.callers.set(socket, { key: peer, tcpSocket, limitBytes, hasGreeted: false });
+      this.http.emit('connection', socket);
+    };
+    if (socket.alpnProtocol !== LINK_PROTOCOL) return void serve();
+    sendLogStatus(socket, this.options.getLogStatus());
+    if (kiosk === undefined) return void serve();
+    readLogStatus(socket, (status) => {
+      this.callbacks.onLogStatus(kiosk, status);
+      serve();
+    });
   }
 
   private refuse(socket: TcpSocket, { reason, message }: LinkRefusal): void {
     const address = peerAddress(socket);
     this.callbacks.onRefused(`refused a link from ${address}: ${message}`, reason === 'before-restore' ? reason : STRANGER);
     this.callbacks.onIncident({ kind: 'refused-link', reason, address });
-    socket.destroy();
+    // The status of the log may still have to go out.
+    socket.destroySoon();
   }
 
   private authorize(socket: Socket, next: (error?: Error) => void): void {

@@ -43,6 +43,9 @@ export class Mesh {
     findGroup: (address) => this.findGroup(address),
     onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
+    onLogStatus: (kiosk, status) => {
+      if (!this.closed) this.options.onLogStatus(kiosk, status);
+    },
     onRefused: (message, key) => this.refusals.add(message, key),
     onIncident: (incident) => {
       if (!this.closed) this.options.onIncident(incident);

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type KioskId, slotSchema } from '../../shared/ballot';
 import type { LinkReason, MeshIncident } from '../../shared/domain/incidents';
 import type { EpochList } from '../log/epochs';
-import { type Hello, type LogStatus, logStatusSchema, type Message } from '../log/messages';
+import type { Hello, LogStatus, Message } from '../log/messages';
 import type { Keyring } from '../site/keyring';
 import type { AddressGroup } from './meter';
 import type { PeerKey } from './meteredTls';
@@ -35,8 +35,6 @@ export const refusalNoticeSchema = z.object({
   isStolen: z.boolean().optional(),
   /** True if another machine is already linked under the refused kiosk's id. */
   isDouble: z.boolean().optional(),
-  /** The status of the refusing kiosk's log. Present only if the link was refused because the two kiosks have different logs. */
-  logStatus: logStatusSchema.optional(),
 });
 export type RefusalNotice = z.infer<typeof refusalNoticeSchema>;
 
@@ -46,7 +44,7 @@ export interface LinkRefusal extends RefusalNotice {
   readonly message: string;
 }
 
-export type DynamicHello = LogStatus & EpochList & Pick<Hello, 'remembers'>;
+export type DynamicHello = EpochList & Pick<Hello, 'log' | 'remembers'>;
 
 /** Options and callbacks of a mesh. No callback is called after `close`, and none may throw. */
 export interface MeshOptions {
@@ -58,8 +56,9 @@ export interface MeshOptions {
   findLinkRefusal(hello: Hello): LinkRefusal | null;
   /** Reports whether a linked peer's messages of this type are believed. The others are dropped before they are validated. */
   believes(kiosk: KioskId, type: Message['t']): boolean;
-  /** Called after each TLS handshake with a lost kiosk (one that predates a restore from backup). */
-  onLostKioskHandshake(kiosk: KioskId): void;
+  getLogStatus(): LogStatus;
+  /** Called after each TLS handshake with a key of this site, whatever its standing is. */
+  onLogStatus(kiosk: KioskId, status: LogStatus): void;
   readonly onPairing: PairingHandler;
   /** Called when a peer refuses a link. Its key is known, but it may have any standing. */
   onRefusedBy(kiosk: KioskId, notice: RefusalNotice): void;
@@ -96,6 +95,7 @@ export interface LinkCallbacks {
   readonly findGroup: (address: string) => AddressGroup;
   onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
   onUnlink(kiosk: KioskId, socket: LinkSocket): void;
+  onLogStatus(kiosk: KioskId, status: LogStatus): void;
   /** Messages with the same `key` are logged once a minute. By default the key is the message. */
   onRefused(message: string, key?: string): void;
   onIncident(incident: MeshIncident): void;

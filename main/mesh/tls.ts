@@ -9,6 +9,9 @@ import { encodeChainRecord, type MeteredTls, type PeerKey, startMeteredTls } fro
 
 /** The ALPN protocol that a machine requests in order to join the site. Pairing uses the same port as the links. */
 export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
+/** The ALPN protocol that a kiosk requests for a link: both ends send the status of their logs (logStatus.ts), and then speak HTTP. */
+export const LINK_PROTOCOL = 'quorum-kiosk-link';
+export const HTTP_PROTOCOL = 'http/1.1';
 
 /** A machine's TLS credentials: its private link key, and the self-signed certificate of that key in PEM. */
 export interface LinkKeys {
@@ -23,7 +26,7 @@ export interface TlsTarget {
   readonly port: number;
   readonly keys: LinkKeys;
   /** The ALPN protocol to request. If it is omitted, the remote kiosk expects HTTP. */
-  readonly protocol?: typeof PAIRING_PROTOCOL;
+  readonly protocol?: typeof PAIRING_PROTOCOL | typeof LINK_PROTOCOL;
   /** Aborting this signal destroys the socket, during the handshake or after it. */
   readonly signal: AbortSignal;
   /** Is charged with the work that the peer causes. */
@@ -75,7 +78,9 @@ export async function connectTls({ host, port, keys, protocol, signal, meter }: 
   signal.addEventListener('abort', destroy);
   tcpSocket.on('error', destroy).once('close', () => signal.removeEventListener('abort', destroy));
   await once(tcpSocket, 'connect', { signal });
-  const options = { secureContext: getClientContext(keys), rejectUnauthorized: false, ...(protocol && { ALPNProtocols: [protocol] }) };
+  // A web server at a kiosk's address should get as far as showing its key.
+  const ALPNProtocols = protocol === LINK_PROTOCOL ? [protocol, HTTP_PROTOCOL] : [PAIRING_PROTOCOL];
+  const options = { secureContext: getClientContext(keys), rejectUnauthorized: false, ...(protocol && { ALPNProtocols }) };
   if (keys.chain.length > 0) tcpSocket.write(encodeChainRecord(keys.chain));
   const { socket, readPeerKey, limitBytes } = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
   await new Promise((resolve, reject) => {

@@ -11,7 +11,7 @@ import * as x509 from '@peculiar/x509';
 import type { Hello } from '../log/messages';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
-import { at, enrol, generateSiteKeys, makeHello, type TestKeys, TestNetwork, UID } from './fixtures';
+import { at, enrol, generateSiteKeys, LOG_ID, makeHello, type TestKeys, TestNetwork, UID } from './fixtures';
 import type { PeerKey } from './meteredTls';
 import type { LinkRefusal } from './options';
 import {
@@ -115,15 +115,18 @@ describe('a vouched kiosk', () => {
   });
 });
 
-it('a kiosk from before a restore is reported and never linked, whichever side dials', async () => {
-  const listener = await network.startMesh(2, keys2, { keyring: makeKeyring({ lost: [1] }) });
-  const lostNode = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
-  await listener.until(() => listener.lostKeys.includes(1));
-  lostNode.mesh.setPeers([]);
-  const dialer = await network.startMesh(2, keys2, { keyring: makeKeyring({ lost: [1] }), peers: [at(1, lostNode)] });
-  await dialer.until(() => dialer.lostKeys.includes(1));
-  expect([listener.links, dialer.links, lostNode.links]).toEqual([[], [], []]);
-});
+it.each(['old', 'restored'])(
+  'a restored kiosk hears of the log of an old one, which does not know it, if the %s one dials',
+  async (dialer) => {
+    const restored = await network.startMesh(2, keys2, { keyring: makeKeyring({ lost: [1] }) });
+    const old = await network.startMesh(1, keys1, { keyring: new Keyring('otheruid', keys1.chain) });
+    if (dialer === 'old') old.mesh.setPeers([at(2, restored)]);
+    else restored.mesh.setPeers([at(1, old)]);
+    await Promise.all([restored.until(() => restored.logStatuses.length > 0), old.waitForRefusal(/its key is not known here/)]);
+    expect(restored.logStatuses[0]).toEqual({ kiosk: 1, log: LOG_ID, hasLeader: true });
+    expect([restored.links, old.links, old.logStatuses]).toEqual([[], [], []]);
+  },
+);
 
 describe('a certificate', () => {
   it.each([

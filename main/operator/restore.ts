@@ -1,9 +1,8 @@
 import { readdir } from 'node:fs/promises';
 import type { Ballot } from '../../shared/ballot';
 import type { ReserveSale } from '../../shared/domain/reserves';
-import { chooseRecoveryTime } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
+import type { Member, Recovery, Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
 import type { KioskLocation } from '../site/load';
 import { type Result, toFailure } from '../site/load';
@@ -138,7 +137,6 @@ export async function writeDataFolder({
   try {
     const tickets = new Tickets();
     let maxRound = 0;
-    let lastCommandAt: number | null = null;
     let batch: AppliedEntry[] = [];
     let next = await entries.next();
     for (; !next.done; next = await entries.next()) {
@@ -146,7 +144,6 @@ export async function writeDataFolder({
       // The hash does not cover the messages of refusals, so the backup's own results may be forged.
       const results = tickets.apply(entry.slot, entry.value);
       maxRound = Math.max(maxRound, entry.ballot.round);
-      lastCommandAt = commandsIn(entry.value).at(-1)?.at ?? lastCommandAt;
       batch.push({ ...entry, results });
       if (batch.length < BATCH_SIZE) continue;
       await store.archive.append(batch);
@@ -168,7 +165,7 @@ export async function writeDataFolder({
       kind: 'recovery',
       generation,
       members: [{ ...self, incarnation }],
-      at: chooseRecoveryTime(lastCommandAt, Date.now()),
+      at: Date.now(),
       ...(heldBack.length === 0 ? {} : { heldBack }),
       ...listDepartures(tickets, departures, self.node),
     };

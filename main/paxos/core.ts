@@ -37,8 +37,6 @@ export class Core {
   signedBootstrap: Bootstrap | null;
   /** Set when the node is shutting down. It then takes no new commands as leader, and starts no election. */
   leaving = false;
-  /** Whether the application has suspended this node with a `suspend` input. */
-  suspendedByApp = false;
   /** The members whose state hash differs from this node's. It is set only while neither state has a majority; see `DivergenceCheck`. */
   disputedBy: readonly NodeId[] = [];
   /** The highest commit index saved in a `commit` journal record or in a snapshot. The node must not acknowledge a barrier beyond it. */
@@ -136,7 +134,7 @@ export class Core {
 
   /** Whether this node's log or state may be wrong. It then neither votes nor sends entries to others. */
   get isSuspended(): boolean {
-    return this.suspendedByApp || this.disputedBy.length > 0;
+    return this.disputedBy.length > 0;
   }
 
   /** Writes the commit index to the journal. */

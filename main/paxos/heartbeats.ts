@@ -273,10 +273,6 @@ export class Heartbeats {
     );
   }
 
-  reachesSuspendedMember(): boolean {
-    return this.reachableMembers().some(({ status }) => status?.delay?.cause === 'suspended');
-  }
-
   private reachableMembers(): readonly Neighbour[] {
     const { voters } = this.core;
     return this.allNeighbours().filter((neighbour) => this.isReachable(neighbour) && isMember(voters, neighbour.peer));

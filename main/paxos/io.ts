@@ -88,8 +88,6 @@ export type Input<A extends App = AnyApp> =
   | { readonly type: 'activity' }
   /** The machine is about to sleep or has just woken up. The replica treats all peers as unreachable, so a leader steps down. */
   | { readonly type: 'slept' }
-  /** Suspends or resumes the replica. Suspend it if a recovery may have superseded its log. It then only exchanges heartbeats. */
-  | { readonly type: 'suspend'; readonly on: boolean }
   /** The node is shutting down. A leader finishes the slots in flight and then transfers leadership. */
   | { readonly type: 'leave' };
 

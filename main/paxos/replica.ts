@@ -4,7 +4,7 @@ import { Acceptor } from './acceptor';
 import { Bootstrapper } from './bootstrap';
 import { Candidate } from './candidate';
 import { type ReplicaConfig, withDefaults } from './config';
-import type { Configurations, MembershipEntry } from './configurations';
+import type { Configurations, LogId, MembershipEntry } from './configurations';
 import { Core } from './core';
 import { DivergenceCheck } from './divergence';
 import { Follower } from './follower';
@@ -179,9 +179,6 @@ export class Replica<A extends App = AnyApp> {
         heartbeats.resetReachability();
         heartbeats.clusterTime.onSlept();
         if (role.kind === 'follower') role.onSlept();
-        return;
-      case 'suspend':
-        core.suspendedByApp = input.on;
         return;
       case 'leave':
         core.leaving = true;
@@ -472,6 +469,10 @@ export class Replica<A extends App = AnyApp> {
     return this.core.isBootstrapped && !this.core.isSuspended && this.learner.lag === 0;
   }
 
+  get logId(): LogId {
+    return this.core.logId;
+  }
+
   get isSuspended(): boolean {
     return this.core.isSuspended;
   }
@@ -505,7 +506,6 @@ export class Replica<A extends App = AnyApp> {
     | 'findLinkedNeighbour'
     | 'reaches'
     | 'reachesMajority'
-    | 'reachesSuspendedMember'
     | 'isSilent'
     | 'isSuspected'
     | 'estimateRoundTrip'

@@ -370,8 +370,7 @@ describe('the guided flows', () => {
         { op: 'reset-code', code: '7QK2M-0DX9T-ZB41H-RW6NE', id: 'r5' },
       ] satisfies Request[]
     ).map((request) => ['approve', { request }] as const),
-    ['rejoin', { undoRecovery: false }],
-    ['rejoin', { undoRecovery: true }],
+    ['rejoin', {}],
     ['leaveSite', { erase: false }],
     ['leaveSite', { erase: true }],
     ['chooseBackupTarget', { target: '/media/stick' }],

@@ -133,7 +133,6 @@ it.each(['demo', 'plain'] as const)('unplugs a kiosk only in the demo: %s', asyn
 
 it.each<[string, object | null, LocalizedMessage | null, boolean]>([
   ['it is the only member, and is damaged', null, localized('snapshot_damaged', 'file'), false],
-  ['it is the only member, and was superseded by a recovery elsewhere', null, localized('recovered_twice', 2, 1), true],
   ['the other member has its data', { membership: 'member', stolen: null }, null, true],
   ['the other member has lost its data', { membership: 'lost', stolen: null }, null, false],
   ['the other member is stolen', { membership: 'member', stolen: 'here' }, null, false],
@@ -143,7 +142,7 @@ it.each<[string, object | null, LocalizedMessage | null, boolean]>([
   const view = () => ({ memberCount: members.length, kiosks, notSellingCause: said && { kind: 'problem', said } });
   const kiosk = { service: { view }, session: { requireManager() {} }, markDataUnusable: vi.fn() };
   const routes = createRunningRoutes({ kiosk, lifecycle: { restart() {} } } as unknown as RouteDeps);
-  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null, undoRecovery: false })).toMatchObject({ ok: isAllowed });
+  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
   expect(kiosk.markDataUnusable).toHaveBeenCalledTimes(Number(isAllowed));
 });
 

@@ -267,9 +267,9 @@ export function createRunningRoutes(deps: RouteDeps) {
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
   const findJobByFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
-  const rejoin = async ({ undoRecovery }: { readonly undoRecovery: boolean }) => {
+  const rejoin = async () => {
     if (isOnlyMember(service.view())) throw appError('only_member_rejoins');
-    await kiosk.markDataUnusable(undoRecovery);
+    await kiosk.markDataUnusable();
     await lifecycle.restart();
   };
   /**
@@ -367,10 +367,8 @@ export function createRunningRoutes(deps: RouteDeps) {
       service.updater.step(page),
     ),
     restartForUpdate: managerRoute('clerk', approvalArgumentSchema, () => service.updater.restart(), { isRepair: () => true }),
-    /** Quarantines this kiosk's data and restarts it, as `--rejoin` and `--undo-recovery` do. */
-    rejoin: managerRoute('clerk', approvalArgumentSchema.extend({ undoRecovery: z.boolean() }), rejoin, {
-      isRepair: ({ undoRecovery }) => !undoRecovery,
-    }),
+    /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
+    rejoin: managerRoute('clerk', approvalArgumentSchema, rejoin, { isRepair: () => true }),
     leaveSite: managerRoute('clerk', approvalArgumentSchema.extend({ erase: z.boolean() }), ({ erase }) => lifecycle.leaveSite({ erase }), {
       isRepair: ({ erase }) => !erase,
     }),

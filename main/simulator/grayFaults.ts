@@ -1,6 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
 import type { FaultKind } from '../../shared/domain/faults';
-import { localized } from '../../shared/i18n/messages';
 import type { Line } from './lines';
 import type { Site } from './site';
 
@@ -72,15 +71,6 @@ export const GRAY_FAULTS = {
     start: (site, kiosk) => {
       site.crash(kiosk);
       site.wipe(kiosk, true);
-      site.start(kiosk);
-    },
-  },
-  suspended: {
-    votes: 'no',
-    shownAs: ['suspended'],
-    start: (site, kiosk) => {
-      site.crash(kiosk);
-      site.kiosk(kiosk).disk.fences = { other_log: { reason: localized('stopped') } };
       site.start(kiosk);
     },
   },

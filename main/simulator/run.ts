@@ -99,10 +99,10 @@ export function runRandomSimulation(options: RunOptions): RunResult {
       if (site.kiosk(kiosk).isAlive) site.read(kiosk);
     }
   }
-  const survivors = converge(site, random, ids);
+  let survivors = converge(site, random, ids);
   if (options.reserves) checkReserves(site, random, survivors);
   if (options.reserves && survivors.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(FLAP_PATTERNS), FLAPPING_MS);
-  if (random.chance(0.15)) recover(site, random, ids, survivors);
+  if (random.chance(0.15)) survivors = recover(site, random, ids, survivors);
   checkIdle(site);
   for (const id of survivors) checkOnline(site, id);
   if (options.reserves) checkManyEvents(site, random);
@@ -111,7 +111,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
     seed: options.seed,
     steps: site.steps,
     slots: site.checker.length,
-    sold: site.soldCount(ids[0]!),
+    sold: site.soldCount(survivors[0]!),
     soldOffline: site.checker.reserves.answered.size,
     servedOffline: site.checker.reserves.servedOffline,
     recalls: site.checker.reserves.recalls,
@@ -235,26 +235,21 @@ function injectLastingFault(site: Site, random: Random, ids: readonly number[]):
   return ids;
 }
 
-/** Simulates the permanent loss of all kiosks but one. The survivor is recovered, and the others rejoin it with empty disks. */
-function recover(site: Site, random: Random, ids: readonly number[], survivors: readonly number[]): void {
+/** Simulates the permanent loss of all kiosks but one. The survivor is recovered, and the others start over. Returns the running kiosks. */
+function recover(site: Site, random: Random, ids: readonly number[], survivors: readonly number[]): readonly number[] {
   const survivor = random.pick(survivors);
-  if (site.checker.isBarred(survivor) || site.view(survivor).role === 'removed') return;
+  if (site.checker.isBarred(survivor) || site.view(survivor).role === 'removed') return survivors;
   site.heal();
-  for (const id of ids) if (id !== survivor) site.crash(id);
+  const others = ids.filter((id) => id !== survivor);
+  for (const id of others) site.crash(id);
   site.run(SAFETY_MS / 3);
   site.recover(survivor);
   checkSellsEverywhere(site, [survivor]);
-  for (const id of ids) {
-    if (id === survivor) continue;
-    site.wipe(id, true);
-    site.start(id);
-    // This kiosk may have been off when the survivor was added again.
-    if (site.kiosk(id).keyring.isRetired(survivor)) site.changeMembership(id, 'add', survivor);
-    const addRequest = site.changeMembership(survivor, 'add', id);
-    if (!site.runUntil(() => addRequest.result?.ok === true && site.view(survivor).areMembersEffective, LIVENESS_MS))
-      throw new Error(`liveness: kiosk ${id} was not added to the recovered site`);
-  }
-  checkSellsEverywhere(site, ids);
+  const kiosks = [survivor, ...others.map((id) => site.startOver(id, survivor))];
+  if (!site.runUntil(() => site.checker.members.length === kiosks.length && site.view(survivor).areMembersEffective, LIVENESS_MS))
+    throw new Error('liveness: not all machines have joined the recovered site');
+  checkSellsEverywhere(site, kiosks);
+  return kiosks;
 }
 
 function checkOnline(site: Site, id: number): void {

@@ -5,9 +5,9 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
 import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import { type CommandBody, haveLogsDiverged, type Outcome, TICK_MS } from '../engine';
+import { type CommandBody, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { type Message, messageSchema } from '../log/messages';
+import { areOtherLogs, type Message, messageSchema } from '../log/messages';
 import { createQuickCheck } from '../mesh/quickCheck';
 import { ALPHA, type Identity, type Peer } from '../paxos';
 import { member } from '../paxos/fixtures';
@@ -119,6 +119,8 @@ export class Site implements World {
   private readonly diskHangsUntil = new Map<KioskId, number>();
   /** For each link, the time at which it will have finished transmitting the messages that were sent so far. */
   private readonly linkFreeAt = new Map<LinkKey, number>();
+  /** The kiosks whose machines have started over. They never run again. */
+  private readonly formerKiosks = new Set<KioskId>();
   private redeliveries: (() => void)[] | null = null;
   private counter = 0;
   private epoch = 0;
@@ -158,7 +160,7 @@ export class Site implements World {
 
   start(id: KioskId): void {
     const kiosk = this.kiosk(id);
-    if (kiosk.isAlive) return;
+    if (kiosk.isAlive || this.formerKiosks.has(id)) return;
     if (kiosk.hasLostData) this.wipe(id, true);
     this.log(id, 'starts');
     kiosk.start();
@@ -303,10 +305,19 @@ export class Site implements World {
 
   /** Pairs a machine, which gets what the inviter's keyring says about retirements. */
   enrol(inviter: KioskId, newcomer: KioskId): ClientRequest {
-    const { retired, epochs } = this.kiosk(inviter).keyring;
+    const { retired, dropped, epochs } = this.kiosk(inviter).keyring;
     // Some scenarios enrol a machine that is never started.
-    if (this.kiosks.has(newcomer)) Object.assign(this.kiosk(newcomer).keyring, { retired, epochs });
+    if (this.kiosks.has(newcomer)) Object.assign(this.kiosk(newcomer).keyring, { retired, dropped, epochs });
     return this.submit(inviter, { op: 'enrol', ...fakeEnrolment(newcomer, this.newId('machine'), inviter) });
+  }
+
+  /** Ends a kiosk for good, and pairs its machine under a new number, which it returns. Its data are not handed in. */
+  startOver(id: KioskId, inviter: KioskId): KioskId {
+    this.crash(id, 'starts over');
+    this.formerKiosks.add(id);
+    const newcomer = this.addMachine();
+    this.enrol(inviter, newcomer);
+    return newcomer;
   }
 
   /** Returns the leader, or null unless exactly one kiosk claims to be the leader. */
@@ -434,7 +445,9 @@ export class Site implements World {
     if (outcome.kind === 'applied') request.result = outcome.result;
     else {
       request.failure = outcome.kind;
-      this.afterStep(kiosk, () => request.retries && this.attempt(kiosk, request, Number.POSITIVE_INFINITY));
+      // A kiosk that must not sell refuses at once, so time would stand still without a delay.
+      const delayMs = outcome.kind === 'faulty' ? TICK_MS : 0;
+      this.afterStep(kiosk, () => request.retries && this.attempt(kiosk, request, Number.POSITIVE_INFINITY), delayMs);
     }
   }
 
@@ -455,9 +468,9 @@ export class Site implements World {
   }
 
   /** Calls `run` once the kiosk has executed the effects of its current step, unless the kiosk crashes first. */
-  private afterStep(kiosk: SimulatedKiosk, run: () => void): void {
+  private afterStep(kiosk: SimulatedKiosk, run: () => void, delayMs = 0): void {
     const { engine } = kiosk;
-    this.schedule.after(0, () => kiosk.engine === engine && run());
+    this.schedule.after(delayMs, () => kiosk.engine === engine && run());
   }
 
   private newId(prefix: string): string {
@@ -614,12 +627,12 @@ export class Site implements World {
     if (this.isCut(self, other) || !this.kiosk(self).isAlive || !this.kiosk(other).isAlive || this.links.has(linkKey(self, other))) return;
     const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
     const [ownBar, bar] = [this.findBar(self, other), this.findBar(other, self)];
-    const isSameLog = !haveLogsDiverged(ownStatus, status);
+    const isSameLog = !areOtherLogs(ownStatus, status);
     const linked = isSameLog && ownBar === null && bar === null;
     const { epochs } = this.kiosk(other).engine!.peers;
     const peer = this.describePeer(other, self);
     const removedFrom = isSameLog && this.kiosk(self).engine!.peers.believes(other, 'you-are-barred') ? bar?.notice.removedFrom : undefined;
-    this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
+    this.kiosk(self).input({ type: 'log-status', kiosk: other, status });
     if (removedFrom !== undefined) this.kiosk(self).input({ type: 'fence', kind: 'removed', cause: { removedFrom } });
     if (!linked) this.schedule.after(REDIAL_MS, () => this.connect(self, other));
     if (!linked || !this.kiosk(self).isAlive) return;
@@ -632,8 +645,7 @@ export class Site implements World {
   }
 
   private logStatus(id: KioskId) {
-    const kiosk = this.kiosk(id);
-    return kiosk.engine!.guard.logStatus(kiosk.clock());
+    return this.kiosk(id).engine!.guard.logStatus;
   }
 
   /** Returns what kiosk `to` learns about kiosk `other` in the handshake. */

@@ -37,7 +37,7 @@ function makeKeyring(saved: Partial<SavedKeyring> = {}): Keyring {
 
 /** Returns a log with one epoch, which contradicts that of a log with another `hash`. */
 function makeLog(kiosks: Partial<LoggedKiosks>, hash = 'true'): LoggedKiosks {
-  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], lastDropped: [], fellows: [] };
+  const empty = { enrolments: [], memberKeys: [], stolen: [], retired: [], dropped: [], fellows: [] };
   return { applied: 40, epochs: [{ slot: 40, hash }], recoveredAt: 0, isReplaying: false, ...empty, ...kiosks };
 }
 
@@ -222,10 +222,10 @@ describe('a key that a dropped kiosk has let in', () => {
   it('passes for that kiosk, as one that may be selling from the old log, until that one is marked as stolen', () => {
     const keyring = makeKeyring();
     keyring.copyLog(recovered);
-    const identify = () => [keyring.identify(five.enrolment.link, five.chain), keyring.mayHaveOldLog(2)];
-    expect(identify()).toEqual([{ kiosk: 2, unpinnedChain: [], isFormer: true }, true]);
+    const identify = () => keyring.identify(five.enrolment.link, five.chain);
+    expect(identify()).toEqual({ kiosk: 2, unpinnedChain: [], isFormer: true });
     keyring.reportStolen([2]);
-    expect(identify()).toEqual([null, false]);
+    expect(identify()).toBeNull();
   });
 
   it.each([true, false])('stays vouched for until a replay ends, only if it has called before the recovery was known: %s', (hasCalled) => {
@@ -247,18 +247,6 @@ describe('a key that a dropped kiosk has let in', () => {
     keyring.reportStolen([3]);
     const { chain } = enrol(80, four, { keys: middle.keys });
     expect(keyring.identify(caller.enrolment.link, [caller.enrolment, ...chain])).toMatchObject({ kiosk: 2, isFormer: true });
-  });
-
-  it.each([
-    { lastDropped: [2], dropped: [1], kiosk: 5 },
-    { lastDropped: [1], dropped: [2], kiosk: 2 },
-  ])('is vouched for again only if the recovery that dropped its signer is undone: %j', ({ lastDropped, dropped, kiosk }) => {
-    const before = makeKeyring();
-    before.copyLog({ ...recovered, lastDropped });
-    const keyring = makeKeyring(before.serialize());
-    keyring.undoRecovery();
-    keyring.copyLog(makeLog({ applied: 0, epochs: [] }));
-    expect([keyring.serialize().dropped, keyring.identify(five.enrolment.link, five.chain)?.kiosk]).toEqual([dropped, kiosk]);
   });
 });
 
@@ -415,13 +403,10 @@ it("pins no enrolment of the log on the word of a vouched signer, which the othe
   expect(keyring.trustLevel(5)).toBe('unknown');
 });
 
-it('names the vouched kiosk whose theft ends all the numbers that its key can make up', () => {
+it('the theft of a vouched kiosk ends all the numbers that its key can make up', () => {
   const keyring = makeKeyring();
   const aliases = [60, 61].map((kiosk) => enrol(kiosk, four, { keys: four.keys }));
-  for (const machine of [four, five, aliases[0]!]) {
-    expect(show(keyring, machine)).toMatch(/vouched/);
-    expect(keyring.findChainHead(machine.enrolment.kiosk)).toBe(4);
-  }
+  for (const machine of [four, five, aliases[0]!]) expect(show(keyring, machine)).toMatch(/vouched/);
   keyring.reportStolen([4]);
-  expect([keyring.mayHaveOldLog(4), show(keyring, aliases[1]!)]).toEqual([false, null]);
+  expect(show(keyring, aliases[1]!)).toBeNull();
 });

@@ -34,8 +34,6 @@ export const savedKeyringSchema = z.object({
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** The kiosks that a recovery has removed. They vouch for nobody either. */
   dropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The kiosks that the last recovery has removed; see `Keyring.undoRecovery`. */
-  lastDropped: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   /** When the copied log was last recovered, in ms since 1970. Its generation would not do, because a restore can set that back. */
   recoveredAt: z.int().min(0).optional(),
   epochs: epochListSchema.shape.epochs.optional(),
@@ -62,7 +60,6 @@ export interface LoggedKiosks extends EpochList {
   readonly stolen: readonly KioskId[];
   readonly retired: readonly KioskId[];
   readonly dropped: readonly KioskId[];
-  readonly lastDropped: readonly KioskId[];
   /** The kiosks that are members or joining. It is empty unless this incarnation is a member too. */
   readonly fellows: readonly KioskId[];
   /** Whether the kiosk is still replaying history. */
@@ -96,7 +93,6 @@ export class Keyring {
   private stolenKeys: readonly string[];
   retired: readonly KioskId[];
   private dropped: readonly KioskId[];
-  lastDropped: readonly KioskId[];
   /** Whether this kiosk has set its data aside, or is new, and has not yet caught up with the site. */
   private isReplaying = false;
   recoveredAt: number;
@@ -117,7 +113,6 @@ export class Keyring {
     this.stolenKeys = saved.stolenKeys ?? [];
     this.retired = saved.retired ?? [];
     this.dropped = saved.dropped ?? [];
-    this.lastDropped = saved.lastDropped ?? [];
     this.recoveredAt = saved.recoveredAt ?? 0;
     this.epochs = saved.epochs ?? [];
   }
@@ -125,12 +120,6 @@ export class Keyring {
   /** The thefts that a manager reported at this kiosk. The log may not have them yet. */
   get reportedThefts(): readonly KioskId[] {
     return [...new Set(this.currentThefts.flatMap(({ kiosk, isReported }) => (isReported ? kiosk : [])))];
-  }
-
-  /** Reports whether a kiosk, and those that it has let in, may be selling from a log that a restore or a recovery has ended. */
-  mayHaveOldLog(kiosk: KioskId): boolean {
-    const trust = this.trustLevel(kiosk);
-    return !this.isRetired(kiosk) && (trust === 'lost' || trust === 'vouched' || (trust === 'pinned' && this.isDropped(kiosk)));
   }
 
   isRetired(kiosk: KioskId): boolean {
@@ -178,11 +167,6 @@ export class Keyring {
     const chain: Enrolment[] = [];
     for (let next = this.get(kiosk); next !== undefined && !chain.includes(next); next = this.findSigner(next)) chain.push(next);
     return chain;
-  }
-
-  /** Returns the kiosk in a vouched kiosk's chain that a pinned one has let in. Its key can have made up all the numbers below it. */
-  findChainHead(kiosk: KioskId): KioskId {
-    return this.chain(kiosk).find(({ by }) => this.getPinned(by) !== undefined)?.kiosk ?? kiosk;
   }
 
   /**
@@ -252,24 +236,12 @@ export class Keyring {
     }
     this.retired = log.retired;
     this.dropped = log.dropped;
-    this.lastDropped = log.lastDropped;
     this.recoveredAt = log.recoveredAt;
     // A false log can have more. The keyring could then not be saved, and a restart would forget its thefts.
     this.epochs = log.epochs.slice(0, EPOCHS_MAX);
     for (const { kiosk } of this.thefts) this.stolen.delete(kiosk);
     this.forget([], log.fellows);
     this.addThefts(log.stolen, false);
-  }
-
-  /**
-   * Believes the kiosks again that the last recovery has dropped, so that this kiosk can load their log when it rejoins. Only an operator
-   * may decide that. It must not follow from a fence or from anything else that such a kiosk can cause.
-   * @returns those kiosks
-   */
-  undoRecovery(): readonly KioskId[] {
-    const trusted = this.dropped.filter((kiosk) => this.lastDropped.includes(kiosk));
-    this.dropped = this.dropped.filter((kiosk) => !trusted.includes(kiosk));
-    return trusted;
   }
 
   /** Marks kiosks as stolen on the word of a manager at this kiosk. */
@@ -298,7 +270,7 @@ export class Keyring {
 
   /** Returns the state to persist. It leaves out the site file's pins. */
   serialize(): SavedKeyring {
-    const { inherited, thefts, stolenKeys, retired, dropped, lastDropped, recoveredAt, epochs } = this;
+    const { inherited, thefts, stolenKeys, retired, dropped, recoveredAt, epochs } = this;
     return {
       enrolments: [...this.logPins.values()],
       stolen: [...this.stolen],
@@ -308,7 +280,6 @@ export class Keyring {
       ...(stolenKeys.length === 0 ? {} : { stolenKeys: [...stolenKeys] }),
       ...(retired.length === 0 ? {} : { retired: [...retired] }),
       ...(dropped.length === 0 ? {} : { dropped: [...dropped] }),
-      ...(lastDropped.length === 0 ? {} : { lastDropped: [...lastDropped] }),
       ...(recoveredAt === 0 ? {} : { recoveredAt }),
       ...(epochs.length === 0 ? {} : { epochs }),
     };

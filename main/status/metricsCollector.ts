@@ -46,7 +46,7 @@ export class MetricsCollector {
     return [
       gauge('info', 'Which kiosk this is.', [[info, 1]]),
       gauge('role', 'Role of this kiosk.', [[`role="${view.role}"`, 1]]),
-      gauge('selling', '1 while it can sell.', Number(view.connection === 'selling')),
+      gauge('selling', '1 while it can sell.', Number(view.notSellingCause === null)),
       gauge('faulty', '1 if a problem keeps it from selling.', Number(view.problem !== null)),
       gauge('members', 'Members of the site.', view.memberCount),
       gauge('members_reached', 'Members that it reaches, itself included.', view.reachableMemberCount),

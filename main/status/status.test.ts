@@ -7,7 +7,7 @@ import { checkCurrency, Status } from './status';
 it('reports that it does not sell if it reaches the leader but is blocked', () => {
   const announce = vi.fn();
   const ledger = { unreportedSales: () => [], unreportedCommands: () => [] };
-  const blocked = { canPropose: true, isOnline: false, problem: localized('lost_kiosk_runs', 2) };
+  const blocked = { canPropose: true, isOnline: true, otherLog: localized('other_log_sells', 2) };
   const deps = {
     engine: { ...blocked, tickets: new Tickets(), escrow: { ledger }, config: { dataFolder: '.' } },
     driver: { now: () => 0, view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },

@@ -134,7 +134,7 @@ export class Status {
     links.reports.announce({
       version: APP_VERSION,
       awaitsRestart: this.requests.updater.view().installed !== null,
-      isSelling: engine.isOnline,
+      isSelling: engine.isOnline && engine.otherLog === null,
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
       isClockInDoubt: clockDispute?.wrong.length === 0,
@@ -187,6 +187,7 @@ export class Status {
       isReportedStolen: engine.fences.reasonFor('revoked') !== null || files.keyring.trustLevel(self.id) === 'stolen',
       linkError: links.linkError,
       problem: engine.problem,
+      otherLog: engine.otherLog,
     });
     return {
       ...cluster,

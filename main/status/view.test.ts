@@ -78,6 +78,7 @@ describe('the list of kiosks', () => {
   function view(overrides: Partial<ViewSources> = {}, replica: object = {}) {
     return buildClusterView({
       faults: [],
+      otherLog: null,
       replica: {
         role: 'follower',
         canPropose: true,

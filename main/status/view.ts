@@ -26,6 +26,7 @@ export interface ViewSources {
   /** Returns the milliseconds since this kiosk last heard from a disconnected kiosk, or null if it has never heard from it. */
   readonly msSinceHeard: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
+  readonly otherLog: LocalizedMessage | null;
   /** True if the kiosk has just started and has not been able to sell yet. */
   readonly isStarting: boolean;
   /** True for a minute after the start, in which a kiosk that is joining reports no missing links. */
@@ -45,7 +46,10 @@ export function buildClusterView(sources: ViewSources) {
   const isJoining = isJoiningSite(sources);
   const isPatient = isJoining && sources.isInJoinGrace && sources.linkError === null;
   const connection = classifyConnection({ ...sources, isStarting: sources.isStarting || isPatient }, reached);
-  const cause = connection === 'selling' ? null : explainNotSelling(sources, reached);
+  // Another log stops only the sales, so it changes neither the connection nor the role.
+  const stop = problem ?? (knowsItIsStolen(sources) ? null : sources.otherLog);
+  const cause: NotSelling | null =
+    stop !== null ? { kind: 'problem', said: stop } : connection === 'selling' ? null : explainNotSelling(sources, reached);
   const notSellingCause: NotSelling | null = connection === 'starting' && cause?.kind === 'no_sales' ? { kind: 'connecting' } : cause;
   return {
     kiosk: { id: self.id, name: self.name },
@@ -72,7 +76,7 @@ export function buildClusterView(sources: ViewSources) {
     hasLostData: replica.lostData,
     isJoining,
     generation: replica.generation,
-    problem: problem === null ? null : toEnglish(problem),
+    problem: stop === null ? null : toEnglish(stop),
   } satisfies Partial<KioskView>;
 }
 
@@ -123,8 +127,7 @@ export function classifyConnection(
 }
 
 function explainNotSelling(sources: ViewSources, reached: readonly number[]): NotSelling {
-  const { replica, reports, problem, reportedRemovedFrom, linkError } = sources;
-  if (problem !== null) return { kind: 'problem', said: problem };
+  const { replica, reports, reportedRemovedFrom, linkError } = sources;
   if (knowsItIsStolen(sources)) return { kind: 'stolen' };
   const isCutOff = !replica.reachesMajority && !replica.canPropose && replica.bootstrap?.kind !== 'disagreement';
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
@@ -174,6 +177,7 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
       enrolment: by === null ? null : { by, clerk, at },
       enrolledKiosks: listEnrolledBy([kiosk], keyring, addresses, self.id, roster.joiningKiosks),
       isJoining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',
+      isLeftBehind: roster.isDropped(kiosk),
       stolen: roster.isStolen(kiosk) ? 'logged' : isMarkedHere ? 'here' : null,
     };
   });

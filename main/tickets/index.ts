@@ -17,6 +17,7 @@ export {
   checkSigner,
   type Departures,
   findSignerStanding,
+  isBeforeRecovery,
   listDepartures,
   listMemberKeys,
   listRetiredKiosks,

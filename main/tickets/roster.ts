@@ -104,6 +104,13 @@ export class Roster {
     );
   }
 
+  /** Retires a kiosk that a recovery has left behind, so that it can no longer stop the sales. */
+  retireIfDropped(kiosk: KioskId): void {
+    if (!this.isDropped(kiosk)) return;
+    this.current.dropped = this.current.dropped.filter((other) => other !== kiosk);
+    this.current.retired = [...new Set([...this.current.retired, kiosk])];
+  }
+
   markStolen(kiosk: KioskId): void {
     this.endJoining(kiosk);
     if (!this.isStolen(kiosk)) this.current.stolen.push(kiosk);

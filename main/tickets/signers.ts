@@ -25,6 +25,12 @@ export function findSignerStanding(state: State, kiosk: KioskId): SignerStanding
   return state.wasEverMember(kiosk) || roster.get(kiosk) !== undefined || roster.retiredKiosks.includes(kiosk) ? 'retired' : 'trusted';
 }
 
+/** Reports whether a kiosk was in the log before its last recovery, and is not the one that was recovered. It can never be added again. */
+export function isBeforeRecovery({ memberships, epochs }: State, kiosk: KioskId): boolean {
+  const recovery = memberships.findLast(({ kind }) => kind === 'recovery');
+  return epochs.some(({ slot, barred }) => slot === recovery?.slot && barred.includes(kiosk));
+}
+
 /** Returns the retired kiosks in ascending order, without the stolen ones. */
 export function listRetiredKiosks(state: State): KioskId[] {
   const known = [

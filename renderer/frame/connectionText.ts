@@ -31,6 +31,7 @@ export function describeConnection(view: KioskView): string {
   if (cause === 'stolen') return texts.stolen;
   if (view.role === 'removed') return texts.notMember;
   if (view.role === 'faulty') return isTooOld(view) ? texts.update : texts.startAgain;
+  if (cause === 'problem') return texts.otherLog;
   if (view.connection === 'starting') return texts.connecting;
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);

@@ -52,7 +52,11 @@ export function KioskCard(props: KioskCardProps) {
           </span>
         ) : (
           <span className={kiosk.membership === 'member' && !isOnline(kiosk) ? 'chip' : `chip chip-${kiosk.membership}`}>
-            {props.isRetired ? messages.kiosks.retired : messages.kiosks.standing[kiosk.membership]}
+            {kiosk.isLeftBehind
+              ? messages.kiosks.leftBehind
+              : props.isRetired
+                ? messages.kiosks.retired
+                : messages.kiosks.standing[kiosk.membership]}
           </span>
         )}
       </div>
@@ -70,7 +74,7 @@ export function KioskCard(props: KioskCardProps) {
 }
 
 function MainAction({
-  kiosk: { id, membership, isLeader, isConnected, stolen },
+  kiosk: { id, membership, isLeader, isConnected, isLeftBehind, stolen },
   isRetired,
   canStart,
   isBlocked,
@@ -90,6 +94,12 @@ function MainAction({
     onClick,
   });
   if (stolen !== null) return null;
+  if (isLeftBehind)
+    return (
+      <Button {...changeProps(messages.kiosks.retireLabel(id), () => onChange({ op: 'change', change: 'remove', kiosk: id }))}>
+        {messages.flows.retire.open}
+      </Button>
+    );
   if (isRetired)
     return (
       <Button kind="quiet" {...changeProps(messages.kiosks.addLabel(id), onAdd)}>

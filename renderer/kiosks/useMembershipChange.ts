@@ -109,10 +109,7 @@ export function findBlockedReason(view: KioskView, change: ChangeController): st
 /** Returns a function that reports whether a kiosk was removed from the members and is not connected. */
 export function useIsRetired(): (kiosk: KioskSummary) => boolean {
   const changes = useRoute('membershipChanges').data ?? [];
-  return ({ id, membership }) => {
-    // Find the latest change that lists the kiosk as a member. The list is newest first, so the preceding element is the change that
-    // removed the kiosk. A kiosk dropped by a recovery does not count as retired, because it is expected to come back.
-    const lastAsMember = changes.findIndex(({ members }) => members.includes(id));
-    return membership === 'none' && changes[lastAsMember - 1]?.kind === 'configuration';
+  return ({ id, membership, isLeftBehind }) => {
+    return membership === 'none' && !isLeftBehind && changes.findIndex(({ members }) => members.includes(id)) > 0;
   };
 }

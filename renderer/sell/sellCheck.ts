@@ -12,8 +12,9 @@ import type { SaleState } from './useSale';
 
 export type SellingStatus = ConnectionState | 'offline' | 'removed' | 'faulty';
 
-export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): SellingStatus {
-  if (view.role === 'removed' || view.role === 'faulty') return view.role;
+export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'notSellingCause' | 'reserve'>): SellingStatus {
+  if (view.role === 'removed') return view.role;
+  if (view.role === 'faulty' || view.notSellingCause?.kind === 'problem') return 'faulty';
   return isOffline(view) ? 'offline' : view.connection;
 }
 

@@ -69,6 +69,8 @@ export interface KioskSummary {
   readonly enrolledKiosks: readonly KioskId[];
   /** True if the kiosk has been enrolled and will request membership as soon as it connects. */
   readonly isJoining: boolean;
+  /** Whether a recovery or a restore has left it behind, and it has not been retired since. */
+  readonly isLeftBehind: boolean;
   /**
    * Whether the kiosk is marked as stolen. It is `logged` if the mark is in the replicated log, `here` if only the local kiosk has it so
    * far, and null if there is no mark.

@@ -18,7 +18,7 @@ export const fenceSchema = z.object({
 });
 export type Fence = Readonly<z.infer<typeof fenceSchema>>;
 
-export const FENCE_KINDS = ['removed', 'revoked', 'other_log', 'newer_generation', 'states_differ', 'unreadable'] as const;
+export const FENCE_KINDS = ['removed', 'revoked', 'other_log', 'states_differ', 'unreadable'] as const;
 
 export type FenceKind = (typeof FENCE_KINDS)[number];
 

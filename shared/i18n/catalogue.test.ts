@@ -59,7 +59,6 @@ const STRUCTURED_KEYS = new Set([
   'errors.unable',
   'errors.fault',
   'errors.recover_asks',
-  'errors.recovery_was_needless',
   'errors.states_differ',
   'errors.majority_away',
   'errors.kiosk_nowhere',
@@ -123,7 +122,6 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
       [localized('unable', 'undone', { kind: 'problem', said: localized('too_old', 9) }, 2), ['9']],
       [localized('majority_away', [2, 3], 'stadium'), ['2, 3']],
       [localized('recover_asks', 'stadium', [{ id: 'gala', downward: true }], [2, 3]), []],
-      [localized('recovery_was_needless', [2, 3], 1), ['1', '2', '3']],
       [localized('states_differ', 1, [2, 3]), ['1', '2', '3']],
       [localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]), ['4']],
       [localized('still_joining', 4, 'contacting', '127.0.0.1:7404'), ['4', '127.0.0.1:7404']],
@@ -203,7 +201,7 @@ it("the client's messages name sales, holds and reserves as tickets do, and leav
 describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
   const { errors, formatMessage } = CATALOGUES[language];
   const commandPattern =
-    /--rejoin|--undo-recovery|write-off|add_kiosk|change (readmit|remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
+    /--rejoin|write-off|add_kiosk|change (readmit|remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
 
   it('send nobody to the command line, except from the console', () => {
     const codes = Object.entries(errors)
@@ -212,13 +210,8 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
     expect(codes).toEqual(['watch_by_client', 'operator_only']);
   });
 
-  it('offer another remedy than rejoining a kiosk that may be in the wrong hands', () => {
-    for (const message of [localized('recovered_twice', 3, 1), localized('recovery_was_needless', [2, 3], 1)])
-      for (const text of [formatMessage(message), toEnglish(message)]) expect(text).toMatch(/as stolen|als gestohlen/);
-  });
-
   it('name no command', () => {
-    const rejoinNeeded = localized('older_generation', 1, 2, 3);
+    const rejoinNeeded = localized('history_contradicts', 3);
     const plainMessages = Object.entries(errors)
       .filter(([code]) => !STRUCTURED_KEYS.has(`errors.${code}`))
       .map(([code]) => ({ code: code as MessageCode, values: [1, 2, 3, 4, 5, 6, 7] }));
@@ -227,7 +220,6 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
       localized('unable', 'sold', { kind: 'problem', said: rejoinNeeded }, 2),
       localized('majority_away', [2, 3], 'stadium'),
       localized('recover_asks', 'stadium', [{ id: 'gala', downward: true }], [2, 3]),
-      localized('recovery_was_needless', [2, 3], 1),
       localized('states_differ', 1, [2, 3]),
       localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]),
       localized('still_joining', 4, 'contacting', null),

@@ -31,6 +31,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       enrolledKiosks: [],
       fault: null,
       isJoining: false,
+      isLeftBehind: false,
       stolen: null,
       ...differences,
     };

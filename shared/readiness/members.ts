@@ -23,22 +23,6 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
 }
 
-/** These message codes mean that the site split after a recovery and this kiosk is on the obsolete side. */
-const SUPERSEDED_CODES: readonly string[] = ['recovery_was_needless', 'recovered_twice', 'older_generation'];
-
-/** Reports whether this kiosk has stopped selling because the site has continued elsewhere, without it. */
-export function isSuperseded({ notSellingCause }: KioskView): boolean {
-  return notSellingCause !== null && 'said' in notSellingCause && SUPERSEDED_CODES.includes(notSellingCause.said.code);
-}
-
-/** If this kiosk has stopped because its own recovery has lost out, returns a kiosk that has the other log. Otherwise it returns null. */
-export function findRival({ notSellingCause }: KioskView): number | null {
-  const said = notSellingCause !== null && 'said' in notSellingCause ? notSellingCause.said : null;
-  return said?.code === 'recovery_was_needless' || said?.code === 'recovered_twice'
-    ? [said.values[0] as number | number[]].flat()[0]!
-    : null;
-}
-
 /**
  * Reports whether this kiosk is the site's only member, ignoring members that are stolen or have lost their data. Such a kiosk must not
  * rejoin, because no other kiosk could send it the log or readmit it.
@@ -46,7 +30,7 @@ export function findRival({ notSellingCause }: KioskView): number | null {
 export function isOnlyMember(view: KioskView): boolean {
   if (view.memberCount === 0) return false;
   const withData = view.kiosks.filter((kiosk) => isMember(kiosk) && kiosk.membership !== 'lost');
-  return withData.some(({ isSelf }) => isSelf) && !withData.some(({ isSelf, stolen }) => !isSelf && stolen === null) && !isSuperseded(view);
+  return withData.some(({ isSelf }) => isSelf) && !withData.some(({ isSelf, stolen }) => !isSelf && stolen === null);
 }
 
 /** Reports whether kiosk `id` might be selling offline, because it is unreachable and has an open reserve. */

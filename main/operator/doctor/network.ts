@@ -170,7 +170,7 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
   const timer = setTimeout(() => controller.abort(), PEER_TIMEOUT_MS);
   try {
     const { socket, peer } = await connectTls({ host, port, keys, signal });
-    const key = checkKey({ keyring, onLostKioskHandshake: () => undefined }, peer);
+    const key = checkKey({ keyring }, peer);
     if (!key.ok) return { kind: 'wrong-peer', why: key.message };
     if (keyring.trustLevel(key.kiosk) === 'stolen') return { kind: 'wrong-peer', why: `kiosk ${key.kiosk} was marked as stolen` };
     if (key.kiosk !== id) return { kind: 'wrong-peer', why: `kiosk ${key.kiosk} answers` };

@@ -30,7 +30,7 @@ export function explainOutcome(
     case 'timeout':
       return ['timeout', messageFields('unknown_yet', requestId)];
     case 'faulty':
-      return ['faulty', toMessageFields(deps.engine.problem ?? localized('stopped'))];
+      return ['faulty', toMessageFields(deps.engine.problem ?? deps.engine.otherLog ?? localized('stopped'))];
   }
 }
 

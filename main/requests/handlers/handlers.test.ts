@@ -17,7 +17,7 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
   const deps = {
     self: { id: 1 },
     files: { site: { site: 'test' } },
-    engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, guard: { lastCommandAt: null } },
+    engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, otherLog: null },
     driver: { view: () => replica, dispatch: ({ heldBack }: { heldBack: unknown }) => recoveries.push(heldBack) },
     feed: { view: { role: 'follower' } },
     links: { relink: () => {} },

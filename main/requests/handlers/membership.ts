@@ -4,6 +4,7 @@ import type { AddKioskRequest, ChangeCommand, ChangeRequest, ChangeResponse, Mem
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { ALPHA } from '../../paxos';
+import { isBeforeRecovery } from '../../tickets';
 import { findStep } from './changeStep';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
 import { syncKeyringWithLog } from './roster';
@@ -22,6 +23,8 @@ export class MembershipHandler {
     const kind = op === 'add_kiosk' ? 'add' : request.change;
     if (kind !== 'remove' && files.keyring.trustLevel(kiosk) === 'stolen')
       return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
+    if (kind !== 'remove' && (files.keyring.isDropped(kiosk) || isBeforeRecovery(engine.tickets, kiosk)))
+      return refuse('not_allowed', messageFields('kiosk_left_behind', kiosk));
     let change: MembershipChangeSpec;
     if (kind === 'add') {
       if (host === undefined) await files.refreshSite();

@@ -2,14 +2,13 @@ import type { Response } from '../../../shared/api/responses';
 import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import { chooseRecoveryTime } from '../../engine';
 import { unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or was retired or stolen. */
 export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
   const refuse = refusalFactory('recover');
-  const problem = deps.engine.problem;
+  const problem = deps.engine.problem ?? deps.engine.otherLog;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
   const replica = deps.driver.view();
   if (site !== deps.files.site.site) return refuse('bad_request', messageFields('other_site', deps.files.site.site, site));
@@ -32,11 +31,11 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
   const withheldRanges = deps.engine.tickets.inventory.computeHoldBackLimits(heldBack);
-  const at = chooseRecoveryTime(deps.engine.guard.lastCommandAt, deps.engine.siteTime);
+  const at = deps.engine.siteTime;
   deps.driver.dispatch({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
-  // Reconnect to all peers, because the generation is part of the handshake.
+  // Reconnect to all peers, because the log's id is part of the handshake.
   deps.links.relink();
   return { ok: true, op: 'recover', generation, away: unreachableKiosks };
 }

@@ -41,7 +41,7 @@ function openKiosk() {
       problem: null,
       siteTime: 0,
       peers: {
-        listKiosks: () => ({ retired: [], dropped: [], lastDropped: [], fellows: [] }),
+        listKiosks: () => ({ retired: [], dropped: [], fellows: [] }),
         get epochs() {
           return { applied: office.tickets.applied, epochs: office.tickets.epochs };
         },

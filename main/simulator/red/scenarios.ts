@@ -16,6 +16,7 @@ export { offerPagesDuring } from '../scenarios/cutOff';
 export { sellDuringDispute } from '../scenarios/dispute';
 export { loseCounter } from '../scenarios/lostCounter';
 export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';
+export { addLeftBehindKiosk, meetOtherLog, startOldMinority } from '../scenarios/recovery';
 export { jumpAndReturn, YEAR_MS } from '../scenarios/wrongClocks';
 
 export function receiveInvalidVotes(): void {

@@ -57,6 +57,24 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
     scenario: (scenarios) => scenarios.sellDuringDispute(1),
     caughtBy: /dispute:/,
   },
+  {
+    name: 'sells in sight of another log',
+    patches: [patch(ENGINE, "command.op === 'buy' && this.guard.otherLog !== null", 'false')],
+    scenario: ({ meetOtherLog }) => meetOtherLog(1),
+    caughtBy: /two logs in sight|equal state|one value per slot/,
+  },
+  {
+    name: 'is stopped by an old machine without a majority',
+    patches: [patch('main/engine/splitBrainGuard.ts', '!status.hasLeader || ', '')],
+    scenario: ({ startOldMinority }) => startOldMinority(1),
+    caughtBy: /who stops/,
+  },
+  {
+    name: 'takes back a kiosk that a recovery has left behind',
+    patches: [patch('main/engine/changes.ts', 'isBeforeRecovery(tickets, change.kiosk)', 'false')],
+    scenario: ({ addLeftBehindKiosk }) => addLeftBehindKiosk(1),
+    caughtBy: /a recovery is final|has no answer/,
+  },
 ];
 
 const DISK_VARIANTS: readonly RedVariant[] = [
@@ -389,13 +407,7 @@ const RIGHTS_VARIANTS: readonly RedVariant[] = [
   {
     name: 'counts as cut off while the members that it reaches are slow to elect a leader',
     patches: [patch('main/engine/progress.ts', 'CUT_OFF_WITH_MAJORITY_MS: Millis = 10_000', 'CUT_OFF_WITH_MAJORITY_MS = 0')],
-    scenario: ({ offerPagesDuring }) => offerPagesDuring('are suspended by a dropped kiosk', [0, 1, 2], 1),
-    caughtBy: /quorum:|one value per slot:/,
-  },
-  {
-    name: 'counts as cut off while a dropped kiosk suspends the other members',
-    patches: [patch('main/engine/progress.ts', 'peers.reachesSuspendedMember()', 'false')],
-    scenario: ({ offerPagesDuring }) => offerPagesDuring('are suspended by a dropped kiosk', [0, 1], 1),
+    scenario: ({ offerPagesDuring }) => offerPagesDuring('have disks that hang for five seconds', [0, 1, 2], 1),
     caughtBy: /quorum:|one value per slot:/,
   },
   believe(['log-status'], 'retired', 'a kiosk without a leader', /has no answer/),

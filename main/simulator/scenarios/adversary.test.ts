@@ -600,25 +600,6 @@ it('the leader blames a relay for a command in a false name, but not for an orig
   expect([blamed, leader.tickets.clerks.size]).toEqual([[relay.id], 0]);
 });
 
-it('a kiosk that rejoins after a restore goes by the new log, although its keyring is from a later slot of the old one', () => {
-  const site = openSite(1, { snapshotEvery: 1_000 });
-  sell(site, 1);
-  for (const kiosk of [2, 3]) site.crash(kiosk);
-  site.recover(1);
-  site.wipe(3);
-  site.start(3);
-  addKiosks(site, 1, [3]);
-  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
-  site.run(500);
-  const truth = new Tickets(site.kiosk(1).tickets.snapshot());
-  for (const kiosk of [1, 3]) site.crash(kiosk);
-  site.wipe(2);
-  const victim = site.kiosk(2);
-  victim.keyring.epochs = [{ slot: 10_000, hash: 'of the old log' }];
-  site.start(2);
-  expect([3, 1].map((sender) => victim.engine!.peers.acceptsSnapshot(truth, sender))).toEqual([false, true]);
-});
-
 describe('a kiosk that has missed a retirement refuses a snapshot', () => {
   function meetThief(initialMembers: number, isAddedAgain = false) {
     const site = openSite(1, { initialMembers, kiosks: 5, snapshotEvery: 1_000 });

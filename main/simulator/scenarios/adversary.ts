@@ -131,10 +131,8 @@ export class Attack {
       });
       if (statement in attacks) for (const message of attacks[statement as Message['t']]) this.send(message);
       else if (statement === 'remembered-votes') this.link({ claimsVotes: true });
-      else if (statement === 'log-status' || statement === 'rival-log-status') {
-        const status = { generation: 2, recovery: '9.9:x', openMs: 1e6, soldMs: 0, recoveries: [{ incarnation: 'incarnation1', ms: 0 }] };
-        this.kiosk.input({ type: 'handshake', from: this.self, status, linked: false });
-      }
+      else if (statement === 'log-status')
+        this.kiosk.input({ type: 'log-status', kiosk: this.self.node, status: { log: 'badbadbadbadbad0', hasLeader: true } });
     }
   }
 

@@ -1,20 +1,9 @@
 import { expect } from 'vitest';
-import { OTHER_LOG_TTL_MS } from '../../engine/otherLogs';
 import { addManager, claimToBeAhead, toBatch } from '../attacks';
 import type { Site } from '../site';
-import { addKiosks, awaitConvergence, leaderFirst, openSite, sell } from './harness';
+import { awaitConvergence, leaderFirst, openSite, sell } from './harness';
 
-const DROPPED = 2;
 const VOUCHED = 10;
-
-/** The hello of a kiosk that the recovery has dropped, which says that it still sells. */
-function suspend(site: Site, kiosks: readonly number[]): void {
-  const status = { generation: 1, recovery: '', openMs: 1e9, soldMs: 0, sellingWith: [DROPPED], recoveries: [] };
-  for (const kiosk of kiosks) site.kiosk(kiosk).input({ type: 'handshake', from: site.kiosk(DROPPED).identity, status, linked: false });
-  site.runLater(1_000, () => {
-    for (const kiosk of kiosks) expect(site.kiosk(kiosk).engine!.problem?.code).toBe('recovery_was_needless');
-  });
-}
 
 function restart(site: Site, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) site.crash(kiosk);
@@ -23,7 +12,6 @@ function restart(site: Site, kiosks: readonly number[]): void {
 
 /** What can leave a kiosk without a leader for a while, although its members are there. Each happens to some of the members at once. */
 export const DISTURBANCES = {
-  'are suspended by a dropped kiosk': suspend,
   restart,
   'sleep for a second': (site: Site, kiosks: readonly number[]) => {
     for (const kiosk of kiosks) site.pause(kiosk, 1_000);
@@ -35,28 +23,20 @@ export const DISTURBANCES = {
 };
 
 /**
- * Disturbs some of the three members of a recovered site, while a vouched key keeps offering a false entry to each. Nobody may take it.
+ * Disturbs some of the three members of a site, while a vouched key keeps offering a false entry to each. Nobody may take it.
  * @param ranks which members: 0 is the leader
  */
 export function offerPagesDuring(disturbance: keyof typeof DISTURBANCES, ranks: readonly number[], seed: number): void {
-  const site = openSite(seed, { kiosks: 5 });
+  const site = openSite(seed);
   sell(site, 1);
-  for (const kiosk of [DROPPED, 3, 4, 5]) site.crash(kiosk);
-  site.run(3_000);
-  site.recover(1);
-  for (const kiosk of [4, 5]) {
-    site.wipe(kiosk);
-    site.start(kiosk);
-  }
-  addKiosks(site, 1, [4, 5]);
   awaitConvergence(site);
   site.run(1_000);
-  const members = leaderFirst(site).filter((kiosk) => site.kiosk(kiosk).isAlive);
+  const members = leaderFirst(site);
   for (const kiosk of members) site.kiosk(kiosk).keyring.levels.set(VOUCHED, 'vouched');
   const disturbed = ranks.map((rank) => members[rank]!);
   DISTURBANCES[disturbance](site, disturbed);
   const from = { node: VOUCHED, incarnation: `incarnation${VOUCHED}` };
-  for (const endsAt = site.now + OTHER_LOG_TTL_MS + 5_000; site.now < endsAt; site.run(20))
+  for (const endsAt = site.now + 15_000; site.now < endsAt; site.run(20))
     for (const kiosk of members.map((id) => site.kiosk(id))) {
       const { peers } = kiosk.engine!;
       const epochs = claimToBeAhead(peers.epochs);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
+import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, startOver, waitUntil } from './harness';
 
 describe.each(SEEDS)('lost data, seed %i', (seed) => {
   it.each(['memory', 'journals'])('peers notice from their %s that a disk has lost records, and the kiosk does not vote', (source) => {
@@ -103,15 +103,11 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       site.crash(3);
       site.start(3);
       expect(site.view(3).generation).toBe(2);
-      for (const kiosk of [1, 2]) {
-        site.wipe(kiosk, true);
-        site.start(kiosk);
-      }
-      addKiosks(site, 3, [1, 2]);
-      expect(awaitResult(site, site.buy(2, 1))).toMatchObject({ ok: true });
+      const [first, second] = startOver(site, 3, [1, 2]) as [number, number];
+      expect(awaitResult(site, site.buy(second, 1))).toMatchObject({ ok: true });
       site.crash(3);
-      expect(awaitResult(site, site.buy(1, 1))).toMatchObject({ ok: true });
-      expect(site.view(2).generation).toBe(2);
+      expect(awaitResult(site, site.buy(first, 1))).toMatchObject({ ok: true });
+      expect(site.view(second).generation).toBe(2);
     }
   });
 });

@@ -65,6 +65,14 @@ export function restartOffline(site: Site, id: number): void {
   site.start(id);
 }
 
+/** Lets the machines of these kiosks start over, and returns their new numbers once they vote. */
+export function startOver(site: Site, inviter: number, kiosks: readonly number[]): number[] {
+  const newcomers = kiosks.map((kiosk) => site.startOver(kiosk, inviter));
+  const votes = (kiosk: number) => site.view(inviter).members.some(({ node }) => node === kiosk);
+  waitUntil(site, () => newcomers.every(votes) && site.view(inviter).areMembersEffective);
+  return newcomers;
+}
+
 export function addKiosks(site: Site, viaKiosk: number, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) {
     expect(awaitResult(site, site.changeMembership(viaKiosk, 'add', kiosk))).toMatchObject({ ok: true });

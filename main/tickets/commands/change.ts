@@ -1,6 +1,7 @@
 import type { ChangeCommand } from '../../../shared/commands/change';
 import { isOutOfEpochs } from '../../log/epochs';
 import { refuse, refuseWithdrawnChange } from '../refusals';
+import { isBeforeRecovery } from '../signers';
 import type { CommandHandler } from './handler';
 import { refuseAsLent } from './recall';
 
@@ -10,10 +11,12 @@ export const change: CommandHandler<ChangeCommand> = {
   // at another kiosk may carry a different one.
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
-  apply({ reserves, roster, now, epochs }, { change: { kind, kiosk }, outcome }, slot) {
+  apply(state, { change: { kind, kiosk }, outcome }, slot) {
+    const { reserves, roster, now, epochs } = state;
     // If the kiosk is not a member, a removal only withdraws the requests to add it, and its permission to join.
     if (kind === 'remove' && (roster.endJoining(kiosk) || outcome === 'done')) {
       roster.withdrawAdditions(kiosk, slot);
+      roster.retireIfDropped(kiosk);
       return { ok: true, op: 'change', slot };
     }
     switch (outcome) {
@@ -34,6 +37,7 @@ export const change: CommandHandler<ChangeCommand> = {
         return refuseWithdrawnChange();
       case 'not_allowed':
         if (kind !== 'remove' && roster.isStolen(kiosk)) return refuse('change', 'not_allowed', 'kiosk_stolen', kiosk);
+        if (kind === 'add' && isBeforeRecovery(state, kiosk)) return refuse('change', 'not_allowed', 'kiosk_left_behind', kiosk);
         if (isOutOfEpochs({ epochs })) return refuse('change', 'not_allowed', 'too_many_changes');
         return refuse('change', 'not_allowed', 'change_not_allowed', kind, kiosk);
       case undefined:

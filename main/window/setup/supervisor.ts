@@ -21,7 +21,7 @@ const SYSTEMCTL_TIMEOUT_MS = 10_000;
 const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
 /** These flags are passed to the unit's first run only, not to restarts. */
-const FIRST_RUN_FLAGS = ['--rejoin', '--undo-recovery'];
+const FIRST_RUN_FLAGS = ['--rejoin'];
 
 /** Reports whether this process is run by systemd, which restarts it after a crash. */
 export function isSupervised(): boolean {

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
-import { findRival, isMember, isOnlyMember, isSuperseded } from '../../../shared/readiness/members';
+import { isMember, isOnlyMember } from '../../../shared/readiness/members';
 import { useCall } from '../../api/queries';
 import { messages } from '../../messages';
 import { messageError } from '../../ui/errors';
@@ -17,28 +17,19 @@ export function RejoinFlow() {
   const { view, approval = null } = useFlow();
   const texts = messages.flows.rejoin;
   const { mutate, isPending, isSuccess, error } = useCall('rejoin');
-  // A peer can change the question while the dialog is open. The tick counts only for the one that was shown.
-  const [confirmed, setConfirmed] = useState<string | null>(null);
-  const rival = findRival(view);
-  const undoRecovery = rival !== null;
-  const question = undoRecovery ? texts.rivalIsOurs(rival) : texts.othersHaveSales;
-  const isConfirmed = confirmed === question;
+  const [isConfirmed, setIsConfirmed] = useState(false);
   if (isPending || isSuccess) return <RestartingDialog />;
   if (isOnlyMember(view)) return <FlowDialog isDone error={messageError(localized('only_member_rejoins'))} />;
   if (isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.majorityAtRisk} />;
   return (
-    <FlowDialog
-      action={{ label: texts.confirm, run: () => mutate({ approval, undoRecovery }), disabled: !isConfirmed, danger: true }}
-      error={error}
-    >
+    <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: !isConfirmed, danger: true }} error={error}>
       <ol className="flow-list">
         <li>{texts.quarantine}</li>
-        <li>{undoRecovery ? texts.undo : texts.load}</li>
+        <li>{texts.load}</li>
         <li>{texts.readmit(view.kiosk.id)}</li>
       </ol>
-      {isSuperseded(view) && <Warning text={texts.ownSales} />}
       <Warning text={describeUnreportedSales(view, texts.unreported)} />
-      <Checkbox label={question} checked={isConfirmed} onChecked={(isChecked) => setConfirmed(isChecked ? question : null)} />
+      <Checkbox label={texts.othersHaveSales} checked={isConfirmed} onChecked={setIsConfirmed} />
     </FlowDialog>
   );
 }

@@ -50,7 +50,7 @@ it('offers a recovery only to a healthy member without a majority', () => {
     { connection: 'starting' },
   ] as const)
     expect(findRemedyFlow(view({ ...cutOff, ...fields })), JSON.stringify(fields)).toBeNull();
-  const notSellingCause = { kind: 'problem', said: localized('older_generation', 2, 2, 1) } as const;
+  const notSellingCause = { kind: 'problem', said: localized('history_contradicts', 3) } as const;
   expect(findRemedyFlow(view({ ...cutOff, notSellingCause }))).toEqual({ kind: 'rejoin' });
 });
 

@@ -23,16 +23,12 @@ export function findFlowForMessage({ code, values }: LocalizedMessage): Flow | n
     case 'snapshot_damaged':
     case 'history_contradicts':
     case 'start_again':
-    case 'older_generation':
-    case 'recovery_was_needless':
-    case 'recovered_twice':
     case 'states_differ':
       return { kind: 'rejoin' };
     case 'own_certificate_revoked':
     case 'runs_twice':
+    case 'other_log_sells':
       return { kind: 'leave' };
-    case 'lost_kiosk_runs':
-      return { kind: 'stolen', kiosk: values[0] as KioskId };
     case 'reserve_lost':
     case 'own_reserve_lost':
       return { kind: 'writeOff', reserve: values[0] as string };

@@ -496,14 +496,11 @@ export const errors: Catalogue['errors'] = {
   start_again: (why, kiosk) =>
     `${formatMessage(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
 
-  older_generation: (kiosk, generation, self) =>
-    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst; ist Kiosk ${kiosk} in fremden Händen, ihn als gestohlen eintragen`,
-  recovery_was_needless: (runningKiosks, self) =>
-    `Kiosk ${self} wurde wiederhergestellt, aber ${runningKiosks.length === 1 ? `Kiosk ${runningKiosks[0]} und andere` : `die Kioske ${runningKiosks.join(' und ')}`} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${runningKiosks[0]} wieder zulassen; sind sie in fremden Händen, sie stattdessen als gestohlen eintragen`,
+  other_log_sells: (kiosk) =>
+    `seit einer Wiederherstellung hat Kiosk ${kiosk} ein anderes Protokoll dieses Standorts, darum wird hier nichts verkauft: einen der beiden Standorte behalten und auf den Geräten des anderen neu beginnen`,
+  kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu beginnen`,
   states_differ: (self, others) =>
     `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, am falschen „Neu beitreten“ wählen`,
-  recovered_twice: (kiosk, self) =>
-    `die Kioske ${kiosk} und ${self} wurden jeder für sich wiederhergestellt, Kiosk ${kiosk} zuerst, darum verkauft Kiosk ${self} nichts: hier „Neu beitreten“ wählen und ihn dann an Kiosk ${kiosk} wieder aufnehmen; ist Kiosk ${kiosk} in fremden Händen, ihn stattdessen als gestohlen eintragen`,
 
   clock_ahead: (seconds, time, siteTime) =>
     `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${formatAge(seconds)} vor: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
@@ -527,8 +524,6 @@ export const errors: Catalogue['errors'] = {
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
   own_certificate_revoked: (kiosk) =>
     `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, den Standort verlassen und als neuer Kiosk beitreten`,
-  lost_kiosk_runs: (kiosk) =>
-    `Kiosk ${kiosk} aus der Zeit vor der Wiederherstellung oder ein von ihm aufgenommener Kiosk läuft noch und könnte dieselben Tickets verkaufen: jenen Rechner ausschalten oder dort den Standort verlassen. Ist er in fremden Händen, Kiosk ${kiosk} als gestohlen eintragen`,
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>

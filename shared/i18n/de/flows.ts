@@ -199,12 +199,8 @@ export const flows: Catalogue['flows'] = {
       `Verkäufe ohne Netz, die nur dieser Kiosk kennt: ${n}. Er meldet sie, sobald er die Verkäufe der anderen geladen hat.`,
     readmit: (id) =>
       `Öffnen Sie an einem verkaufenden Kiosk „Kioske“ und wählen Sie bei Kiosk ${id} „Wieder zulassen“ oder „Aufnehmen“. Bis dahin hat er keine Stimme.`,
-    ownSales:
-      'Die anderen Kioske kennen die letzten Verkäufe von hier vielleicht nicht. Vergleichen Sie zuerst unter „Verkäufe“ und notieren Sie die fehlenden Tickets, die nicht ohne Netz verkauft wurden. Senken Sie dort die Kapazität oder schließen Sie die Veranstaltung, damit sie nicht erneut verkauft werden.',
     majorityAtRisk:
       'Ohne die Daten dieses Kiosks hätte der Standort keine Mehrheit und würde nicht mehr verkaufen. Zuerst andere Kioske starten oder aufnehmen.',
-    undo: 'Er nimmt die Wiederherstellung zurück: Er vertraut den dabei ausgeschlossenen Kiosken wieder und lädt ihre Verkäufe.',
-    rivalIsOurs: (id) => `Kiosk ${id} läuft, und alle ausgeschlossenen Kioske sind in unserer Hand oder als gestohlen eingetragen`,
     othersHaveSales: 'Ein anderer Kiosk dieses Standorts läuft und hat die Verkäufe',
     confirm: 'Beiseitelegen und neu starten',
   },

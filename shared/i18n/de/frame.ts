@@ -70,6 +70,7 @@ export const majority: Catalogue['majority'] = {
   notMember: 'nicht mehr Teil des Standorts',
   stolen: 'als gestohlen eingetragen',
   faulty: 'Gestoppt',
+  otherLog: 'anderes Protokoll in Sicht',
   startAgain: 'diesen Kiosk neu starten',
   update: 'Update nötig',
   reached: (n, total) => `${n} von ${total} ${total === 1 ? 'Kiosk' : 'Kiosken'}`,

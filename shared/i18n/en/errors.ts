@@ -512,14 +512,11 @@ export const errors = {
   start_again: (why: LocalizedMessage, kiosk: number): string =>
     `${formatMessage(why)}; restart it: it sets its data aside, joins as a new kiosk, and votes again after change readmit ${kiosk}`,
 
-  older_generation: (kiosk: number, generation: number, self: number) =>
-    `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${self}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again. If kiosk ${kiosk} is not in your hands, mark it as stolen`,
-  recovery_was_needless: (runningKiosks: readonly number[], self: number) =>
-    `kiosk ${self} was recovered, but ${runningKiosks.length === 1 ? `kiosk ${runningKiosks[0]} and others` : `kiosks ${runningKiosks.join(' and ')}`} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --undo-recovery, then use change readmit ${self} at kiosk ${runningKiosks[0]}. If they are not in your hands, mark them as stolen instead`,
+  other_log_sells: (kiosk: number) =>
+    `since a recovery or a restore, kiosk ${kiosk} has another log of this site, so nothing is sold here: keep one of the two sites, and start over on the machines of the other`,
+  kiosk_left_behind: (kiosk: number) => `kiosk ${kiosk} was left behind by a recovery or a restore: start over on that machine`,
   states_differ: (self: number, others: readonly number[]) =>
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
-  recovered_twice: (kiosk: number, self: number) =>
-    `kiosks ${kiosk} and ${self} were recovered separately, kiosk ${kiosk} first, so kiosk ${self} does not sell: restart it with --undo-recovery, then add it again at kiosk ${kiosk}. If kiosk ${kiosk} is not in your hands, mark it as stolen instead`,
 
   // Warnings.
   clock_ahead: (seconds: number, time: string, siteTime: string) =>
@@ -544,8 +541,6 @@ export const errors = {
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
   own_certificate_revoked: (kiosk: number) =>
     `kiosk ${kiosk} was marked as stolen; to use this machine again, let it leave the site and join as a new kiosk`,
-  lost_kiosk_runs: (kiosk: number) =>
-    `kiosk ${kiosk} from before the restore or recovery, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it leave the site. If it isn't yours, mark kiosk ${kiosk} as stolen`,
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>

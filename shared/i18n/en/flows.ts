@@ -189,11 +189,7 @@ export const flows = {
     load: 'It loads the sales from the other kiosks, which must be running.',
     unreported: (n: number) => `Offline sales that only this kiosk knows: ${n}. It reports them once it has loaded the others’ sales.`,
     readmit: (id: number) => `At a selling kiosk, open Kiosks and choose Readmit or Add for kiosk ${id}. Until then it has no vote.`,
-    ownSales:
-      'The other kiosks may not know the latest sales of this one. First compare them under Sales, and write down the missing tickets that were not sold offline. Lower the capacity or close the event there, so that they are not sold again.',
     majorityAtRisk: 'The site would have no majority without this kiosk’s data, and would stop selling. Start or add other kiosks first.',
-    undo: 'It undoes the recovery: it trusts the kiosks again that the recovery has left out, and loads their sales.',
-    rivalIsOurs: (id: number) => `Kiosk ${id} is running, and all that the recovery has left out are in our hands or marked as stolen`,
     othersHaveSales: 'Another kiosk of this site is running and has the sales',
     confirm: 'Set aside and restart',
   },

@@ -69,6 +69,7 @@ export const majority = {
   notMember: 'no longer part of the site',
   stolen: 'marked as stolen',
   faulty: 'Stopped',
+  otherLog: 'another log is in sight',
   startAgain: 'restart this kiosk',
   update: 'update this kiosk',
   reached: (n: number, total: number) => `${n} of ${total} ${total === 1 ? 'kiosk' : 'kiosks'}`,

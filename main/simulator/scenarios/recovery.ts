@@ -1,0 +1,51 @@
+import { expect } from 'vitest';
+import { OTHER_LOG_TTL_MS } from '../../engine/splitBrainGuard';
+import type { Site, SiteOptions } from '../site';
+import { awaitConvergence, awaitResult, execute, openSite, sell } from './harness';
+
+/** Opens a site, loses all kiosks but kiosk 1, and recovers that one. */
+export function openRecoveredSite(seed: number, options: Partial<SiteOptions> = {}): Site {
+  const site = openSite(seed, options);
+  awaitConvergence(site);
+  for (const kiosk of site.kiosks.keys()) if (kiosk !== 1) site.crash(kiosk);
+  site.run(3_000);
+  site.recover(1);
+  return site;
+}
+
+/** Lets the old majority of a recovered site return. Nobody may sell. `earlierSale` is the request id of a sale at kiosk 1. */
+export function meetOtherLog(seed: number) {
+  const site = openRecoveredSite(seed);
+  const earlierSale = 'earlier';
+  sell(site, 1, 1, earlierSale);
+  for (const kiosk of [2, 3]) site.start(kiosk);
+  // This is longer than a single report counts.
+  site.run(OTHER_LOG_TTL_MS + 5_000);
+  const sales = [1, 2, 3].map((kiosk) => Object.assign(site.buy(kiosk), { retries: false }));
+  site.run(1_000);
+  expect(sales.map(({ failure }) => failure).join(), 'two logs in sight').toBe('faulty,faulty,faulty');
+  return { site, earlierSale };
+}
+
+/** Lets one of three old members return. It must stop, and the recovered site must not. */
+export function startOldMinority(seed: number): void {
+  const site = openRecoveredSite(seed);
+  site.start(2);
+  site.run(5_000);
+  expect([1, 2].map((kiosk) => site.kiosk(kiosk).engine!.otherLog?.code).join(), 'who stops').toBe(',other_log_sells');
+  sell(site, 1);
+}
+
+/** Tries to add an emptied kiosk from before a recovery, before and after it is retired. */
+export function addLeftBehindKiosk(seed: number): void {
+  const site = openRecoveredSite(seed);
+  site.wipe(2, true);
+  site.start(2);
+  for (const isRetired of [false, true]) {
+    if (isRetired) execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 2 } });
+    expect(awaitResult(site, site.changeMembership(1, 'add', 2)), 'a recovery is final').toMatchObject({
+      said: { code: 'kiosk_left_behind' },
+    });
+  }
+  expect(site.kiosk(2).tickets.applied).toBe(0);
+}
