@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { ALPHA } from '../main/paxos';
 import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
+import type { ChangeResponse } from '../shared/commands/change';
 import { type Cluster, expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import {
@@ -310,8 +311,9 @@ test('the log describes every kind of entry, and shows its age without a majorit
   await goToScreen(page, 'Log');
   await expect(row(`Refund sale ${sale}`)).toContainText('(wrong day) → $24.00 in cash refunded: tickets 1-2 (match)');
   await goToScreen(page, 'Console');
-  expect(await runInConsole(page, 'change address 3 127.0.0.1:1')).toContain('kiosk 3 has the new address');
-  const inForce = /in force from slot (\d+)/.exec((await page.locator('.console-entry').last().textContent()) ?? '')![1];
+  expect(await runInConsole(page, 'change address 3 127.0.0.1:1 --id move')).toContain('kiosk 3 has the new address');
+  const move = { op: 'change', change: 'address', kiosk: 3, host: '127.0.0.1', port: 1, id: 'move' } as const;
+  const { inForce } = (await execute(page, move)) as ChangeResponse;
   await goToScreen(page, 'Log');
   await page.getByRole('textbox', { name: 'Go to slot' }).fill(String(Number(inForce) - ALPHA));
   await page.keyboard.press('Enter');

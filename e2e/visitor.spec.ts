@@ -93,6 +93,8 @@ test(
     await demoButton(kiosksPage, 'Add kiosk').click();
     await expectTiled(pages, 1366, 768, 0.81);
     const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
+    // If kiosk 1 wins the first election, the start script hands the lead to kiosk 3. That must not come after this hand-over.
+    await expect(kiosksPage.getByTestId('majority-bar')).toContainText(/[23] leads/);
     await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
     await expect(activity).toContainText('Kiosk 2 leads');
     // The log opens on the story. It names the new leader at once, and folds the reserves and shifts.
@@ -101,7 +103,7 @@ test(
     await expect(logPage.locator('.log-rows')).not.toContainText(/Take a reserve|Shift opened|Clerk demo/);
 
     await sell(buyPage, 2);
-    await expect(logPage.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
+    await expect(logPage.locator('.log-row', { hasNotText: 'housekeeping' }).first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
     await expect(logPage.locator('.log-state')).toContainText('98 of 100 left');
     const dialog = buyPage.getByRole('dialog');
     const printButton = dialog.getByRole('button', { name: 'Print', exact: true });
