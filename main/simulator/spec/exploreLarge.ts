@@ -1,12 +1,15 @@
 import { getHeapStatistics } from 'node:v8';
-import { LARGE_LOANS, LARGE_PAXOS_BOUNDS } from './bounds';
+import { LARGE_LIFE_BOUNDS, LARGE_LOANS, LARGE_PAXOS_BOUNDS } from './bounds';
 import { explore, type Model } from './explore';
+import { createLifeModel } from './lifeModel';
 import { createPaxosModel } from './paxosModel';
 import { createReservesModel } from './reservesModel';
 import type { AnyStep } from './specification';
 
+/** The rest of the time is for Paxos, which can use any amount. */
+const LIFE_MINUTES = 10;
 const BYTES_PER_STATE = 800;
-/** A search stops before it fills the heap, or the `Set` of its keys. Node's `--max-old-space-size` makes the heap larger. */
+/** A search stops before it fills the heap, or the `Map` of its keys. Node's `--max-old-space-size` makes the heap larger. */
 const STATES_MAX = Math.min(16_000_000, getHeapStatistics().heap_size_limit / BYTES_PER_STATE);
 
 /**
@@ -15,8 +18,10 @@ const STATES_MAX = Math.min(16_000_000, getHeapStatistics().heap_size_limit / BY
  */
 export function exploreLargeBounds(minutes: number): number {
   const deadline = performance.now() + minutes * 60_000;
+  const lifeDeadline = Math.min(deadline, performance.now() + LIFE_MINUTES * 60_000);
   const holds =
     exploreUntil(createReservesModel(LARGE_LOANS), deadline) &&
+    LARGE_LIFE_BOUNDS.every((bounds) => exploreUntil(createLifeModel(bounds), lifeDeadline)) &&
     LARGE_PAXOS_BOUNDS.every((bounds) => exploreUntil(createPaxosModel(bounds), deadline));
   return holds ? 0 : 1;
 }

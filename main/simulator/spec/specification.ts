@@ -1,4 +1,4 @@
-/** The form of a specification: a state machine whose steps are allowed by named rules. `paxos.ts` and `reserves.ts` are written in it. */
+/** The form of a specification: a state machine whose steps are allowed by named rules. `paxos.ts`, `reserves.ts` and `life.ts` use it. */
 
 export interface Action<State, Step> {
   /** A step may be taken whenever all of these hold. Nothing says that it must be. */
@@ -13,8 +13,8 @@ export interface AnyStep {
 
 export interface Specification<State, Step extends AnyStep> {
   readonly actions: { readonly [Name in Step['action']]: Action<State, Extract<Step, { action: Name }>> };
-  /** What the rules are meant to achieve. Each must hold in every state that allowed steps can reach. */
-  readonly invariants: Readonly<Record<string, (state: State) => boolean>>;
+  /** What the rules are meant to achieve. Each must hold in every state that allowed steps can reach, from the state `before`. */
+  readonly invariants: Readonly<Record<string, (state: State, before: State) => boolean>>;
 }
 
 export function getAction<State, Step extends AnyStep>({ actions }: Specification<State, Step>, step: Step): Action<State, Step> {
@@ -28,7 +28,11 @@ export function findBrokenRule<State, Step>({ rules }: Action<State, Step>, stat
 }
 
 /** Returns the name of the first invariant that does not hold, or null. */
-export function findBrokenInvariant<State>({ invariants }: Pick<Specification<State, never>, 'invariants'>, state: State): string | null {
-  for (const name in invariants) if (!invariants[name]!(state)) return name;
+export function findBrokenInvariant<State>(
+  { invariants }: Pick<Specification<State, never>, 'invariants'>,
+  state: State,
+  before = state,
+): string | null {
+  for (const name in invariants) if (!invariants[name]!(state, before)) return name;
   return null;
 }
