@@ -87,7 +87,7 @@ const MISTAKES: readonly Mistake[] = [
   [
     'the keyring is lost with the data',
     replaceNext(site('ab', '', { thefts: 1, losses: 1 }), 'loseData', (state, { kiosk }) =>
-      LIFE.actions.loseData.next(state, { kiosk: { ...kiosk, keyring: state.slot1.keys } }),
+      LIFE.actions.loseData.next(state, { action: 'loseData', kiosk: { ...kiosk, keyring: state.slot1.keys } }),
     ),
     RETURNS,
     'markStolen loseData',
@@ -95,7 +95,7 @@ const MISTAKES: readonly Mistake[] = [
   [
     'a recovery goes by the log, not by the keyring',
     replaceNext(site('ab', '', { thefts: 1, recoveries: 1 }), 'recover', (state, { kiosk }) =>
-      LIFE.actions.recover.next(state, { kiosk: { ...kiosk, keyring: kiosk.prefix.keys } }),
+      LIFE.actions.recover.next(state, { action: 'recover', kiosk: { ...kiosk, keyring: kiosk.prefix.keys } }),
     ),
     RETURNS,
     'markStolen recover',
@@ -111,7 +111,7 @@ const MISTAKES: readonly Mistake[] = [
   [
     'a recovery leaves only the voters behind',
     replaceNext(site('a', '', { recoveries: 2 }, 'bc'), 'recover', (state, { kiosk }) => {
-      const next = LIFE.actions.recover.next(state, { kiosk });
+      const next = LIFE.actions.recover.next(state, { action: 'recover', kiosk });
       const recovered = next.kiosks.find(({ machine }) => machine === kiosk.machine)!;
       const keys = recovered.keyring.map((standing, key) =>
         kiosk.prefix.voters.some((voter) => voter.key === key) ? standing : kiosk.keyring[key]!,
