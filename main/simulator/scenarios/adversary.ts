@@ -178,7 +178,12 @@ export function checkRule(attack: Attack, seed: number, statements = Object.keys
   const mayDeceive = passesForMember || (attack.isCutOff && mayHaveJoined);
   const { ballot, leader } = site.view(victim);
   if (!passesForMember) {
-    attack.sayEverything(seed, mayDeceive ? statements.filter((statement) => statement !== 'log-page') : statements);
+    // A known key may stop the sales by reporting another log.
+    const isAllowed = (statement: Statement) => (mayDeceive && statement === 'log-page') || (isLearner && statement === 'log-status');
+    attack.sayEverything(
+      seed,
+      statements.filter((statement) => !isAllowed(statement)),
+    );
     expect(site.view(victim)).toMatchObject({ ballot, leader });
     site.run(NO_MAJORITY_MS);
     const startedAt = site.now;
@@ -192,7 +197,12 @@ export function checkRule(attack: Attack, seed: number, statements = Object.keys
     }
   }
   attack.kiosk.isExposed = mayDeceive;
-  if (mayDeceive) attack.sayEverything(seed, statements);
+  // A kiosk that is told of another log sells nothing for a while, so it can't be deceived into selling.
+  if (mayDeceive)
+    attack.sayEverything(
+      seed,
+      statements.filter((statement) => statement !== 'log-status'),
+    );
   if (!isLearner && !passesForMember) expect(attack.received.filter(showsData)).toEqual([]);
   // A false page after the last epoch is found only once the true log has that slot. Until then the others would take it, as the docs say.
   if (mayDeceive) expect(awaitResult(site, site.move(1, 1, 7_499))).toMatchObject({ ok: true });
