@@ -4,6 +4,7 @@ import { newKioskFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { holdSchema } from '../../shared/domain/events';
+import { handedInKeySchema } from '../../shared/domain/handIn';
 import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { centsSchema } from '../../shared/domain/payment';
@@ -198,6 +199,8 @@ export const snapshotHeaderSchema = z.strictObject({
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
   /** The enrolled, dropped, retired and stolen kiosks. Omitted if there are none. */
   roster: rosterSchema.optional(),
+  /** The keys that hand-ins have brought. Omitted if there are none. */
+  handedInKeys: z.array(handedInKeySchema).readonly().optional(),
   epochs: z.array(epochRecordSchema).readonly(),
   /** The tickets that were replaced. Omitted if there are none. */
   replacements: z.array(replacementSchema).readonly().optional(),

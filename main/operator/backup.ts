@@ -6,10 +6,11 @@ import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
 import type { KioskLocation } from '../site/load';
 import { type Result, toFailure } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
+import { readOwner } from '../storage/format';
 import { APP_VERSION } from '../version';
 import { HistoryError, mayOverwriteWithBackup, writeBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
-import { checkFolderFormat, readOwner } from './source';
+import { checkFolderFormat } from './source';
 
 export interface WrittenBackup {
   /** The last slot in the backup, and its hash. */

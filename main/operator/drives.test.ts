@@ -5,13 +5,12 @@ import { execOutput } from '../../e2e/harness/process';
 import { tempPath } from '../../shared/testing/folder';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipBecause } from '../../shared/testing/skip';
-import { findLedgers } from '../requests/handlers/reserves';
-import { MARKER_FILE } from '../storage/format';
+import { findImports } from '../requests/handlers/import';
+import { MARKER_FILE, readOwner } from '../storage/format';
 import { LEDGER_FILE } from '../storage/ledgerFile';
 import { FOLDER_ENTRIES_MAX, listFolder, listMountPoints } from './drives';
 import { findBackupsIn } from './findBackups';
 import { findCalendars } from './findCalendars';
-import { readOwner } from './source';
 
 it('only a part of a drive with very many files is read', async () => {
   const stick = tempPath();
@@ -26,6 +25,6 @@ it('a pipe on a drive is neither opened nor offered', async (context) => {
   const [media, stick] = [tempPath('media'), tempPath('media', 'stick')];
   mkdirSync(stick, { recursive: true });
   await execOutput('mkfifo', ...[MARKER_FILE, LEDGER_FILE, 'season.ics'].map((name) => path.join(stick, name)));
-  const found = await Promise.all([readOwner(stick), findBackupsIn(stick), findLedgers([media]), findCalendars([media], stick)]);
+  const found = await Promise.all([readOwner(stick), findBackupsIn(stick), findImports([media]), findCalendars([media], stick)]);
   expect(found).toEqual([null, [], [], []]);
 });

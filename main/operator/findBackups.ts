@@ -2,11 +2,12 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { FoundBackup } from '../../shared/api/backups';
 import { appHomeFolder } from '../site/folders';
+import { readOwner } from '../storage/format';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
 import { formatDriveName, listFolder, listMountPoints, mediaFolders, withDriveTimeout } from './drives';
 import { isEncryptedFile } from './encryptedFile';
-import { findSiteFolder, isUnfinished, readOwner } from './source';
+import { findSiteFolder, isUnfinished } from './source';
 
 /** The maximum number of backups that are listed per folder. */
 const FILES_MAX = 300;

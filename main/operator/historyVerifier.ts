@@ -65,7 +65,8 @@ export interface SiteMetadata {
  * with a signed backup, a snapshot's hash or another kiosk's history.
  */
 export class HistoryVerifier {
-  private readonly tickets = new Tickets();
+  /** The state after the entries that are verified. */
+  readonly tickets = new Tickets();
   private hash = INITIAL_HASH;
   private nextSlot: Slot = 1;
   private bootstrap: Bootstrap | null = null;

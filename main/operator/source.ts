@@ -1,19 +1,16 @@
-import { readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import { z } from 'zod';
-import { tryParseJson } from '../json';
 import { type Failure, type Result, toFailure } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { StorageError } from '../storage/errors';
 import { exists } from '../storage/files';
-import { MARKER_FILE, requireFolderFormat } from '../storage/format';
+import { readOwner, requireFolderFormat } from '../storage/format';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
 export const RESTORE_MARKER_FILE = 'journal.restoring';
-const MARKER_BYTES_MAX = 65_536;
 
 /** A history to verify, read from either a backup or a kiosk's data folder. The folder may belong to a running kiosk. */
 export interface HistorySource {
@@ -66,15 +63,6 @@ export function checkFolderFormat(data: string): Promise<Failure | null> {
     () => null,
     (error: unknown) => (error instanceof StorageError ? toFailure(error.said) : null),
   );
-}
-
-/** Returns the site and kiosk that own a data folder, or null if the path is not a data folder. */
-export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
-  const file = path.join(data, MARKER_FILE);
-  // On a drive, the file may be huge, or a pipe that never ends.
-  const stats = await stat(file).catch(() => null);
-  const text = stats?.isFile() && stats.size <= MARKER_BYTES_MAX ? await readFile(file, 'utf8').catch(() => '') : '';
-  return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { KioskId } from '../../shared/ballot';
 import type { PrintCommand } from '../../shared/commands/print';
-import { CODE_HEAD_LENGTH, type CodeCheckResult, type TicketCode } from '../../shared/domain/codes';
+import { CODE_HEAD_LENGTH, type CodeCheckResult, type SignedTicket, type TicketCode } from '../../shared/domain/codes';
+import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { Engine } from '../engine';
 import type { Keyring } from '../site/keyring';
@@ -14,15 +15,28 @@ import { checkSigner, digestCode, findSignerStanding, type Ledger, type Tickets 
  * @param ledger if it is given, the head of a code that was claimed for printing counts as that whole code
  */
 export function readCode(text: string, keyring: Keyring, tickets: Tickets, ledger?: Ledger): CodeCheckResult {
-  const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null);
+  const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null, tickets.handedInKeys);
   if (!result.ok) return { ok: false, why: result.said };
   const { ticket, signer } = result;
+  if (result.hasHandedInKey) return checkHandedInSigner(result, keyring, tickets);
   // The keyring may know of a theft, a retirement or a restore that is not in the log.
   const trust = keyring.trustLevel(signer);
   const logged = trust === 'stolen' ? trust : findSignerStanding(tickets, signer);
   const standing = logged === 'trusted' && !keyring.isInGoodStanding(signer) ? 'retired' : logged;
   const refusal = checkSigner(tickets, ticket, signer, standing);
   return refusal === null ? { ok: true, ...ticket, signer } : { ok: false, why: refusal.said };
+}
+
+/**
+ * A key that a hand-in has brought is believed only for the sales that were handed in. The result names no signer, because the log may know
+ * another kiosk by that number.
+ */
+function checkHandedInSigner({ ticket, signer }: SignedTicket, keyring: Keyring, tickets: Tickets): CodeCheckResult {
+  const isStolen = keyring.get(signer) === undefined && (keyring.stolen.has(signer) || tickets.roster.isStolen(signer));
+  if (isStolen) return { ok: false, why: localized('ticket_of_thief', signer) };
+  return tickets.sales.findReported(ticket)?.isHandedIn
+    ? { ok: true, ...ticket }
+    : { ok: false, why: localized('ticket_of_retired', signer) };
 }
 
 /** Returns the code of a sold ticket, signed by this kiosk. @throws if the sale is unknown, which is a bug in the caller */

@@ -3,10 +3,10 @@ import type { LocalReserveView, ReserveSale } from '../../shared/domain/reserves
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { AUTO_ID_PREFIX } from '../engine';
+import { importRecords, isOfSite, readLedgerIfRegularFile } from '../handIn';
 import { listQuarantinedLedgers } from '../storage/ledgerFile';
 import { deriveReserveId, findSignerStanding, Ledger } from '../tickets';
 import type { HandlerDeps } from './handlers/handler';
-import { importRecords, isOfSite, readLedgerIfRegularFile } from './handlers/reserves';
 import type { Submitter } from './outbox';
 
 interface OldLedger {

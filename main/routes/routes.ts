@@ -45,7 +45,7 @@ import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeToFolder } from '../reports/exportFiles';
-import { findLedgers } from '../requests/handlers/reserves';
+import { findImports } from '../requests/handlers/import';
 import { generateResetCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
@@ -351,8 +351,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
-    /** Returns the paths of the ledger files on the drives that are plugged in, for the `import` command. */
-    ledgers: route('clerk', noArgument, () => findLedgers()),
+    /** Lists what the `import` command can take from the drives that are plugged in. */
+    imports: route('clerk', noArgument, () => findImports()),
     calendars: route(['events'], noArgument, () => findCalendars()),
     /**
      * Returns the contents of a file listed by `calendars`, in base64. Parsing is left to the page, so that a malformed file can't stall

@@ -1,6 +1,7 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
 import { CODE_HEAD_LENGTH, CODE_PREFIX, type SignedTicket, type TicketCode } from '../../shared/domain/codes';
+import type { HandedInKey } from '../../shared/domain/handIn';
 import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
@@ -17,7 +18,8 @@ export interface TicketSigner {
 }
 
 export type CodeVerification =
-  | ({ readonly ok: true } & SignedTicket)
+  /** `hasHandedInKey` is set if the signer is not the kiosk that has this number here, but one of another log. */
+  | ({ readonly ok: true; readonly hasHandedInKey?: true } & SignedTicket)
   | ({
       readonly ok: false;
       /**
@@ -73,8 +75,14 @@ export function measureCode({ ticket, signer }: SignedTicket): number {
  * another. The caller must still check whether the signer is retired or stolen. Only the log knows whether the ticket was
  * refunded or used.
  * @param findByHead is asked if `code` is only a head. It returns what the whole code says, or null if it has no proof of that
+ * @param handedInKeys are tried too, because a recovery may have missed a pairing, and given that number again
  */
-export function verifyCode(code: string, keyring: Keyring, findByHead?: (head: string) => SignedTicket | null): CodeVerification {
+export function verifyCode(
+  code: string,
+  keyring: Keyring,
+  findByHead?: (head: string) => SignedTicket | null,
+  handedInKeys: readonly HandedInKey[] = [],
+): CodeVerification {
   const { uid } = keyring;
   const text = code.trim().toUpperCase();
   const findEnrolment = (signer: KioskId) => keyring.listPinned().find(({ kiosk }) => kiosk === signer);
@@ -91,10 +99,12 @@ export function verifyCode(code: string, keyring: Keyring, findByHead?: (head: s
   if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
   const enrolment = findEnrolment(contents.signer);
-  if (enrolment === undefined) return refuseSigner(contents.signer);
-  if (!isSignedBy(enrolment.signing, buildSignedMessage(uid, payload), signature))
-    return { ok: false, reason: 'forged', ...messageFields('code_forged') };
-  return { ok: true, ...contents };
+  const otherKeys = handedInKeys.filter(({ kiosk }) => kiosk === contents.signer);
+  const isSigner = ({ signing }: HandedInKey) => isSignedBy(signing, buildSignedMessage(uid, payload), signature);
+  if (enrolment !== undefined && isSigner(enrolment)) return { ok: true, ...contents };
+  if (otherKeys.some(isSigner)) return { ok: true, ...contents, hasHandedInKey: true };
+  if (enrolment === undefined && otherKeys.length === 0) return refuseSigner(contents.signer);
+  return { ok: false, reason: 'forged', ...messageFields('code_forged') };
 }
 
 function refuseSigner(signer: KioskId): CodeVerification {

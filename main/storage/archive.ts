@@ -330,14 +330,14 @@ interface ArchiveFile {
 }
 
 /**
- * Reads the archive of a data folder from slot 1. It only reads, so it is safe to call while the kiosk is running. A file that is renamed
+ * Reads the archive of a data folder from slot `from`. It only reads, so it is safe to call while the kiosk is running. A file that is renamed
  * during the read is found under its new name. Entries appended after the newest file was read are left out.
  * @returns the reason why it stopped
  * @throws the system's error
  */
-export async function* readArchive(dataFolder: string): AsyncGenerator<AppliedEntry, ArchiveEnd> {
+export async function* readArchive(dataFolder: string, from: Slot = 1): AsyncGenerator<AppliedEntry, ArchiveEnd> {
   const folder = path.join(dataFolder, ARCHIVE_FOLDER);
-  let nextSlot: Slot = 1;
+  let nextSlot = from;
   for (;;) {
     const files = await listFiles(folder);
     const file = files.find(({ first, last }) => first <= nextSlot && (last === null || last >= nextSlot));

@@ -1,4 +1,4 @@
-import { readFile, rm } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import {
@@ -13,7 +13,7 @@ import {
 } from '../../shared/ballot';
 import { tryParseJson } from '../json';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
-import { bootstrapSchema } from '../log/values';
+import { bootstrapSchema, type Value } from '../log/values';
 import { type DataFile, openAppendOnlyFile } from './dataFile';
 import { newerFormatError, requireFormat, StorageError } from './errors';
 import { backUpAndTruncate, syncFolder } from './files';
@@ -77,6 +77,53 @@ export interface SegmentInfo {
 
 export function segmentFile(folder: string, number: number): string {
   return path.join(folder, `journal-${String(number).padStart(6, '0')}.db`);
+}
+
+/** Returns the numbers of a data folder's segments, in ascending order. */
+export async function listSegments(folder: string): Promise<number[]> {
+  return (await readdir(folder))
+    .map((name) => SEGMENT_NAME.exec(name)?.[1])
+    .filter((digits) => digits !== undefined)
+    .map(Number)
+    .sort((a, b) => a - b);
+}
+
+/**
+ * Reads the entries that a journal records as chosen, up to its first damage. It changes nothing.
+ * @returns their values by slot, and the uid of the site, which is undefined if no segment is readable
+ * @throws the system's error if the folder can't be listed
+ */
+export async function readChosenValues(folder: string) {
+  const numbers = await listSegments(folder);
+  // The segments before a gap are stale, and may hold values that were overwritten since.
+  const current = numbers.slice(
+    Math.max(
+      0,
+      numbers.findLastIndex((number, index) => number - 1 !== (numbers[index - 1] ?? 0)),
+    ),
+  );
+  const summary = new JournalSummary();
+  const values = new Map<Slot, Value>();
+  let uid: string | undefined;
+  let isWhole = true;
+  for (const number of current) {
+    const bytes = await readFile(segmentFile(folder, number)).catch(() => null);
+    const { payloads, tail } = bytes === null ? { payloads: [], tail: 'damaged' } : scan(bytes);
+    for (const payload of payloads) {
+      const document = tryParseJson(payload) as { h?: unknown; r?: unknown } | undefined;
+      const header = headerSchema.safeParse(document?.h).data;
+      const record = journalRecordSchema.safeParse(document?.r).data;
+      isWhole = header !== undefined || record !== undefined;
+      if (!isWhole) break;
+      uid ??= header?.uid;
+      if ((record?.t === 'accept' || record?.t === 'learn') && record.slot > summary.commitIndex) values.set(record.slot, record.value);
+      summary.add(record ?? { t: 'commit', commitIndex: header!.commitIndex });
+    }
+    isWhole &&= tail === 'whole' || (tail === 'torn' && number === current.at(-1));
+    if (!isWhole) break;
+  }
+  const { commitIndex } = summary;
+  return { uid, commitIndex, isWhole, values: new Map([...values].filter(([slot]) => slot <= commitIndex)) };
 }
 
 /** Checks and loads the segments in order. NeDB rewrites them, so the data folder must be locked. */

@@ -57,6 +57,12 @@ export class SnapshotFolder {
     return snapshot;
   }
 
+  /** Like `load`, but changes nothing. @throws StorageError if the snapshot is damaged, or the system's error */
+  async read(): Promise<Snapshot | null> {
+    const manifest = await this.readLatestManifest();
+    return manifest && this.readParts(manifest);
+  }
+
   /** Saves a snapshot, and deletes the previous one only when the new one is durable. Calls must not overlap. */
   async save(snapshot: Snapshot): Promise<void> {
     const parts: Manifest['parts'] = [];

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { chmod, readdir, readFile, rm } from 'node:fs/promises';
+import { chmod, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { DATA_FORMAT } from '../../shared/constants';
@@ -24,8 +24,8 @@ import {
   type JournalOwner,
   JournalReader,
   JournalSummary,
+  listSegments,
   recordSlot,
-  SEGMENT_NAME,
   type SegmentHeader,
   segmentFile,
 } from './journal';
@@ -284,14 +284,6 @@ async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
     if (!(error instanceof StorageError) || error.fault === 'io') throw error;
     return true;
   }
-}
-
-async function listSegments(folder: string): Promise<number[]> {
-  return (await readdir(folder))
-    .map((name) => SEGMENT_NAME.exec(name)?.[1])
-    .filter((digits) => digits !== undefined)
-    .map(Number)
-    .sort((a, b) => a - b);
 }
 
 async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {

@@ -92,6 +92,16 @@ export class Admissions {
     return { row, presence: state === STATE_IN ? 'in' : 'out', isReentry: (flags & FLAG_REENTRY) !== 0, admission, ...checkOut };
   }
 
+  /** Reports whether a ticket was admitted at this kiosk and time, even if that was undone or superseded since. */
+  hasEverHad(key: TicketKey, { at, kiosk }: Pick<Admission, 'at' | 'kiosk'>): boolean {
+    const matches = (row: number) => {
+      const reader = new RowReader(this.rows.read(row));
+      const isOfTicket = reader.u32() === key.sale && reader.u8() === key.ticketIndex;
+      return isOfTicket && reader.skip(TIME_OFFSET - KEY_BYTES).u53() === at && reader.u8() === kiosk;
+    };
+    return this.index.find(encodeKey(key), matches) !== null;
+  }
+
   /** Records that a ticket's holder has left. `leftAt` is in ms since 1970. */
   leave(key: TicketKey, last: LastAdmission, leftAt: number): void {
     this.supersede(last, key, { ...last, presence: 'out', leftAt });
@@ -112,6 +122,8 @@ export class Admissions {
 /** The size in bytes of the key at the start of a row: the sale's row number (4) and the ticket index (1). */
 const KEY_BYTES = 5;
 const STATE_OFFSET = KEY_BYTES;
+/** The time follows the state (1), the flags (1) and the slot (8). */
+const TIME_OFFSET = KEY_BYTES + 10;
 /**
  * The values of a row's state byte. STATE_OBSOLETE marks a row that was undone or superseded. A STATE_OUT_WITH_TIME row has the time of the
  * check-out as an extra last field.

@@ -1,6 +1,7 @@
 export { digestCode } from './codeDigests';
-export { hasUnknownSecret } from './commands/admit';
+export { hasUnknownSecret, listUnreportedAdmissions } from './commands/admit';
 export { checkResetCode } from './commands/clerk';
+export { findNewHistory } from './commands/handIn';
 export type { RecallingCommand } from './commands/recall';
 export { findCancelTarget } from './commands/reversal';
 export { checkTheftReport } from './commands/roster';
@@ -11,7 +12,7 @@ export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
 export type { Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
-export { formatSaleId, needsPrinting } from './sales';
+export { formatSaleId, needsPrinting, type Sale, selectTickets, toSoldItems, toTicketSaleId } from './sales';
 export { toShiftView } from './shifts';
 export {
   checkSigner,

@@ -436,7 +436,7 @@ export class Ledger {
 }
 
 /** Placeholders for the fields that a sale gets only when it is stored in the sales table. */
-const UNSTORED_SALE_FIELDS = { row: -1, index: 0, claimsOffset: 0, replacements: [] };
+const UNSTORED_SALE_FIELDS = { row: -1, index: 0, claimsOffset: 0, replacements: [], isHandedIn: false };
 
 /**
  * Returns a command's subject: a key that identifies the cash drawer, ticket number or printout that it affects, such as "paper 12.1". A

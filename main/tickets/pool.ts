@@ -386,6 +386,14 @@ export class Pool {
     this.addSoldCount(categoryIndex, -numbers.length);
   }
 
+  /** Like `restock`, but holds the numbers back from sale. */
+  holdBackRefunded(numbers: readonly number[], categoryIndex: number): void {
+    this.restock(numbers, categoryIndex);
+    const { freeCount } = this;
+    for (const number of numbers) this.remove(number, number);
+    this.heldBack += freeCount - this.freeCount;
+  }
+
   /**
    * Adjusts the pool after a recovery, because other kiosks may have made sales that are missing from this log. It reverses the selling
    * order, and holds back the ticket numbers that may have been sold.

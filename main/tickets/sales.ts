@@ -39,7 +39,9 @@ const CONFIRMED = 128;
 const OFFLINE_FLAG = 0x8000;
 /** A flag in a row's index field. It marks a sale that is owned by the kiosk that made it; see `NewSale.own`. */
 const OWNED_FLAG = 0x4000;
-const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG | HOLD_FLAG;
+/** A flag in a row's index field; see `Sale.isHandedIn`. */
+const HANDED_IN_FLAG = 0x0800;
+const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG | HOLD_FLAG | HANDED_IN_FLAG;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
@@ -85,6 +87,8 @@ export interface NewSale extends NamedSale {
 export interface Sale extends NewSale {
   readonly row: number;
   readonly status: RowStatus;
+  /** Whether another log had this sale, so that any kiosk of that log may have printed its tickets. */
+  readonly isHandedIn: boolean;
   /** How many times the sale's receipt has been claimed for printing. */
   readonly receipts: number;
   /** How many times each ticket has been claimed for printing, in the order of the items. */
@@ -218,6 +222,11 @@ export class Sales {
   private addReplacement(replacement: Replacement): void {
     this.replacements.push(replacement);
     this.replacementsByRow.set(replacement.row, [...(this.replacementsByRow.get(replacement.row) ?? []), replacement]);
+  }
+
+  markHandedIn({ row }: Sale): void {
+    const highByte = new RowReader(this.rows.read(row)).skip(ROW_OFFSETS.index).u8();
+    this.rows.setByte(row, ROW_OFFSETS.index, highByte | (HANDED_IN_FLAG >> 8));
   }
 
   /** Replaces the recorded payment of a sale. */
@@ -381,6 +390,7 @@ export class Sales {
       comp: indexWithFlags & COMP_FLAG ? { guest: reader.text(), approver: reader.text() || null } : undefined,
       heldFor: indexWithFlags & HOLD_FLAG ? reader.text() : undefined,
       own: (indexWithFlags & OWNED_FLAG) !== 0,
+      isHandedIn: (indexWithFlags & HANDED_IN_FLAG) !== 0,
       kiosk,
       clerk,
       at,
@@ -410,6 +420,12 @@ function findCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
 /** Returns the id of a sale. For an online sale this is its slot and index, for example 2.1. */
 export function formatSaleId({ offlineId, slot, index }: NewSale): string {
   return offlineId ?? `${slot}.${index}`;
+}
+
+/** Returns the id on a sale's tickets. It undoes `Sales.deriveRecordedId`. */
+export function toTicketSaleId(recordedId: string, secret: number): string {
+  const suffix = String(secret).padStart(10, '0');
+  return recordedId.endsWith(suffix) ? recordedId.slice(0, -suffix.length) : recordedId;
 }
 
 type Items = Pick<NewSale, 'items'>;

@@ -89,7 +89,7 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
     const holder = sale === null ? (reserve?.kiosk ?? signer) : signer;
     return holder === signer ? null : refuse('admit', 'bad_code', 'not_reported_by', holder, signer);
   }
-  if (sale !== null && mayHavePrinted(state, sale, code, signer)) return null;
+  if (sale !== null && mayHavePrinted(state, sale, code, signer, standing)) return null;
   if (standing === 'stolen')
     return sale === null ? refuse('admit', 'bad_code', 'ticket_of_thief', signer) : refuse('admit', 'bad_code', 'ticket_forged', code.sale);
   const isOwnReserve = sale === null && reserve?.kiosk === signer && reserve.state !== 'stolen';
@@ -99,12 +99,20 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
 }
 
 /** Reports whether the log allows that `signer` printed this code before it left the site. */
-function mayHavePrinted(state: State, sale: Sale, { event, number, secret }: TicketCode, signer: KioskId): boolean {
+function mayHavePrinted(
+  state: State,
+  sale: Sale,
+  { event, number, secret }: TicketCode,
+  signer: KioskId,
+  standing: SignerStanding,
+): boolean {
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
   if (ticketIndex === -1 || generation === -1) return false;
   // An offline sale may enter the log after its kiosk has left.
   if (sale.kiosk === signer && generation === 0) return true;
+  // This log has no record of who printed what in another one.
+  if (sale.isHandedIn && generation === 0 && standing !== 'stolen') return true;
   // A kiosk that never finished joining has printed nothing. One that is only in the site file sells and prints without being a member.
   if (!state.wasEverMember(signer) && state.roster.get(signer) !== undefined) return false;
   const leftAt = findDepartureSlot(state, signer);

@@ -8,6 +8,7 @@ import { PERMISSIONS } from '../../shared/constants';
 import type { Clerk } from '../../shared/domain/clerks';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
+import type { HandedInKey } from '../../shared/domain/handIn';
 import type { RequestId } from '../../shared/domain/ids';
 import type { VenueSettings } from '../../shared/domain/site';
 import type { Updates } from '../../shared/domain/updates';
@@ -141,6 +142,7 @@ export class Tickets implements State {
   readonly inventory: Inventory;
   readonly reserves: Reserves;
   readonly roster: Roster;
+  handedInKeys: readonly HandedInKey[];
   /** Oldest first; see `epochs.ts`. */
   epochs: readonly EpochRecord[];
   /** The results that never expire: those of successful membership changes and of commands that were executed offline. */
@@ -179,6 +181,7 @@ export class Tickets implements State {
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
+    this.handedInKeys = header.handedInKeys ?? [];
     this.epochs = header.epochs;
     this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.tables.sales, header.replacements);
     this.reversals = new Reversals(this.tables.undone);
@@ -215,6 +218,7 @@ export class Tickets implements State {
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
       ...(roster === null ? {} : { roster }),
+      ...(this.handedInKeys.length === 0 ? {} : { handedInKeys: this.handedInKeys }),
       epochs: this.epochs,
       ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
       firstRows: mapTables((kind) => this.tables[kind].first),

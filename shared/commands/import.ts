@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { HANDED_IN_KEYS_MAX, handedInKeySchema, saleHistorySchema } from '../domain/handIn';
 import { reserveSaleSchema } from '../domain/reserves';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
@@ -6,18 +7,56 @@ import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '
 import { formatSalesReport, type OfflineSalesReport } from './settle';
 
 const opSchema = z.literal('import');
-/** `file` is the absolute path of the ledger file, on the machine of the kiosk that handles the request. */
-const requestSchema = z.strictObject({ op: opSchema, file: z.string().min(1).max(1_000), ...requestFields });
+const pathSchema = z.string().min(1).max(1_000);
+const requestSchema = z.strictObject({
+  op: opSchema,
+  /** The absolute path of a data folder, a backup or a ledger, on the machine of the kiosk that handles the request. */
+  file: pathSchema,
+  /** The code of an encrypted backup, or the absolute path of a file that holds it. The site's own code need not be given. */
+  code: z.string().min(1).max(1_000).optional(),
+  codeFile: pathSchema.optional(),
+  ...requestFields,
+});
 /** Each command imports one sale. */
-const commandSchema = z.strictObject({ op: opSchema, ...commandFields, sale: reserveSaleSchema });
+const commandSchema = z.strictObject({
+  op: opSchema,
+  ...commandFields,
+  sale: reserveSaleSchema,
+  /** Set if the sale comes from another log. This log may have the sale already, and lack only its history. */
+  history: saleHistorySchema.optional(),
+  /** The keys of that log's kiosks that are unknown here. */
+  keys: z.array(handedInKeySchema).max(HANDED_IN_KEYS_MAX).optional(),
+});
 
 export type ImportRequest = z.infer<typeof requestSchema>;
 export type ImportCommand = z.infer<typeof commandSchema>;
 export interface ImportResult extends AppliedResult<'import'>, OfflineSalesReport {}
 
+/** What entering a hand-in has done, apart from adding sales. */
+export interface HandInOutcome {
+  /** How many tickets the log did not know as refunded, and as used. */
+  readonly refunded: number;
+  readonly used: number;
+  /** The path of the file that lists what else differs, or null if nothing does. */
+  readonly differences: string | null;
+}
+
+/** The response lists no more sales than this one by one. */
+const LISTED_SALES_MAX = 25;
+
+function formatResponse({ sales, notes, refunded = 0, used = 0, differences }: ResponseTo<ImportResult> & Partial<HandInOutcome>): string {
+  const doubled = notes.filter(({ kind }) => kind === 'sold_twice').length;
+  const summary = `${sales.length} sales${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
+  return [
+    `imported: ${Math.max(sales.length, notes.length) > LISTED_SALES_MAX ? summary : formatSalesReport({ sales, notes })}`,
+    ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),
+    ...(differences ? [`what else differs is listed in ${differences}`] : []),
+  ].join('\n');
+}
+
 /**
- * Imports the offline sales from a lost kiosk's ledger file. The rest of that kiosk's reserve is not freed, because the file may lack the
- * latest sales.
+ * Enters the sales, refunds and admissions that the log lacks from a lost kiosk's data folder, a backup or a ledger. It frees no numbers,
+ * because the data may lack the latest sales.
  */
 export const importLedger = {
   op: 'import',
@@ -25,13 +64,18 @@ export const importLedger = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  help: [{ usage: 'import <full path of ledger.db>', description: 'enter the sales that a lost kiosk made from its reserve' }],
+  help: [
+    {
+      usage: 'import <full path> [--code-file FILE]',
+      description: "enter the sales that the site lacks from a lost kiosk's data folder, a backup or a ledger.db",
+    },
+  ],
   parse(words): ImportRequest {
-    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    if (positional.length === 0) throw new ParseError('say which file: import <full path of ledger.db>');
-    return { op: 'import', file: positional.join(' '), ...parseRequestOptions(options) };
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'code-file']);
+    if (positional.length === 0) throw new ParseError('say what to import: import <full path of a data folder, a backup or a ledger.db>');
+    return { op: 'import', file: positional.join(' '), codeFile: options.get('code-file'), ...parseRequestOptions(options) };
   },
-  formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${formatSalesReport(response)}`,
+  formatResponse,
   logView: defineLogView({
     command: ({ sale }: ImportCommand) => ({ sellers: [sale.clerk] }),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),

@@ -63,6 +63,8 @@ export const reserveSaleSchema = z.strictObject({
   secret: saleSecretSchema,
   payment: z.strictObject({ kind: z.enum(PAYMENT_KINDS), given: centsSchema, change: centsSchema, rounding: z.int() }),
   comp: z.strictObject({ guest: customerNameSchema, approver: clerkSchema.nullable() }).optional(),
+  /** The customer's name, if a handed-in sale collected a hold. */
+  heldFor: customerNameSchema.optional(),
   /** How many tickets for the first item's event were left in the reserve after this sale. */
   remaining: z.int().min(0).max(MAX_CAPACITY),
   items: z

@@ -9,8 +9,9 @@ import type { Keyring } from '../../site/keyring';
 import { formatFingerprint } from '../../site/keys';
 import { readFreeSpace } from '../../storage/diskSpace';
 import { isAccessibleToOthers } from '../../storage/files';
+import { readOwner } from '../../storage/format';
 import { readOfflineSales } from '../offlineSales';
-import { checkFolderFormat, readOwner } from '../source';
+import { checkFolderFormat } from '../source';
 
 export function goodCheck(name: string, what: string): Check {
   return { name, state: 'good', what, remedy: null };

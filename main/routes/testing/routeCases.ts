@@ -53,7 +53,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   cancelInvitation: { roles: 'anyone', validArgument: undefined },
   checkManager: { roles: 'clerk', validArgument: approval },
   machine: { roles: 'clerk', validArgument: undefined },
-  ledgers: { roles: 'clerk', validArgument: undefined },
+  imports: { roles: 'clerk', validArgument: undefined },
   calendars: { roles: 'events', validArgument: undefined },
   calendar: { roles: 'events', validArgument: '/media/stick/season.ics', anyText: true },
   stepUpdate: { roles: 'anyone', validArgument: { isIdle: false, choices: { screen: 'sell' } } },

@@ -4,10 +4,11 @@ import { MAX_CAPACITY, QUARTER_HOUR_MS, UNDO_WINDOW_MS } from '../../../shared/c
 import type { TicketCode } from '../../../shared/domain/codes';
 import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import type { ReconciliationNote } from '../../../shared/domain/reserves';
+import type { Admission } from '../../../shared/domain/sales';
 import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
-import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
+import { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
 import { checkSigner, findSignerStanding } from '../signers';
@@ -300,6 +301,16 @@ export function toProofKey(unreportedKey: TicketKey): TicketKey {
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
   const key = deriveUnreportedKey(state, event, number);
   return (state.admissions.find(key) ?? state.admissions.find(toProofKey(key))) !== null;
+}
+
+/** Returns the admissions of the tickets whose offline sales are still unreported. */
+export function listUnreportedAdmissions(state: State): { event: string; number: number; admission: Admission }[] {
+  return state.reserves.all.flatMap(listReserveNumbers).flatMap(({ event, tickets }) =>
+    tickets.flatMap((number) => {
+      const last = state.admissions.find(deriveUnreportedKey(state, event, number));
+      return last === null ? [] : { event, number, admission: last.admission };
+    }),
+  );
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */

@@ -13,6 +13,7 @@ import { SaleMatcher } from '../saleRow';
 import { computeTotal, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
 import { toTransaction } from '../shifts';
 import { deriveUnreportedKey, toProofKey, wasAdmittedUnreported } from './admit';
+import { listReleasedIndexes, recordHistory } from './handIn';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
 
@@ -83,20 +84,35 @@ export const settle: CommandHandler<SettleCommand> = {
   },
 };
 
-/** Records one sale from the ledger file of a lost kiosk. */
+/** Records one sale from a hand-in, and what has happened to its tickets. The command is idempotent. */
 export const importSale: CommandHandler<ImportCommand> = {
   fingerprint: ({ sale }) => [sale.sale, sale.secret],
-  apply(state, { sale }, slot, index) {
-    // Treat the tickets as printed, because the imported ledger may be a copy that was made before they were printed.
-    return { ok: true, op: 'import', ...recordOfflineSale(state, sale, false, slot, index), slot };
+  apply(state, { sale, history, keys = [] }, slot, index) {
+    for (const key of keys)
+      if (!state.handedInKeys.some(({ signing }) => signing === key.signing)) state.handedInKeys = [...state.handedInKeys, key];
+    const isNew = state.sales.findReported(sale) === null;
+    const released = isNew && history !== undefined ? listReleasedIndexes(history) : [];
+    // Treat the tickets as printed, because the data may be a copy that was made before they were printed.
+    const { sales, notes } = recordOfflineSale(state, sale, false, slot, index, released);
+    const recorded = state.sales.findReported(sale);
+    const alarms = recorded && history ? recordHistory(state, recorded.row, history, released, slot) : [];
+    return { ok: true, op: 'import', sales, notes: [...notes, ...alarms], slot };
   },
 };
 
 /**
  * Records an offline sale with its original clerk, shift and prices, and its time unless that has not come yet. Does nothing if the sale is already recorded.
  * @param own whether the selling kiosk owns the sale. If not, its tickets count as printed
+ * @param released the indexes of the tickets that take no number from the pool, because another log has refunded them
  */
-function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean, slot: Slot, index: number): OfflineSalesReport {
+function recordOfflineSale(
+  state: State,
+  offlineSale: ReserveSale,
+  own: boolean,
+  slot: Slot,
+  index: number,
+  released: readonly number[] = [],
+): OfflineSalesReport {
   const { sales, inventory, shifts, reserves } = state;
   if (sales.findReported(offlineSale) !== null) return { sales: [], notes: [] };
   const unknownItem = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
@@ -117,12 +133,15 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean,
   );
   const recordedId = sales.deriveRecordedId(offlineSale);
   const { requestId, notes } = chooseRequestId(state, offlineSale, recordedId, slot, index);
+  let firstIndex = 0;
   const items = offlineSale.items.map(({ event, category, price, tickets }) => {
     const pool = inventory.get(event)!;
     const categoryIndex = pool.ensureCategory(category, price);
     const { capacity } = pool.spec;
-    pool.addSoldCount(categoryIndex, tickets.length);
-    for (const number of tickets) {
+    const taken = tickets.filter((_, position) => !released.includes(firstIndex + position));
+    firstIndex += tickets.length;
+    pool.addSoldCount(categoryIndex, taken.length);
+    for (const number of taken) {
       const other = markNumberSold(state, pool, number);
       if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: formatSaleId(other), event, number });
     }
@@ -142,7 +161,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean,
   const total = computeTotal(sale);
 
   for (const [ticketIndex, key] of admissionKeys.entries()) {
-    if (key === null) continue;
+    if (key === null || released.includes(ticketIndex)) continue;
     state.admissions.move(key, { sale: sale.row, ticketIndex });
     state.admissions.clear(toProofKey(key));
   }

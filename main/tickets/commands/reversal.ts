@@ -36,8 +36,7 @@ export const cancel: CommandHandler<CancelCommand> = {
     if (sale.status === 'void') return refuseReversedSale('cancel', sale);
     if (sale.returned.includes(true)) return refuse('cancel', 'already_void', 'refunded_in_part', formatSaleId(sale));
     const ticketIndexes = listValidIndexes(sale);
-    const isUnissued = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
-    if (!isUnissued) return refuse('cancel', 'printed', 'printed', formatSaleId(sale));
+    if (!isUnissued(state, sale)) return refuse('cancel', 'printed', 'printed', formatSaleId(sale));
     const owner = state.findOwner(sale);
     if (owner !== null && owner !== command.incarnation)
       return refuse('cancel', 'printed', 'may_be_printed', formatSaleId(sale), sale.kiosk);
@@ -110,6 +109,11 @@ export function findValidTickets(sale: Sale, { op, sale: id, tickets }: VoidComm
 /** Reports whether somebody was admitted with the ticket at this index in the sale. */
 export function isUsed({ admissions }: State, { row }: Sale, ticketIndex: number): boolean {
   return admissions.find({ sale: row, ticketIndex }) !== null;
+}
+
+/** Reports whether the log knows of nothing that a customer may have got: no print claim, and no admission. */
+export function isUnissued(state: State, sale: Sale): boolean {
+  return sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
 }
 
 /** Refunds or cancels the tickets at these indexes in the sale. Their numbers return to the pool, except for tickets that were used. */

@@ -104,7 +104,7 @@ export function WriteOffFlow({ id }: { id: string }) {
   const [isConfirmed, setIsConfirmed] = useState(false);
   const [imported, setImported] = useState<string | null>(null);
   const [outcome, setOutcome] = useState<string | null>(null);
-  const ledgers = useDeviceRoute('ledgers').data ?? [];
+  const ledgers = (useDeviceRoute('imports').data ?? []).map(({ path }) => path);
   const reserve = view.reserves.find((other) => other.id === id);
   const { fields, numbers } = useTicketNumberFields(
     (reserve?.items ?? []).map(({ event, tickets }) => ({

@@ -159,12 +159,14 @@ export const errors: Catalogue['errors'] = {
   link_missing: (kiosk) =>
     `Kiosk ${kiosk} läuft, hat aber keine Verbindung zu diesem Kiosk, sodass ein weiterer Ausfall den Verkauf stoppen kann; prüfen Sie beide Adressen und Firewalls`,
   ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',
-  no_ledger: (file) =>
-    `${file} ist kein lesbares Vorratsbuch dieses Standorts; geben Sie den vollen Pfad einer ledger.db auf dem Rechner dieses Kiosks an`,
-  ledger_invented: (file, sale, kiosk) =>
-    `es wurde nichts importiert: Verkauf ${sale} in ${file} stammt aus keinem offenen Vorrat von Kiosk ${kiosk}, die Datei wurde also vielleicht verändert; verwenden Sie eine Kopie, die immer in Ihren Händen war`,
-  ledger_in_part: (file, sales, records, lost) =>
-    `${file} ist beschädigt; aus den intakten Einträgen wurden ${sales} neue Verkäufe importiert, aber Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  nothing_to_import: (file) =>
+    `${file} ist kein lesbarer Datenordner, keine Sicherung und kein Vorratsbuch dieses Standorts; geben Sie den vollen Pfad auf dem Rechner dieses Kiosks an`,
+  import_needs_code: (file) => `${file} ist verschlüsselt; geben Sie den Code an, mit dem die Sicherung erstellt wurde`,
+  hand_in_unread: (file) =>
+    `${file} ist beschädigt oder gehört zu einem anderen Standort, daher fehlen vielleicht Verkäufe; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  hand_in_of_other_site: () => 'diese Daten gehören zu einem anderen Standort, daher werden ihre Verkäufe nicht übernommen',
+  ledger_in_part: (file, records, lost) =>
+    `${file} ist beschädigt, daher werden nur die intakten Verkäufe übernommen: Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   old_ledger_unread: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts, daher werden seine Verkäufe nicht gemeldet; prüfen Sie die Tickets, bevor Sie abschreiben`,
   old_ledger_in_part: (file, lost) =>

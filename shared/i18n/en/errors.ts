@@ -176,12 +176,14 @@ export const errors = {
   link_missing: (kiosk: number) =>
     `kiosk ${kiosk} is running, but has no link with this kiosk, so one more failure may stop sales; check both addresses and firewalls`,
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
-  no_ledger: (file: string) =>
-    `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,
-  ledger_invented: (file: string, sale: string, kiosk: number) =>
-    `nothing was imported: sale ${formatId(sale)} in ${file} is not from an unsettled reserve of kiosk ${kiosk}, so somebody may have changed the file; use a copy that has always been in your hands`,
-  ledger_in_part: (file: string, sales: number, records: string, lost: string) =>
-    `${file} is damaged; ${sales} new sales were imported from its intact records, but record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
+  nothing_to_import: (file: string) =>
+    `${file} is not a readable data folder, backup or ledger of this site; give its full path on the machine of this kiosk`,
+  import_needs_code: (file: string) => `${file} is encrypted; give the code that it was made with`,
+  hand_in_unread: (file: string) =>
+    `${file} is damaged or belongs to another site, so some sales may be missing; check the tickets before you write off`,
+  hand_in_of_other_site: () => 'these data belong to another site, so their sales are not entered',
+  ledger_in_part: (file: string, records: string, lost: string) =>
+    `${file} is damaged, so only its intact sales are entered: record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
   old_ledger_unread: (file: string) =>
     `${file} is not a readable ledger of this site, so its offline sales are not reported; check the tickets before you write off`,
   old_ledger_in_part: (file: string, lost: string) =>

@@ -13,13 +13,13 @@ import { recovery } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { Submitter } from '../outbox';
 import type { HandlerDeps } from './handler';
-import { findLedgers, handleImport } from './reserves';
+import { findImports, handleImport } from './import';
 
 it('finds the ledgers at the top of the drives', async () => {
   const media = tempPath();
   for (const drive of ['stick', 'empty']) await mkdir(path.join(media, drive));
   await writeFile(path.join(media, 'stick', 'ledger.db'), '');
-  expect(await findLedgers([media, path.join(media, 'missing')])).toEqual([path.join(media, 'stick', 'ledger.db')]);
+  expect(await findImports([media, path.join(media, 'missing')])).toEqual([path.join(media, 'stick', 'ledger.db')]);
 });
 
 it('reads neither a huge file, nor a list of billions of lost records', async () => {

@@ -1,0 +1,50 @@
+import { formatPlainAmount } from '../../shared/domain/money';
+import { formatId } from '../../shared/i18n/ticketText';
+import { formatSaleId, selectTickets, type Tickets, toSoldItems } from '../tickets';
+
+export const formatTime = (at: number) => `${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+
+/**
+ * Describes the parts of a state that a hand-in does not enter: events, holds, clerks, shifts, corrected payments and replacements.
+ * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text
+ */
+export function describeState({ inventory, clerks, shifts, sales, venueSettings }: Tickets): Map<string, string> {
+  const money = (cents: number) => formatPlainAmount(cents, venueSettings!.currency);
+  const texts = new Map<string, string>();
+  const add = (name: string, ...parts: readonly (string | false | undefined)[]) => texts.set(name, parts.filter(Boolean).join(', '));
+  for (const { spec, categories, holds, isCancelled, isPostponed, revalidation } of inventory.pools) {
+    add(
+      `event ${spec.id}`,
+      spec.name,
+      spec.starts,
+      `${spec.capacity} tickets`,
+      ...categories.map(({ name, price, quota }) => `${name} ${money(price)}${quota === undefined ? '' : ` (at most ${quota})`}`),
+      isCancelled && 'cancelled',
+      isPostponed && 'postponed',
+      revalidation && `used tickets made valid again ${formatTime(revalidation.at)}`,
+    );
+    for (const hold of holds.all) add(`hold ${formatId(hold.id)}`, `${hold.n} of ${spec.id} for ${hold.for}`, `until ${hold.until}`);
+  }
+  for (const { id, name, permissions, active } of clerks.values())
+    add(`clerk ${id}`, name, `may ${permissions.join(' ') || 'nothing'}`, !active && 'disabled');
+  for (const { shift, kiosk, clerk, openedAt, float, totals, expected, closed } of shifts.list(null, Infinity).toReversed())
+    add(
+      `shift ${shift}`,
+      `opened at kiosk ${kiosk} by ${clerk} ${formatTime(openedAt)}`,
+      `float ${money(float)}`,
+      `cash in ${money(totals.cashIn)}`,
+      `cash out ${money(totals.cashOut)}`,
+      closed ? `closed ${formatTime(closed.at)}, expected ${money(expected)}, counted ${money(closed.counted)}` : 'open',
+    );
+  for (const { sale, to, clerk, at } of shifts.corrections)
+    if (sale !== null) add(`payment of sale ${formatId(sale)}`, `corrected to ${to} by ${clerk} ${formatTime(at)}`);
+  for (const { row, ticketIndex, kiosk, clerk, at } of sales.replacements) {
+    const sale = sales.read(row);
+    const { event, tickets } = toSoldItems(selectTickets(sale, [ticketIndex]))[0]!;
+    add(
+      `ticket ${event} ${tickets[0]} of sale ${formatId(formatSaleId(sale))}`,
+      `replaced at kiosk ${kiosk} by ${clerk} ${formatTime(at)}`,
+    );
+  }
+  return texts;
+}

@@ -1,0 +1,204 @@
+import path from 'node:path';
+import type { Refusal, Response } from '../../shared/api/responses';
+import type { KioskId } from '../../shared/ballot';
+import type { HandInOutcome, ImportCommand } from '../../shared/commands/import';
+import type { OfflineSalesReport } from '../../shared/commands/settle';
+import type { HandedInKey } from '../../shared/domain/handIn';
+import { formatPlainAmount } from '../../shared/domain/money';
+import type { ReserveSale } from '../../shared/domain/reserves';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
+import { sha256 } from '../hash';
+import type { LedgerRecord, OfflineCommand } from '../log/ledger';
+import type { Keyring } from '../site/keyring';
+import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
+import { escapeControls } from '../terminal';
+import { findNewHistory, Ledger, type Tickets } from '../tickets';
+import { describeState, formatTime } from './describe';
+import { type HandedInSale, type HandIn, visitAll } from './handIn';
+import { type BaseFields, importRecords, isOfSite, submitAll } from './ledgers';
+
+/** The kiosk that takes a hand-in. The handlers' dependencies have this shape. */
+export interface Receiver {
+  readonly self: { readonly id: KioskId };
+  readonly engine: { readonly tickets: Tickets; readonly config: { readonly dataFolder: string } };
+  readonly files: { readonly site: { readonly uid: string }; readonly keyring: Pick<Keyring, 'export'> };
+}
+
+/** What a hand-in has that the site's log lacks. */
+export interface HandInSummary extends Omit<HandInOutcome, 'differences'> {
+  readonly sales: number;
+  /** The tickets of those sales that are not refunded, and their price in cents. */
+  readonly tickets: number;
+  readonly cents: number;
+  /** What is damaged or belongs to another site, and so can't be entered. */
+  readonly warnings: readonly LocalizedMessage[];
+}
+
+export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOutcome & Pick<HandInSummary, 'warnings'>;
+
+/** Compares a hand-in with this kiosk's log, and changes nothing. */
+export async function summarizeHandIn(handIn: HandIn, receiver: Receiver): Promise<HandInSummary> {
+  return (await compare(handIn, receiver)).summary;
+}
+
+/**
+ * Enters into the log what it lacks of a hand-in, and writes the other differences to a file. Repeating it enters only what is still missing.
+ * @param buildBaseFields returns the common fields of a command, with a new request id each time
+ * @returns the report, or the refusal of the command at which it stopped
+ * @throws the system's error if the file can't be written
+ */
+export async function enterHandIn(
+  handIn: HandIn,
+  receiver: Receiver,
+  buildBaseFields: () => BaseFields,
+  submit: (command: OfflineCommand | ImportCommand) => Promise<Response>,
+): Promise<HandInReport | Refusal> {
+  const { engine, self } = receiver;
+  const { summary, knownSales, newSales, ledgers, notEntered } = await compare(handIn, receiver);
+  const keys = listUnknownKeys(handIn, receiver);
+  const send = (command: OfflineCommand | ImportCommand) => {
+    if (command.op !== 'import') return submit({ ...command, importedBy: self.id });
+    const newKeys = keys.filter(({ signing }) => !engine.tickets.handedInKeys.some((other) => other.signing === signing));
+    return submit(newKeys.length === 0 ? command : { ...command, keys: newKeys });
+  };
+  const toCommand = ({ sale, history }: HandedInSale): ImportCommand => ({ op: 'import', ...buildBaseFields(), sale, history });
+  // The refunds of known sales go first, because the other log may have sold their numbers again.
+  const steps = [
+    ...[knownSales, newSales].map((sales) => () => submitAll(sales, (sale) => send(toCommand(sale)))),
+    ...ledgers.map((ledger) => () => importRecords(ledger, () => ledger.unreportedSales(), buildBaseFields, send, engine)),
+  ];
+  let reports: readonly OfflineSalesReport[] = [];
+  for (const step of steps) {
+    const outcome = await step();
+    if (outcome.refusal !== null) return outcome.refusal;
+    reports = reports.concat(outcome.reports);
+  }
+  const { refunded, used, warnings } = summary;
+  const differences = await writeDifferences(
+    [...warnings.map((warning) => toEnglish(warning)), ...notEntered, ...listDifferences(handIn, receiver)],
+    receiver,
+  );
+  const [sales, notes] = [reports.flatMap((report) => report.sales), reports.flatMap((report) => report.notes)];
+  return { ok: true, sales, notes, refunded, used, warnings, differences };
+}
+
+/** Sorts a hand-in into what must be entered, and what can't be. */
+async function compare(handIn: HandIn, receiver: Receiver) {
+  const { engine, files } = receiver;
+  const log = findOwnLog(handIn, receiver);
+  const warnings = handIn.unread.map((file) => localized('hand_in_unread', file));
+  if (log !== handIn.log) warnings.push(localized('hand_in_of_other_site'));
+  const summary = { sales: 0, tickets: 0, cents: 0, refunded: 0, used: 0, warnings };
+  const [knownSales, newSales, notEntered]: [HandedInSale[], HandedInSale[], string[]] = [[], [], []];
+
+  const commonShifts = new Set(
+    log?.shifts.flatMap(({ shift, kiosk, openedAt }) => {
+      const own = engine.tickets.shifts.view(shift);
+      return own?.kiosk === kiosk && own.openedAt === openedAt ? shift : [];
+    }),
+  );
+  const withOwnShift = <T extends { shift: number | null }>(item: T): T =>
+    log === null || commonShifts.has(item.shift ?? 0) ? item : { ...item, shift: null };
+
+  /** Counts a sale that the log lacks. Returns false if it can't be entered. */
+  const countSale = (sale: ReserveSale, refundedIndexes: readonly number[]) => {
+    const prices = sale.items
+      .flatMap(({ price, tickets }) => tickets.map(() => price))
+      .filter((_, index) => !refundedIndexes.includes(index));
+    const cents = prices.reduce((sum, price) => sum + price, 0);
+    if (sale.items.some(({ event }) => engine.tickets.inventory.get(event) === undefined)) {
+      const items = sale.items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ');
+      const amount = formatPlainAmount(cents, engine.tickets.venueSettings!.currency);
+      notEntered.push(`${nameSale(sale)}: ${items}, ${amount} ${sale.payment.kind}; create its event, and import these data again`);
+      return false;
+    }
+    summary.sales += 1;
+    summary.tickets += prices.length;
+    summary.cents += cents;
+    return true;
+  };
+
+  await visitAll(log?.sales ?? [], ({ sale, history, claims }) => {
+    const { tickets } = engine;
+    const own = tickets.sales.findReported(sale);
+    const news = own === null ? history : findNewHistory(tickets, own, history);
+    const refundedIndexes = news.reversals.flatMap(({ ticketIndexes }) => ticketIndexes);
+    const isCancelled = history.reversals.some(({ status }) => status === 'cancelled');
+    if (own === null && (isCancelled || !countSale(sale, refundedIndexes))) return;
+    if (own !== null) {
+      if (isCancelled && own.status === 'live' && refundedIndexes.length === 0)
+        notEntered.push(`${nameSale(sale)}: cancelled there, but printed, used or partly refunded here`);
+      for (const { ticketIndex, at, leftAt } of history.admissions) {
+        const last = tickets.admissions.find({ sale: own.row, ticketIndex });
+        if (leftAt === undefined || last?.presence !== 'in' || last.admission.at > at) continue;
+        const ticket = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`))[ticketIndex];
+        notEntered.push(`${nameSale(sale)}: the holder of ticket ${ticket} left ${formatTime(leftAt)}, but counts as inside here`);
+      }
+      const wasPrintedThere = !own.isHandedIn && claims.some((count, ticketIndex) => count > own.claims[ticketIndex]!);
+      if (refundedIndexes.length + news.admissions.length === 0 && !wasPrintedThere) return;
+    }
+    summary.refunded += refundedIndexes.length;
+    summary.used += news.admissions.length;
+    const ownHistory = { ...news, reversals: news.reversals.map(withOwnShift) };
+    (own === null ? newSales : knownSales).push({ sale: withOwnShift(sale), history: ownHistory, claims });
+  });
+
+  const ledgers = handIn.ledgers.flatMap(({ file, records, missingRecords, missingSales }) => {
+    const ownRecords = records.map(
+      (record): LedgerRecord => (record.t === 'sale' ? { ...record, sale: withOwnShift(record.sale) } : record),
+    );
+    const ledger = new Ledger(() => engine.tickets, ownRecords);
+    if (missingRecords.length > 0) warnings.push(localized('ledger_in_part', file, missingRecords.join(', '), missingSales.join(', ')));
+    if (!isOfSite(records, ledger, { engine, files })) {
+      if (ledger.unreportedSales().length > 0) warnings.push(localized('hand_in_unread', file));
+      return [];
+    }
+    for (const sale of ledger.unreportedSales()) countSale(sale, []);
+    summary.used += ledger.unreportedCommands().filter((command) => command.op === 'admit' && command.action === 'in').length;
+    return ledger;
+  });
+  return { summary, knownSales, newSales, ledgers, notEntered };
+}
+
+/** Reports whether a hand-in has a log or a ledger of this site. */
+export function hasDataOfSite(handIn: HandIn, receiver: Receiver): boolean {
+  const isOwn = ({ records }: HandIn['ledgers'][number]) => isOfSite(records, new Ledger(() => receiver.engine.tickets, records), receiver);
+  return findOwnLog(handIn, receiver) !== null || handIn.ledgers.some(isOwn);
+}
+
+function findOwnLog({ log }: HandIn, { files }: Receiver): HandIn['log'] {
+  return log?.uid === files.site.uid ? log : null;
+}
+
+function nameSale({ sale, kiosk, clerk, at }: ReserveSale): string {
+  return `sale ${formatId(sale)} (kiosk ${kiosk}, ${clerk}, ${formatTime(at)})`;
+}
+
+/** Returns the keys of a hand-in that this kiosk knows neither as a kiosk's nor as stolen. */
+function listUnknownKeys({ keys }: HandIn, { files }: Receiver): HandedInKey[] {
+  const { enrolments, stolenKeys = [] } = files.keyring.export();
+  return keys
+    .filter(({ link, signing }) => !stolenKeys.includes(link) && !enrolments.some((known) => known.signing === signing))
+    .map(({ kiosk, signing }) => ({ kiosk, signing }));
+}
+
+function listDifferences(handIn: HandIn, receiver: Receiver): string[] {
+  const descriptions = findOwnLog(handIn, receiver)?.descriptions ?? [];
+  const own = describeState(receiver.engine.tickets);
+  return descriptions.flatMap(([name, text]) =>
+    own.get(name) === text ? [] : [name, `  there: ${text}`, `  here:  ${own.get(name) ?? 'none'}`],
+  );
+}
+
+/** The file is named after its contents, so that a repeated hand-in makes no second one. */
+async function writeDifferences(lines: readonly string[], { engine }: Receiver): Promise<string | null> {
+  if (lines.length === 0) return null;
+  const title = 'The handed-in data ("there") differ from the log of this site ("here"). None of this was entered.';
+  const text = `${[title, '', ...lines].map(escapeControls).join('\n')}\n`;
+  const folder = path.join(engine.config.dataFolder, 'exports');
+  const file = path.join(folder, `hand-in-${sha256(text).slice(0, 8)}.txt`);
+  await makeFolder(folder, FOLDER_MODE);
+  await writeDurably(file, text);
+  return file;
+}

@@ -1,0 +1,181 @@
+import path from 'node:path';
+import { usesDrawer } from '../../shared/domain/clerks';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import type { ReserveSale } from '../../shared/domain/reserves';
+import type { ShiftView } from '../../shared/domain/shifts';
+import type { LedgerRecord } from '../log/ledger';
+import type { ExportedKeyring } from '../site/keyring';
+import { readArchive, SnapshotFolder, StorageError } from '../storage';
+import { exists, nullIfNoSuchPath } from '../storage/files';
+import { readOwner, requireFolderFormat } from '../storage/format';
+import { readChosenValues } from '../storage/journal';
+import { LEDGER_FILE, listQuarantinedLedgers } from '../storage/ledgerFile';
+import {
+  formatSaleId,
+  Ledger,
+  listMemberKeys,
+  listUnreportedAdmissions,
+  type Sale,
+  Tickets,
+  toSoldItems,
+  toTicketSaleId,
+} from '../tickets';
+import { describeState, formatTime } from './describe';
+import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
+import { readLedgerIfRegularFile } from './ledgers';
+
+/** What a machine knows about the site's keys, apart from its log. `Keyring.export` returns it. */
+type KnownKeys = Pick<ExportedKeyring, 'enrolments' | 'stolen'>;
+
+export interface ReadOptions {
+  /** Leaves the log out, because it may be false. */
+  readonly ledgersOnly?: boolean;
+  /** Adds the keys that the log may lack, such as those in the site file. */
+  readonly keyring?: KnownKeys;
+}
+
+/**
+ * Reads what a data folder has to hand in: its applied entries, its ledger, and the ledgers that it has set aside. It changes nothing. What is
+ * damaged is named in the result, and the rest is still read. A folder that is missing or empty gives an empty hand-in.
+ * @throws StorageError if the folder has another version's format, or the system's error if it can't be listed
+ */
+export async function readHandIn(dataFolder: string, { ledgersOnly = false, keyring }: ReadOptions = {}): Promise<HandIn> {
+  await requireFolderFormat(dataFolder).catch(nullIfNoSuchPath);
+  const { uid, tickets, isWhole } = ledgersOnly ? { uid: '', tickets: new Tickets(), isWhole: true } : await readLog(dataFolder);
+  const handIn = await toHandIn(uid, tickets, keyring);
+  if (!isWhole) handIn.unread.push(dataFolder);
+  const current = path.join(dataFolder, LEDGER_FILE);
+  for (const file of [...(await listQuarantinedLedgers(dataFolder)), ...((await exists(current)) ? [current] : [])]) {
+    const ledger = await readLedger(file, tickets).catch(() => null);
+    if (ledger === null) handIn.unread.push(file);
+    else handIn.ledgers.push(ledger);
+  }
+  return handIn;
+}
+
+/** Reads a single ledger file as a hand-in. Returns null if it is none. @throws StorageError if it has another version's format */
+export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
+  const ledger = await readLedger(file, new Tickets()).catch((error: unknown) =>
+    error instanceof StorageError ? Promise.reject(error) : null,
+  );
+  return ledger && { log: null, ledgers: [ledger], keys: [], unread: [] };
+}
+
+/**
+ * Returns the hand-in of a log's state.
+ * @param offlineSales sales that were made at the same kiosk, and are not in that log
+ */
+export async function toHandIn(
+  uid: string,
+  tickets: Tickets,
+  keyring?: KnownKeys,
+  offlineSales: readonly ReserveSale[] = [],
+): Promise<HandIn> {
+  const { roster } = tickets;
+  const stolen = [...roster.stolenKiosks, ...(keyring?.stolen ?? [])];
+  const keys = [...(keyring?.enrolments ?? []), ...listMemberKeys(tickets), ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
+  const byKey = new Map(keys.filter(({ kiosk }) => !stolen.includes(kiosk)).map((key): [string, Enrolment] => [key.signing, key]));
+  const log = tickets.applied === 0 ? null : await toLog(uid, tickets);
+  for (const sale of offlineSales) log?.sales.push({ sale, history: { reversals: [], admissions: [] }, claims: [] });
+  return { log, ledgers: [], keys: [...byKey.values()], unread: [] };
+}
+
+/** Applies the entries after the snapshot. Either the archive or the journal may have more of them, and each makes up for the other's damage. */
+async function readLog(dataFolder: string): Promise<{ uid: string; tickets: Tickets; isWhole: boolean }> {
+  const uid = (await readOwner(dataFolder))?.uid;
+  const journal = await readChosenValues(dataFolder).catch(nullIfNoSuchPath);
+  const owner = uid ?? journal?.uid;
+  if (owner === undefined) return { uid: '', tickets: new Tickets(), isWhole: journal?.isWhole ?? true };
+  const tickets = await new SnapshotFolder(dataFolder)
+    .read()
+    .then((snapshot) => new Tickets(snapshot))
+    .catch(() => new Tickets());
+  try {
+    for await (const { slot, value } of readArchive(dataFolder, tickets.applied + 1)) tickets.apply(slot, value);
+  } catch (error) {
+    // The system's errors have a code. Any other means that the state can't be trusted.
+    if (!(error instanceof Error && 'code' in error)) return { uid: owner, tickets: new Tickets(), isWhole: false };
+  }
+  while (journal?.values.has(tickets.applied + 1)) tickets.apply(tickets.applied + 1, journal.values.get(tickets.applied + 1)!);
+  return { uid: owner, tickets, isWhole: journal?.isWhole === true && tickets.applied >= journal.commitIndex };
+}
+
+async function readLedger(file: string, tickets: Tickets): Promise<HandedInLedger | null> {
+  const contents = await readLedgerIfRegularFile(path.resolve(file));
+  if (contents === null) return null;
+  // The log knows better what has become of these, and a scan must not be handed in by both.
+  const isLogged = (record: LedgerRecord) =>
+    (record.t === 'sale' && tickets.sales.findReported(record.sale) !== null) ||
+    (record.t === 'command' && tickets.findKnownResult(record.command) !== null);
+  return {
+    file,
+    records: contents.records.filter((record) => !isLogged(record)),
+    missingRecords: contents.missing,
+    missingSales: [...new Ledger(() => tickets, contents.records).missingSales()],
+  };
+}
+
+async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
+  const shifts = tickets.shifts.list(null, Infinity);
+  const sales: HandedInSale[] = [];
+  /** The requests whose first sale was cancelled, because an offline sale replaced it. The site does the same if it has that sale. */
+  const replaced = new Set<string>();
+  await visitAll(Array(tickets.sales.count).keys(), (row) => {
+    const sale = tickets.sales.read(row);
+    if (sale.status === 'never') return;
+    if (tickets.sales.findByRequest(sale.requestId)!.row !== row) replaced.add(sale.requestId);
+    else sales.push(toHandedInSale(tickets, sale, shifts, replaced.has(sale.requestId)));
+  });
+  const unreported = listUnreportedAdmissions(tickets).map(({ event, number, admission: { kiosk, at } }): [string, string] => [
+    `ticket ${event} ${number} of an unreported sale`,
+    `admitted at kiosk ${kiosk} ${formatTime(at)}`,
+  ]);
+  return {
+    uid,
+    sales,
+    shifts: shifts.map(({ shift, kiosk, openedAt }) => ({ shift, kiosk, openedAt })),
+    descriptions: [...describeState(tickets), ...unreported],
+  };
+}
+
+/** @param shifts newest first */
+function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly ShiftView[], gaveUp: boolean): HandedInSale {
+  const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining, comp, heldFor } = sale;
+  const items = toSoldItems(sale).map(({ event, category, tickets: numbers }, index) => ({
+    event,
+    category,
+    price: sale.items[index]!.price,
+    tickets: [...numbers],
+  }));
+  const reversals = tickets.reversals.findBySale(row).map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => {
+    const drawer = shifts.find((other) => other.kiosk === reversal.kiosk && other.openedSlot <= slot);
+    const hasPaid = drawer !== undefined && slot <= (drawer.closed?.slot ?? slot) && usesDrawer(reversal.clerk, drawer);
+    return { ...reversal, ticketIndexes: [...ticketIndexes], shift: hasPaid ? drawer.shift : null };
+  });
+  const admissions = [...sale.claims.keys()].flatMap((ticketIndex) => {
+    const last = tickets.admissions.find({ sale: row, ticketIndex });
+    if (last === null) return [];
+    const { slot: _, ...admission } = last.admission;
+    return { ...admission, ticketIndex, ...(last.presence === 'out' && { leftAt: last.leftAt ?? admission.at }) };
+  });
+  return {
+    sale: {
+      sale: toTicketSaleId(formatSaleId(sale), secret),
+      requestId,
+      kiosk,
+      clerk,
+      at,
+      shift,
+      secret,
+      payment,
+      remaining,
+      items,
+      confirmed: [...sale.confirmed],
+      ...(comp && { comp }),
+      ...(heldFor !== undefined && { heldFor }),
+      ...(gaveUp && { gaveUp }),
+    },
+    history: { reversals, admissions },
+    claims: [...sale.claims],
+  };
+}

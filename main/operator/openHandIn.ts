@@ -1,0 +1,42 @@
+import { stat } from 'node:fs/promises';
+import path from 'node:path';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { type HandIn, handInSchema, readHandIn, readLedgerHandIn, toHandIn } from '../handIn';
+import { StorageError } from '../storage';
+import { HistoryVerifier } from './historyVerifier';
+import { type HistorySource, openSourceWithSiteCode } from './source';
+
+/**
+ * Reads the hand-in of a data folder, a backup or a ledger, and changes nothing. A backup must be whole. Its signature is not checked,
+ * because the other two have none: whoever imports data trusts them.
+ * @param code the code of an encrypted backup. If it is null, `siteCode` is tried
+ * @returns the hand-in, or why there is none
+ */
+export async function openHandIn(file: string, code: string | null, siteCode: string | null): Promise<HandIn | LocalizedMessage> {
+  const unreadable = localized('nothing_to_import', file);
+  try {
+    // Reading a pipe or a device might never end.
+    const stats = path.isAbsolute(file) ? await stat(file) : null;
+    if (!stats?.isDirectory() && !stats?.isFile()) return unreadable;
+    const handIn = stats.isDirectory() ? await readHandIn(file) : await readFileHandIn(file, code, siteCode);
+    return handIn !== null && 'code' in handIn ? handIn : (handInSchema.safeParse(handIn).data ?? unreadable);
+  } catch (error) {
+    return (error instanceof StorageError ? error.said : undefined) ?? unreadable;
+  }
+}
+
+async function readFileHandIn(file: string, code: string | null, siteCode: string | null): Promise<HandIn | LocalizedMessage | null> {
+  const backup = await openSourceWithSiteCode(file, code, siteCode);
+  if (backup.ok) return readBackup(backup.value);
+  if (backup.said?.code === 'backup_code_wrong') return localized('import_needs_code', file);
+  return backup.said === undefined || backup.said.code === 'backup_unreadable' ? readLedgerHandIn(file) : backup.said;
+}
+
+async function readBackup({ uid, header, entries }: HistorySource): Promise<HandIn | null> {
+  const verifier = new HistoryVerifier();
+  let next = await entries.next();
+  while (!next.done && verifier.verify(next.value) === null) next = await entries.next();
+  if (next.done) return next.value.kind === 'whole' ? toHandIn(uid, verifier.tickets, header!.keyring, next.value.offline) : null;
+  await entries.return({ kind: 'broken', what: '' });
+  return null;
+}
