@@ -3,6 +3,7 @@ import { usesDrawer } from '../../shared/domain/clerks';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import type { ShiftView } from '../../shared/domain/shifts';
+import { InvariantError } from '../../shared/invariant';
 import type { LedgerRecord } from '../log/ledger';
 import type { ExportedKeyring } from '../site/keyring';
 import { readArchive, SnapshotFolder, StorageError } from '../storage';
@@ -90,14 +91,24 @@ async function readLog(dataFolder: string): Promise<{ uid: string; tickets: Tick
     .read()
     .then((snapshot) => new Tickets(snapshot))
     .catch(() => new Tickets());
+  let isArchiveDamaged = false;
+  const archive = readArchive(dataFolder, tickets.applied + 1);
   try {
-    for await (const { slot, value } of readArchive(dataFolder, tickets.applied + 1)) tickets.apply(slot, value);
+    for (;;) {
+      const next = await archive.next().catch(() => ({ done: true, value: { kind: 'damaged' } }) as const);
+      isArchiveDamaged = next.done === true && next.value.kind !== 'end';
+      if (next.done) break;
+      tickets.apply(next.value.slot, next.value.value);
+    }
+    const slotInArchive = tickets.applied;
+    while (journal?.values.has(tickets.applied + 1)) tickets.apply(tickets.applied + 1, journal.values.get(tickets.applied + 1)!);
+    const isWhole =
+      journal?.isWhole === true && tickets.applied >= journal.commitIndex && !(isArchiveDamaged && tickets.applied === slotInArchive);
+    return { uid: owner, tickets, isWhole };
   } catch (error) {
-    // The system's errors have a code. Any other means that the state can't be trusted.
-    if (!(error instanceof Error && 'code' in error)) return { uid: owner, tickets: new Tickets(), isWhole: false };
+    if (!(error instanceof InvariantError)) throw error;
+    return { uid: owner, tickets: new Tickets(), isWhole: false };
   }
-  while (journal?.values.has(tickets.applied + 1)) tickets.apply(tickets.applied + 1, journal.values.get(tickets.applied + 1)!);
-  return { uid: owner, tickets, isWhole: journal?.isWhole === true && tickets.applied >= journal.commitIndex };
 }
 
 async function readLedger(file: string, tickets: Tickets): Promise<HandedInLedger | null> {

@@ -97,7 +97,7 @@ describe('a reserve', () => {
     await start(1, 2);
     await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${formatId(reserveId)}`);
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
-    expect(await site.runTextCommand(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
+    expect(await site.runTextCommand(1, `import ${site.siteFile}`)).toContain('is not a readable data folder, backup or ledger');
     const importCommand = `import ${path.join(site.dataFolder(3), 'aside/1/ledger.db')}`;
     await expect.poll(() => site.firstEvent(1)).toMatchObject({ sold: 2 });
     expect(await site.runTextCommand(1, importCommand)).toContain('no new sales');
@@ -148,9 +148,18 @@ describe('a reserve', () => {
     for (const offset of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[offset]! ^= 1;
     await writeFile(file, bytes);
     expect(await site.runTextCommand(1, `import ${file}`)).toMatch(
-      `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${formatId(laterSales[0]!.sale)} is missing`,
+      `record 1, 3 can't be read, and sale ${formatId(laterSales[0]!.sale)} is missing; check the tickets before you write off. New sales: 2`,
     );
     expect(await site.firstEvent(1)).toMatchObject({ sold: 3 });
+  });
+
+  it("is imported from a dead kiosk's data folder, with its scans", async () => {
+    expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
+    await continueWithoutThird();
+    const importCommand = `import ${site.dataFolder(3)}`;
+    expect(await site.runTextCommand(2, importCommand)).toMatch(`imported: sale ${formatId(offlineSale.sale)} match`);
+    expect(await site.runTextCommand(2, importCommand)).toMatch(/^imported: no new sales\s*$/);
+    expect([await admit(codes[0]!), await admit(codes[1]!)]).toMatchObject([{ reason: 'already_used' }, { ok: true }]);
   });
 
   it('is returned by an orderly stop', async () => {

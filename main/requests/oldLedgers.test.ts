@@ -73,7 +73,7 @@ it('shows what is left, tries again, and tells the clerk', async () => {
   await setAside(1);
   failures = [null, 'dropped'];
   const ledgers = await start(1);
-  expect(ledgers.addToView(null)).toMatchObject({ unreported: [sales[1]!.sale, sales[2]!.sale] });
+  expect(ledgers.addToView(null)).toMatchObject({ unreported: [sales[1]!.sale] });
   await ledgers.tick();
   expect(ledgers.addToView(null)).toMatchObject({ unreported: [], reported: { sales: 3, notes: [] } });
   expect((await start()).addToView(null)).toBeNull();

@@ -424,8 +424,7 @@ export function formatSaleId({ offlineId, slot, index }: NewSale): string {
 
 /** Returns the id on a sale's tickets. It undoes `Sales.deriveRecordedId`. */
 export function toTicketSaleId(recordedId: string, secret: number): string {
-  const suffix = String(secret).padStart(10, '0');
-  return recordedId.endsWith(suffix) ? recordedId.slice(0, -suffix.length) : recordedId;
+  return recordedId.replace(new RegExp(`${String(secret).padStart(10, '0')}\\b`), '');
 }
 
 type Items = Pick<NewSale, 'items'>;

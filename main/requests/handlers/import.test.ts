@@ -1,25 +1,39 @@
-import { mkdir, truncate, writeFile } from 'node:fs/promises';
+import { mkdir, truncate, utimes, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { Readable } from 'node:stream';
+import { expect, it } from 'vitest';
+import type { ImportRequest } from '../../../shared/commands/import';
 import { DATA_FORMAT } from '../../../shared/constants';
-import type { ReserveSale } from '../../../shared/domain/reserves';
 import { tempPath } from '../../../shared/testing/folder';
-import { toLogEntryView } from '../../history/logEntryView';
-import { openStore, UID } from '../../operator/testing/sold';
-import { member } from '../../paxos/fixtures';
+import { TestLog } from '../../handIn/testing/log';
+import { writeBackupFile } from '../../operator/backupFile';
+import { UID, useCheapKeyDerivation, writeDataFolder, writeOfflineFolder } from '../../operator/testing/sold';
+import { EMPTY_KEYRING } from '../../site/keyring';
 import { LEDGER_FILE, readLedger } from '../../storage/ledgerFile';
 import { encodeLines } from '../../storage/line';
-import { recovery } from '../../tickets/fixtures';
-import { TestBoxOffice } from '../../tickets/testing/office';
+import type { PartialCommand } from '../../tickets/fixtures';
 import type { Submitter } from '../outbox';
 import type { HandlerDeps } from './handler';
 import { findImports, handleImport } from './import';
 
-it('finds the ledgers at the top of the drives', async () => {
+const SITE_CODE = 'THE-CODE-OF-THE-SITE';
+
+function runImport(site: TestLog, request: Omit<ImportRequest, 'op'>) {
+  const deps = { ...site, files: { ...site.files, keys: { backupCode: SITE_CODE } } } as unknown as HandlerDeps;
+  const submitter = { buildBaseFields: () => ({}), submit: async (command: PartialCommand) => site.execute(command) };
+  const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
+  return handleImport({ op: 'import', ...request }, base, submitter as unknown as Submitter, deps);
+}
+
+it("finds a drive's ledger, its data folders and its newest backup", async () => {
   const media = tempPath();
   for (const drive of ['stick', 'empty']) await mkdir(path.join(media, drive));
-  await writeFile(path.join(media, 'stick', 'ledger.db'), '');
-  expect(await findImports([media, path.join(media, 'missing')])).toEqual([path.join(media, 'stick', 'ledger.db')]);
+  const onStick = (name: string) => path.join(media, 'stick', name);
+  for (const name of ['ledger.db', 'new.backup', 'old.backup']) await writeFile(onStick(name), 'x');
+  await utimes(onStick('old.backup'), 1, 1);
+  await writeDataFolder(onStick('kiosk-1'), new TestLog().entries);
+  const found = await findImports([media, path.join(media, 'missing')]);
+  expect(found.map((source) => source.path).sort()).toEqual(['kiosk-1', 'ledger.db', 'new.backup'].map(onStick));
 });
 
 it('reads neither a huge file, nor a list of billions of lost records', async () => {
@@ -27,45 +41,36 @@ it('reads neither a huge file, nor a list of billions of lost records', async ()
   await writeFile(file, encodeLines([JSON.stringify({ _id: 4e9, version: DATA_FORMAT, record: { t: 'begun', uid: UID } })]));
   expect((await readLedger(file)).missing).toHaveLength(10_001);
   await truncate(file, 33_000_000);
-  const deps = { engine: new TestBoxOffice(), files: { site: { uid: UID } } } as unknown as HandlerDeps;
-  const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
-  expect(await handleImport({ op: 'import', file }, base, {} as Submitter, deps)).toMatchObject({ said: { code: 'no_ledger' } });
+  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'nothing_to_import' } });
 });
 
-describe("a retired kiosk's ledger", () => {
-  /** Imports a ledger with one sale of kiosk 1, whose reserve 3.1 has the numbers 1 to 10. Returns "imported", or the refusal's code. */
-  async function importSale(change: (office: TestBoxOffice) => unknown, id: string, number: number): Promise<string> {
-    const office = new TestBoxOffice();
-    const honest = office.sellOffline('offline', '1 match');
-    const sale: ReserveSale = { ...honest, sale: id, items: [{ ...honest.items[0]!, tickets: [number] }] };
-    change(office);
-    const store = await openStore(tempPath('data'));
-    await store.appendToLedger([
-      { t: 'begun', uid: UID },
-      { t: 'sale', sale },
-    ]);
-    await store.close();
-    const history = { range: async (slot: number) => office.entries.slice(slot - 1, slot).map(toLogEntryView) };
-    const deps = { engine: office, history, files: { site: { uid: UID } } } as unknown as HandlerDeps;
-    const submitter = { buildBaseFields: () => ({}), submit: (command: object) => office.execute(command) } as unknown as Submitter;
-    const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
-    const response = await handleImport({ op: 'import', file: tempPath('data', LEDGER_FILE) }, base, submitter, deps);
-    expect(office.tickets.sale(id) !== null).toBe(response.ok);
-    return response.ok ? 'imported' : response.said!.code;
-  }
-  const retire = (office: TestBoxOffice) => office.setMembers(2);
-  const writeOff = (office: TestBoxOffice) => [retire(office), office.writeOff(0)];
-  const settle = (office: TestBoxOffice) => [office.settle([]), retire(office)];
-  const recover = (office: TestBoxOffice) => office.apply({ ...recovery(), members: [member(2)] });
+it.each([
+  ['a data folder', ''],
+  ['a ledger', LEDGER_FILE],
+])('imports the offline sales in %s, once', async (_, name) => {
+  await writeOfflineFolder(tempPath('data'), 3, 1);
+  const [site, file] = [new TestLog(), path.join(tempPath('data'), name)];
+  expect(await runImport(site, { file })).toMatchObject({ sales: [{ sale: '2.1001' }, { sale: '2.1002' }, { sale: '2.1003' }] });
+  expect(site.tickets.sale('2.1003')).toMatchObject({ items: [{ confirmed: [true] }] });
+  expect(await runImport(site, { file })).toMatchObject({ ok: true, sales: [] });
+});
 
-  it.each([
-    ['a number of its reserve', 'imported', retire, '3.1001', 1],
-    ['a number that a write-off has freed', 'imported', writeOff, '3.1001', 1],
-    ['a reserve that a recovery may have lost', 'imported', recover, '4.1001', 50],
-    ['a number that was never lent to it', 'ledger_invented', writeOff, '3.1001', 11],
-    ['a reserve that it never had', 'ledger_invented', retire, '9000.1001', 1],
-    ['a settled reserve', 'ledger_invented', settle, '3.1001', 1],
-  ] as const)('with a sale from %s gives "%s"', async (_, expected, change, id, number) => {
-    expect(await importSale(change, id, number)).toBe(expected);
-  });
+it("imports a whole backup of this site, with the site's code or its own", async () => {
+  useCheapKeyDerivation();
+  const other = new TestLog();
+  other.sell(1);
+  const write = async (code: string | null, uid = UID) => {
+    const header = { site: 'one', uid, kiosk: 1, version: '1', at: 0, keyring: EMPTY_KEYRING };
+    await writeBackupFile(tempPath('one.backup'), header, Readable.from(other.entries), null, code);
+    return tempPath('one.backup');
+  };
+  const imported = { ok: true, sales: [{ sale: '2.1' }] };
+  expect(await runImport(new TestLog(), { file: await write(SITE_CODE) })).toMatchObject(imported);
+  const [file, codeFile] = [await write('OTHER'), tempPath('code')];
+  await writeFile(codeFile, 'OTHER\n');
+  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'import_needs_code' } });
+  for (const code of [{ code: 'OTHER' }, { codeFile }]) expect(await runImport(new TestLog(), { file, ...code })).toMatchObject(imported);
+  expect(await runImport(new TestLog(), { file: await write(null, 'elsewhere') })).toMatchObject({ said: { code: 'nothing_to_import' } });
+  await truncate(await write(null), 600);
+  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'nothing_to_import' } });
 });

@@ -4,9 +4,13 @@
  */
 import { expect } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
+import type { Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
 import { ballot, command, configuration } from '../../paxos/fixtures';
+import { Tickets } from '../../tickets';
+import { batch, bootstrap, buy, event } from '../../tickets/fixtures';
+import { Model } from '../../tickets/testing/model';
 import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
 import { reconnect, sellThree } from '../scenarios/offline';
 
@@ -211,4 +215,38 @@ export function checkOutOffline(): void {
   site.isolate(3);
   expect([scan(3), scan(3, 1, 'out'), scan(1)]).toMatchObject(Array(3).fill({ ok: true }));
   reconnect(site);
+}
+
+/** Another log has refunded ticket 1 of a sale that both have, sold and refunded it again, and admitted ticket 2. The reference model watches. */
+export function handInRefunds(): void {
+  const [tickets, model] = [new Tickets(), new Model()];
+  const apply = (value: Value) => model.check(tickets.applied + 1, value, tickets.apply(tickets.applied + 1, value));
+  const stamp = { kiosk: 1, clerk: 'ann', at: 0 };
+  const reversal = { ...stamp, ticketIndexes: [0], status: 'void' as const, shift: null, approver: null, reason: null };
+  const handIn = (requestId: string, id: string, numbers: number[]) => {
+    const payment = { kind: 'card' as const, given: 1_200 * numbers.length, change: 0, rounding: 0 };
+    const items = [{ event: 'match', category: 'adult', price: 1_200, tickets: numbers }];
+    const sale = { ...stamp, sale: id, requestId: id, shift: null, secret: 7, payment, remaining: 0, items };
+    const history = { reversals: [reversal], admissions: numbers.length > 1 ? [{ ...stamp, ticketIndex: 1 }] : [] };
+    apply(batch({ op: 'import', ...stamp, requestId, issued: 0, sale, history }));
+  };
+  apply(bootstrap(event('match', 10)));
+  apply(batch({ ...buy('2.1', '2 match'), secret: 7 }));
+  handIn('first', '2.1', [1, 2]);
+  apply(batch(buy('next', '1 match')));
+  handIn('second', '90.1', [3]);
+  apply(
+    batch({
+      op: 'admit',
+      ...stamp,
+      requestId: 'scan',
+      issued: 0,
+      action: 'in',
+      sale: '2.1',
+      event: 'match',
+      number: 2,
+      secret: 7,
+      gate: 'match',
+    }),
+  );
 }

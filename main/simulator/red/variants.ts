@@ -12,6 +12,7 @@ const OFFLINE = 'main/engine/offlineHandler.ts';
 const DISK = 'main/simulator/kiosk.ts';
 const LEDGER = 'main/log/ledger.ts';
 const ADMISSIONS = 'main/tickets/admissions.ts';
+const HAND_IN = 'main/tickets/commands/handIn.ts';
 const HOLDS = 'main/tickets/holds.ts';
 const POOL = 'main/tickets/pool.ts';
 const RESERVES = 'main/tickets/reserves.ts';
@@ -147,6 +148,24 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
     name: 'lets a request that cancels itself take effect twice',
     patches: [patch('main/tickets/commands/reversal.ts', 'target === requestId', 'false')],
     caughtBy: /takes effect a second time/,
+  },
+  {
+    name: 'sells a number again that another log has refunded',
+    patches: [patch(HAND_IN, 'pool.holdBackRefunded(', 'pool.restock(')],
+    scenario: (scenarios) => scenarios.handInRefunds(),
+    caughtBy: /buy should succeed/,
+  },
+  {
+    name: 'takes a refunded ticket of a hand-in for sold twice',
+    patches: [patch(HAND_IN, 'return refunded.filter(', 'return [].filter(')],
+    scenario: (scenarios) => scenarios.handInRefunds(),
+    caughtBy: /must not have the note sold_twice/,
+  },
+  {
+    name: 'admits a ticket again that another log has admitted',
+    patches: [patch(HAND_IN, 'of history.admissions', 'of []')],
+    scenario: (scenarios) => scenarios.handInRefunds(),
+    caughtBy: /should be refused as already_used/,
   },
   {
     name: 'forgets refusals',

@@ -200,7 +200,7 @@ export class Model {
 
   /** Counts the numbers of an event that are in open reserves, leaving out the reserves in `without`. */
   countLent(event: ModelEvent, without: readonly string[] = []): number {
-    return [...event.lent.values()].filter((id) => this.reserves.get(id)!.open && !without.includes(id)).length;
+    return [...event.lent.values()].filter((id) => this.reserves.get(id)?.open && !without.includes(id)).length;
   }
 
   private run(command: Command, actual: CommandResult): ExpectedResult {
@@ -629,7 +629,7 @@ export class Model {
       }
     }
     if (command.op === 'settle' && actual.op === 'settle') this.report(command.sales, actual, command.incarnation);
-    if (command.op === 'import' && actual.op === 'import') this.report([command.sale], actual, null);
+    if (command.op === 'import' && actual.op === 'import') this.importSale(command, actual);
     if ('reserve' in command && 'freed' in actual) {
       for (const ticket of listTickets(actual.freed)) {
         const isOwn = this.event(ticket).lent.get(ticket.number) === command.reserve;
@@ -651,18 +651,61 @@ export class Model {
     return { ok: true };
   }
 
+  /** Records a handed-in sale, and the refunds and admissions that are new. It does not model a scan that was undone on one side only. */
+  private importSale({ sale: submitted, history }: CommandOf<'import'>, actual: OfflineSalesReport): void {
+    const isNew = !this.sales.has(submitted.sale);
+    const { reversals = [], admissions = [] } = history ?? {};
+    const isReleased = (index: number) =>
+      isNew &&
+      reversals.some(({ ticketIndexes }) => ticketIndexes.includes(index)) &&
+      !admissions.some(({ ticketIndex }) => ticketIndex === index);
+    this.report([submitted], actual, null, history && isReleased);
+    const sale = this.sales.get(submitted.sale);
+    assertRule(sale !== undefined || history === undefined, 'handed in', `sale ${submitted.sale} does not enter the log`);
+    if (sale === undefined) return;
+    for (const { ticketIndex, leftAt, ...scan } of admissions) {
+      const ticket = sale.tickets[ticketIndex]!;
+      if (ticket.returned || this.isUsed(sale.id, ticket)) continue;
+      const fields = { event: ticket.event, inside: leftAt === undefined, isReentry: false, slot: this.position.slot };
+      this.admissions.set(`${sale.id} ${ticket.event} ${ticket.number}`, { ...scan, ...fields });
+    }
+    for (const { ticketIndexes, status, shift } of reversals) {
+      const cash = () => this.cashPart(sale.payment, totalPrice(sale.tickets.filter(({ returned }) => !returned)));
+      const cashBefore = cash();
+      for (const [index, ticket] of sale.tickets.entries()) {
+        if (ticket.returned || !ticketIndexes.includes(index)) continue;
+        ticket.returned = true;
+        if (this.isUsed(sale.id, ticket)) continue;
+        this.category(ticket).sold -= 1;
+        if (!isReleased(index)) this.event(ticket).holdBack(ticket.number);
+      }
+      const drawer = this.shifts.get(status === 'void' ? shift : sale.shift);
+      if (drawer?.open) drawer.cash += cash() - cashBefore;
+      if (sale.status !== 'live' || !sale.tickets.every(({ returned }) => returned)) continue;
+      sale.status = status;
+      if (status === 'void') this.updateResult(sale, { voided: true });
+      else sale.results.push({ ...this.position, result: refuse('cancelled') });
+    }
+  }
+
   /**
    * Records offline sales, whatever has happened to their events, quotas and shifts since.
    * @param incarnation the kiosk incarnation that reports the sales; null for an import
+   * @param isReleased is given for a sale from another log, which may have any numbers. It tells, by its index, that a ticket takes none
    */
-  private report(submitted: readonly ReserveSale[], { sales, notes }: OfflineSalesReport, incarnation: string | null): void {
+  private report(
+    submitted: readonly ReserveSale[],
+    { sales, notes }: OfflineSalesReport,
+    incarnation: string | null,
+    isReleased?: (index: number) => boolean,
+  ): void {
     for (const loggedSale of sales) {
       const { sale: id, requestId, kiosk, clerk, items, payment, ...rest } = submitted.find(({ sale }) => sale === loggedSale.sale)!;
       assertRule(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
       const conflicts = new Set<string | null>();
-      for (const ticket of listTickets(items)) {
+      for (const ticket of listTickets(items).filter((_, index) => !isReleased?.(index))) {
         const isLent = this.reserves.get(this.event(ticket).lent.get(ticket.number) ?? '')?.kiosk === kiosk;
-        const isOwn = isLent || this.writtenOff.has(`${kiosk} ${ticket.event} ${ticket.number}`);
+        const isOwn = isLent || isReleased !== undefined || this.writtenOff.has(`${kiosk} ${ticket.event} ${ticket.number}`);
         assertRule(isOwn, 'no ticket twice', `sale ${id} has ticket ${ticket.event} ${ticket.number}, which is not lent to kiosk ${kiosk}`);
         conflicts.add(this.event(ticket).report(ticket.number, id));
       }

@@ -105,6 +105,12 @@ export class ModelEvent {
     this.lowest = Math.min(this.lowest, number);
   }
 
+  /** Takes the number of a refunded ticket out of its sale, without putting it on sale. */
+  holdBack(number: number): void {
+    this.free(number);
+    if (!this.sold.has(number)) this.lent.set(number, '');
+  }
+
   isOnSale(now: number): boolean {
     return this.status === 'open' && !this.isPostponed && now < this.salesEnd;
   }

@@ -4,7 +4,6 @@ import type { TicketNumbers } from '../../../shared/domain/reserves';
 import { localized } from '../../../shared/i18n/messages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { isMember, isOnline } from '../../../shared/readiness/members';
-import { useDeviceRoute } from '../../api/queries';
 import { LeftOpenShifts } from '../../features/LeftOpenShifts';
 import { findName } from '../../features/orderText';
 import { messages } from '../../messages';
@@ -15,6 +14,7 @@ import { ChangeStatus } from '../ChangeStatus';
 import { useMembershipChange } from '../useMembershipChange';
 import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, useTicketNumberFields, Warning } from './FlowDialog';
 import { describeFailureRisk, describeKiosk } from './flow';
+import { ImportButtons } from './ImportButtons';
 
 interface RetireFlowProps {
   readonly kiosk: KioskSummary;
@@ -96,7 +96,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
 }
 
 /**
- * Frees the unsold tickets of a lost reserve. If the lost kiosk's ledger of offline sales is on a drive, the manager can import it first.
+ * Frees the unsold tickets of a lost reserve. If the lost kiosk's data are on a drive, the manager can import them first.
  */
 export function WriteOffFlow({ id }: { id: string }) {
   const { view, approval, action } = useFlow();
@@ -104,7 +104,6 @@ export function WriteOffFlow({ id }: { id: string }) {
   const [isConfirmed, setIsConfirmed] = useState(false);
   const [imported, setImported] = useState<string | null>(null);
   const [outcome, setOutcome] = useState<string | null>(null);
-  const ledgers = (useDeviceRoute('imports').data ?? []).map(({ path }) => path);
   const reserve = view.reserves.find((other) => other.id === id);
   const { fields, numbers } = useTicketNumberFields(
     (reserve?.items ?? []).map(({ event, tickets }) => ({
@@ -120,10 +119,6 @@ export function WriteOffFlow({ id }: { id: string }) {
       </FlowDialog>
     );
   }
-  const importLedger = async (file: string) => {
-    const response = await action.run({ op: 'import', file }, approval);
-    if (response?.ok && response.op === 'import') setImported(writeOff.imported(response.sales.length));
-  };
   const run = async () => {
     const response = await action.run({ op: 'write-off', reserve: id, soldUpTo: numbers! }, approval);
     if (response?.ok && response.op === 'write-off')
@@ -136,11 +131,7 @@ export function WriteOffFlow({ id }: { id: string }) {
       <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error}>
         <p>{isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
         {!isOwn && <p className="quiet">{writeOff.ledger}</p>}
-        {ledgers.map((file) => (
-          <Button key={file} disabled={action.busy} onClick={() => importLedger(file)}>
-            {writeOff.import(file)}
-          </Button>
-        ))}
+        <ImportButtons onImported={setImported} />
         {imported !== null && <Success text={imported} />}
         <Warning text={writeOff.numbers} />
         {fields}

@@ -164,7 +164,8 @@ export const errors: Catalogue['errors'] = {
   import_needs_code: (file) => `${file} ist verschlüsselt; geben Sie den Code an, mit dem die Sicherung erstellt wurde`,
   hand_in_unread: (file) =>
     `${file} ist beschädigt oder gehört zu einem anderen Standort, daher fehlen vielleicht Verkäufe; prüfen Sie die Tickets, bevor Sie abschreiben`,
-  hand_in_of_other_site: () => 'diese Daten gehören zu einem anderen Standort, daher werden ihre Verkäufe nicht übernommen',
+  hand_in_of_other_site: () =>
+    'diese Daten gehören zu einem anderen Standort, daher werden ihre Verkäufe nicht übernommen; importieren Sie sie dort',
   ledger_in_part: (file, records, lost) =>
     `${file} ist beschädigt, daher werden nur die intakten Verkäufe übernommen: Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   old_ledger_unread: (file) =>

@@ -108,9 +108,10 @@ export const flows: Catalogue['flows'] = {
       `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, nehmen Sie ihn lieber wieder auf: Er meldet dann seine Verkäufe.`,
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
     ledger:
-      'Ist er neu beigetreten, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie die Datei ledger.db aus seinem Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
+      'Ist er neu beigetreten, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie seinen Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
     import: (file) => `${file} importieren`,
-    imported: (n) => `Die Datei wurde importiert. Neue Verkäufe: ${n}.`,
+    imported: (n) => `Die Daten wurden importiert. Neue Verkäufe: ${n}.`,
+    differences: (file) => `Was sonst abweicht, steht in ${file}.`,
     numbers:
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Alle höheren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
     number: (event, tickets) => `${event}: höchste verkaufte Nummer von ${tickets}, oder 0 für keine`,

@@ -181,7 +181,7 @@ export const errors = {
   import_needs_code: (file: string) => `${file} is encrypted; give the code that it was made with`,
   hand_in_unread: (file: string) =>
     `${file} is damaged or belongs to another site, so some sales may be missing; check the tickets before you write off`,
-  hand_in_of_other_site: () => 'these data belong to another site, so their sales are not entered',
+  hand_in_of_other_site: () => 'these data belong to another site, so their sales are not entered; import them at that site',
   ledger_in_part: (file: string, records: string, lost: string) =>
     `${file} is damaged, so only its intact sales are entered: record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
   old_ledger_unread: (file: string) =>

@@ -105,9 +105,10 @@ export const flows = {
       `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, do that instead and add it again: it then reports its sales.`,
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
     ledger:
-      'If it has rejoined, it reports its sales by itself. Otherwise, if its disk can be read, copy the file ledger.db from its data folder to a USB stick and plug that in here, to import its sales first.',
+      'If it has rejoined, it reports its sales by itself. Otherwise, if its disk can be read, copy its data folder to a USB stick and plug that in here, to import its sales first.',
     import: (file: string) => `Import ${file}`,
-    imported: (n: number) => `The ledger was imported. Sales that were new: ${n}.`,
+    imported: (n: number) => `The data were imported. Sales that were new: ${n}.`,
+    differences: (file: string) => `What else differs is listed in ${file}.`,
     numbers: 'Check its printed tickets, printer and cash. All higher numbers go back on sale, so if in doubt, enter a higher one.',
     number: (event: string, tickets: string) => `${event}: highest number sold of ${tickets}, or 0 for none`,
     neverSellsAgain: (id: number) => `Kiosk ${id} can never sell again with its old data`,

@@ -1,0 +1,37 @@
+import { useState } from 'react';
+import type { FoundBackup } from '../../../shared/api/backups';
+import type { Response } from '../../../shared/api/responses';
+import { useDeviceRoute } from '../../api/queries';
+import { CodeField } from '../../input/CodeField';
+import { messages } from '../../messages';
+import { Button } from '../../ui/Button';
+import { useFlow } from './FlowDialog';
+
+function needsCode(response: Response | null): boolean {
+  return response?.ok === false && response.said?.code === 'import_needs_code';
+}
+
+/** Offers to import each data folder, backup and ledger on the drives. It asks for a backup's code if the site's own does not open it. */
+export function ImportButtons({ onImported }: { onImported: (text: string) => void }) {
+  const { approval, action } = useFlow();
+  const { writeOff } = messages.flows;
+  const sources = useDeviceRoute('imports').data ?? [];
+  const [code, setCode] = useState<string | null>(null);
+  const run = async ({ path, isEncrypted }: FoundBackup) => {
+    const response = await action.run({ op: 'import', file: path, ...(isEncrypted && code ? { code } : {}) }, approval);
+    if (needsCode(response)) setCode(code ?? '');
+    if (!response?.ok || response.op !== 'import') return;
+    const { sales, differences } = response;
+    onImported(`${writeOff.imported(sales.length)}${differences ? ` ${writeOff.differences(differences)}` : ''}`);
+  };
+  return (
+    <>
+      {code !== null && <CodeField label={messages.recoverySheet.backupCode} groupLength={5} value={code} onValue={setCode} />}
+      {sources.map((source) => (
+        <Button key={source.path} disabled={action.busy} onClick={() => run(source)}>
+          {writeOff.import(`${source.name} (${source.drive})`)}
+        </Button>
+      ))}
+    </>
+  );
+}
