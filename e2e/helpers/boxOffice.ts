@@ -174,7 +174,7 @@ export async function sellInConsole(page: Page, { lines, pay, given }: Order): P
   const items = lines.map(({ event, category, n }) => `${n} ${event.id}/${category.toLowerCase()}`).join(' + ');
   const text = await runInConsole(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
   const answer = text.replaceAll('\n  ', ' ');
-  const [, tickets = '', total = '', sale = ''] = /sold (.*?), \$([\d.,]+).*\(sale ([\d-]+)\)/.exec(answer) ?? [];
+  const [, tickets = '', total = '', sale = ''] = /sold (.*?), \$([\d.,]+).*\(sale ([\w-]+)\)/.exec(answer) ?? [];
   expect(sale, answer).not.toBe('');
   const change = /given, \$([\d.]+) back/.exec(answer)?.[1] ?? '0';
   return {

@@ -4,7 +4,7 @@ import { newKioskFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { holdSchema } from '../../shared/domain/events';
-import { clerkSchema, saleSecretSchema } from '../../shared/domain/ids';
+import { clerkSchema, logTagSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { centsSchema } from '../../shared/domain/payment';
 import { resetCodeHashSchema } from '../../shared/domain/pinHash';
@@ -161,6 +161,10 @@ const replacementSchema = z.strictObject({
 });
 export type Replacement = Readonly<z.infer<typeof replacementSchema>>;
 
+/** The tag of the log that begins with the recovery in this slot. */
+const logTagRecordSchema = z.strictObject({ slot: z.int().min(2), tag: logTagSchema });
+export type LogTag = Readonly<z.infer<typeof logTagRecordSchema>>;
+
 /** The header of a snapshot. It holds all state except the large tables, such as sales, which are stored in separate parts. */
 export const snapshotHeaderSchema = z.strictObject({
   format: z.int(),
@@ -184,6 +188,8 @@ export const snapshotHeaderSchema = z.strictObject({
       }),
     )
     .min(1),
+  /** Omitted if the site was never recovered. */
+  logTags: z.array(logTagRecordSchema).readonly().optional(),
   clerks: z.array(clerkRecordSchema),
   /** Omitted if the site has no reset code. */
   resetCodeHash: resetCodeHashSchema.optional(),

@@ -6,7 +6,7 @@ import { type ChangeCommand, change } from '../../shared/commands/change';
 import { heldBackRangesSchema } from '../../shared/commands/recover';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { enrolmentSchema } from '../../shared/domain/enrolment';
-import { requestIdSchema } from '../../shared/domain/ids';
+import { logTagSchema, requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
 
@@ -46,6 +46,8 @@ export type Bootstrap = z.infer<typeof bootstrapSchema>;
 const recoverySchema = z.strictObject({
   kind: z.literal('recovery'),
   generation: z.int().min(2),
+  /** Goes into the ids and Z numbers from here on, so that they differ from those in the lost entries. */
+  tag: logTagSchema,
   members: z.array(memberSchema).length(1),
   heldBack: heldBackRangesSchema.optional(),
   /** The kiosks that the recovered kiosk knows as retired or stolen. The entries that said so may be among the lost ones. */

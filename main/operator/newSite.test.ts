@@ -147,7 +147,7 @@ describe('a site whose keys are lost', () => {
   it('counts every kiosk in the log as lost, even if a data folder comes without their keys', async () => {
     const office = new TestBoxOffice();
     office.setMembers(1, 2);
-    office.apply({ kind: 'recovery', generation: 2, members: office.tickets.members.slice(0, 1), retired: [3], at: 1 });
+    office.apply({ kind: 'recovery', generation: 2, tag: 'k3f', members: office.tickets.members.slice(0, 1), retired: [3], at: 1 });
     await writeDataFolder(tempPath('copy/data'), office.entries);
     expect(await restoreIn('a', tempPath('copy/data'), null)).toMatchObject({ kiosk: 4, keyring: { inherited: [], lost: [1, 2, 3] } });
     const inspected = unwrap(await inspectBackup(tempPath('copy/data'), null));

@@ -9,7 +9,7 @@ import type { KioskLocation } from '../site/load';
 import { type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
-import { type Departures, listDepartures, Tickets } from '../tickets';
+import { type Departures, generateLogTag, listDepartures, Tickets } from '../tickets';
 import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
 import type { HistoryEnd } from './backupFile';
 import { planImports } from './offlineSales';
@@ -167,6 +167,7 @@ export async function writeDataFolder({
     const value: Recovery = {
       kind: 'recovery',
       generation,
+      tag: generateLogTag(),
       members: [{ ...self, incarnation }],
       at: chooseRecoveryTime(lastCommandAt, Date.now()),
       ...(heldBack.length === 0 ? {} : { heldBack }),

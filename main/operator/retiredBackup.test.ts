@@ -358,7 +358,7 @@ describe('a restore', () => {
   it('with new keys prefers the key that a member was added with to that of the installed kiosk', async () => {
     const [keys, other] = [0, 1].map(() => signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 }, retiredKey()));
     await saveKeyring({ enrolments: [other!] });
-    office.apply({ kind: 'recovery', generation: 2, members: [{ ...office.tickets.members[0]!, node: 6, keys }], at: 1 });
+    office.apply({ kind: 'recovery', generation: 2, tag: 'k3f', members: [{ ...office.tickets.members[0]!, node: 6, keys }], at: 1 });
     await writeDataFolder(tempPath('alone/data'), office.entries);
     expect(await restoreWithNewKeys('alone/data', siteFile)).toMatchObject({ status: 0 });
     expect(unwrap(readKeyring(tempPath('new'), 7)).inherited).toContainEqual(keys);
@@ -367,7 +367,13 @@ describe('a restore', () => {
   it.each(['planted', 'alone/data'])('with new keys from %s gives no power to the keys that a thief has logged', async (source) => {
     const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
     const addMember = (keys: Enrolment, generation: number) =>
-      office.apply({ kind: 'recovery', generation, members: [{ ...office.tickets.members[0]!, node: keys.kiosk, keys }], at: 1 });
+      office.apply({
+        kind: 'recovery',
+        generation,
+        tag: 'k3f',
+        members: [{ ...office.tickets.members[0]!, node: keys.kiosk, keys }],
+        at: 1,
+      });
     addMember(root!, 2);
     const unsigned = signEnrolment(UID, { kiosk: 61, ...derivePublicKeys(strangerKeys), by: 1 }, strangerKeys.signing);
     expect(office.execute({ op: 'enrol', enrolment: unsigned, name: 'Thief', host: '127.0.0.1', port: 9 })).toMatchObject({ ok: true });

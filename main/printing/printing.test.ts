@@ -156,13 +156,13 @@ describe('a ticket', () => {
   it.each(NAMES)('keeps any name on the paper, without overlaps: %s', (name) => {
     for (const language of LANGUAGES)
       for (const status of ['live', 'void'] as const) {
-        const sale = { ...SALE, status, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64) };
+        const sale = { ...SALE, status, sale: '1234567.65535.mwm', kiosk: 255, clerk: name.slice(0, 64) };
         const item = { ...ITEM, eventName: name, categoryName: name.slice(0, 80), price: 10_000_000 };
         const deps = { ...DEPS, language, site: { ...DEPS.site, place: name } };
         const ticket = makeTicket({ sale, item, number: 1_000_000, code: CODE.padEnd(235, 'B'), copyNumber: 12 }, deps);
         expect(findFaults(ticket)).toEqual([]);
         // The numbers and the mark must be whole, because the gate relies on them if the QR code is torn.
-        const whole = ['1000000', '1234567-65535', expect.stringMatching(/^(COPY 12|VOID|KOPIE 12|UNGÜLTIG)$/)];
+        const whole = ['1000000', '1234567-65535-mwm', expect.stringMatching(/^(COPY 12|VOID|KOPIE 12|UNGÜLTIG)$/)];
         expect(extractText(drawSlip(ticket))).toEqual(expect.arrayContaining(whole));
       }
   });
@@ -222,7 +222,7 @@ describe('a receipt', () => {
   it.each(NAMES)('keeps any name on the paper, without touching the amount: %s', (name) => {
     const items = SALE.items.map((item) => ({ ...item, eventName: name, categoryName: name.slice(0, 80), price: 10_000_000 }));
     const tickets = Array.from({ length: 100 }, (_, index) => 2 * index + 1);
-    const sale = { ...SALE, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64), items: [{ ...items[0]!, tickets }, ...items] };
+    const sale = { ...SALE, sale: '1234567.65535.mwm', kiosk: 255, clerk: name.slice(0, 64), items: [{ ...items[0]!, tickets }, ...items] };
     for (const language of LANGUAGES)
       expect(findFaults(layOutReceipt(sale, 12, { ...DEPS, language, site: { ...DEPS.site, place: name } }))).toEqual([]);
   });

@@ -151,10 +151,10 @@ describe('the print queue of a kiosk that is cut off', () => {
 
   it('keeps a report that has failed across a restart, until it is printed again', async () => {
     canRender = false;
-    const addReport = () => queue.addReport({ shift: 3, z: 1 }, { label: '', header: [], body: [] }, 'ann');
+    const addReport = () => queue.addReport({ shift: 3, z: '1' }, { label: '', header: [], body: [] }, 'ann');
     await addReport();
     await waitForStates('failed');
-    expect((await loadQueue(tempPath())).jobs).toMatchObject([{ kind: 'report', report: { shift: 3, z: 1 }, state: 'failed' }]);
+    expect((await loadQueue(tempPath())).jobs).toMatchObject([{ kind: 'report', report: { shift: 3, z: '1' }, state: 'failed' }]);
     canRender = true;
     await addReport();
     await waitForStates('done');

@@ -12,6 +12,7 @@ import {
   listSalesRows,
   type ReportLine,
 } from '../../shared/i18n/shiftText';
+import { formatZNumber } from '../../shared/i18n/ticketText';
 import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type PrintContext } from './format';
 import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
 
@@ -76,7 +77,7 @@ export function layOutShiftReport(
   const { shift, closed, corrections, movements, hasAllMovements } = report;
   const floatNote = compareWithLastCount(report, catalogue, money);
   const warning = formatUnreportedSalesWarning(report, view, unreportedSales, catalogue, money);
-  const title = formatReportTitle(shift, closed?.z ?? null, catalogue);
+  const title = formatReportTitle(shift, closed && formatZNumber(closed), catalogue);
   return {
     label: title,
     header: [paragraph(site.place || site.id, BOLD), paragraph(title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],

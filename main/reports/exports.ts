@@ -7,7 +7,7 @@ import { SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPay
 import type { VenueSettings } from '../../shared/domain/site';
 import { allocatePayment, computeRefund, type Takings } from '../../shared/domain/takings';
 import type { Catalogue } from '../../shared/i18n/catalogue';
-import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatId, formatTicketRanges, formatZNumber } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
 
 type CsvTexts = Catalogue['csv'];
@@ -297,7 +297,7 @@ function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, con
     editedCash: { cents: edits.reduce((sum, { cents }) => sum + cents, 0) },
   };
   const closing: Row | null = closed && {
-    z: closed.z,
+    z: formatZNumber(closed),
     closed: { at: closed.at },
     closedBy: context.nameOf(closed.clerk),
     counted: { cents: closed.counted },
@@ -315,7 +315,7 @@ function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, con
  * amount.
  */
 function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, { texts, nameOf }: RowContext): Row[] {
-  const start = { shift, z: closed?.z, kiosk };
+  const start = { shift, z: closed === null ? undefined : formatZNumber(closed), kiosk };
   let balance = totals.cashIn - totals.cashOut;
   const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): Row => {
     const signedCents = kind === 'in' ? cents : -cents;

@@ -88,7 +88,7 @@ function findScannedTicket(code: CodeCheckResult, tickets: Tickets): ScannedTick
 function matchesText(view: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   const { sale, requestId, items } = view;
   if (TICKET_NUMBER_PATTERN.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
-  if (['', sale, requestId].includes(text) || hasName(view, text)) return true;
+  if (['', requestId].includes(text) || sale === parseId(text) || hasName(view, text)) return true;
   const code = readCode(text);
   return code.ok && code.sale === sale;
 }

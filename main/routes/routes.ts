@@ -27,6 +27,7 @@ import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { pageChoicesSchema } from '../../shared/domain/updates';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
+import { formatZNumber } from '../../shared/i18n/ticketText';
 import { isMember, isOnlyMember } from '../../shared/readiness/members';
 import { isKioskRunning } from '../client/connection';
 import type { RunningKiosk } from '../kiosk';
@@ -237,7 +238,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     const [view, context] = [service.view(), getPrintDeps()];
     const unreportedSales = (view.reserve?.unreported ?? []).flatMap((id) => service.sale(id) ?? []);
     const slip = layOutShiftReport(report, { printedAt: Date.now() - view.clockOffMs, view, unreportedSales }, context);
-    return queue.addReport({ shift: number, z: report.closed?.z ?? null }, slip, clerk);
+    return queue.addReport({ shift: number, z: report.closed && formatZNumber(report.closed) }, slip, clerk);
   };
   /** Saves an export, and returns its path. Nobody can get at the folder of a locked kiosk, so it saves only to a USB stick. */
   const saveExport = async (drivePath: string | null, name: string, contents: string | Uint8Array) => {

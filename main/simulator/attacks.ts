@@ -99,7 +99,11 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     'read-index': [{ t: 'read-index', id: FORGED, index: 1 }],
     'log-request': [1, commitIndex].map((fromSlot) => ({ t: 'log-request', fromSlot, bytes })),
     'log-page': [
-      { t: 'log-page', entries: [{ slot, ballot, value: { kind: 'recovery', generation: 2, members: [member], at: 0 } }], ...page },
+      {
+        t: 'log-page',
+        entries: [{ slot, ballot, value: { kind: 'recovery', generation: 2, tag: 'bad', members: [member], at: 0 } }],
+        ...page,
+      },
       { t: 'log-page', entries: [{ slot, ballot, value: { kind: 'version', version: 1_000 } }], ...page },
       { t: 'log-page', entries: [{ slot, ballot, value: founding }], ...page },
       { t: 'log-page', entries: [], ...page, base: slot + 1 },

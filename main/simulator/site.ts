@@ -192,7 +192,9 @@ export class Site implements World {
   /** Begins a new generation at this kiosk, which must have everything that was chosen. Then reopens all of the kiosk's links. */
   recover(id: KioskId): void {
     this.log(id, 'is recovered');
-    this.checker.runRecovery(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at: Math.round(this.now) }));
+    const at = Math.round(this.now);
+    const tag = `r${((at + id) % 36 ** 2).toString(36).padStart(2, '0')}`;
+    this.checker.runRecovery(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at, tag }));
     for (const other of this.kiosks.keys()) if (other !== id) this.reopen(id, other);
   }
 

@@ -59,8 +59,9 @@ describe('the code of a ticket', () => {
         positiveInt,
         fc.integer({ min: 1, max: 65_535 }),
         secretArbitrary,
-        (event, number, slot, index, secret) => {
-          const ticket = { event, number, sale: `${slot}.${index}`, secret };
+        fc.constantFrom('', '.k3f'),
+        (event, number, slot, index, secret, tag) => {
+          const ticket = { event, number, sale: `${slot}.${index}${tag}`, secret };
           const code = signTicketCode(ticket, KEY);
           expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket, signer: 1 });
           expect(measureCode({ ticket, signer: 1 })).toBe(code.length);

@@ -1,7 +1,7 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
 import { CODE_HEAD_LENGTH, CODE_PREFIX, type SignedTicket, type TicketCode } from '../../shared/domain/codes';
-import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
+import { joinId, saleIdSchema, saleSecretSchema, splitId } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import { fromBase32, toBase32 } from './base32';
@@ -49,6 +49,8 @@ const CODE_LENGTH_MAX = 400;
 /** The maximum length of a varint in bytes. Eight groups of 7 bits hold any integer below 2^53. */
 const VARINT_BYTES_MAX = 8;
 const VARINT_BASE = 128;
+/** Stands between the event id and the log's tag. No event id contains it. */
+const TAG_SEPARATOR = ':';
 
 /**
  * Returns the text in a ticket's QR code: site, signer, event, number, sale and the sale's secret, signed with Ed25519. It has about 150
@@ -109,13 +111,14 @@ function hashSite(uid: string): Buffer {
   return createHash('sha256').update(uid).digest().subarray(0, SITE_HASH_BYTES);
 }
 
-/** Encodes a code's payload: the header, three varints (the ticket number, and the sale's slot and index), and the event id. */
+/** Encodes a code's payload: the header, three varints (the ticket number, and the sale's slot and index), the event id, and any tag. */
 function pack({ event, number, sale, secret }: TicketCode, uid: string, signer: KioskId): Buffer {
-  const [slot = 0, index = 0] = sale.split('.').map(Number);
+  const { slot, index, tag } = splitId(sale);
   const secretBytes = Buffer.alloc(SECRET_BYTES);
   secretBytes.writeUInt32BE(secret);
   const varints = [number, slot, index].map(encodeVarint);
-  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([signer]), ...varints, Buffer.from(event)]);
+  const text = tag === undefined ? event : event + TAG_SEPARATOR + tag;
+  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([signer]), ...varints, Buffer.from(text)]);
 }
 
 /** Decodes a payload. Returns null for anything that `pack` can't have written. */
@@ -137,10 +140,10 @@ function unpack(payload: Buffer): SignedTicket | null {
     }
     numbers.push(value);
   }
-  const [number, slot, index] = numbers;
-  if (!number || signer === 0) return null;
-  const event = payload.toString('latin1', offset);
-  const sale = `${slot}.${index}`;
+  const [number, slot = 0, index = 0] = numbers;
+  const [event = '', tag, surplus] = payload.toString('latin1', offset).split(TAG_SEPARATOR);
+  if (!number || signer === 0 || surplus !== undefined) return null;
+  const sale = joinId({ slot, index, tag });
   const isTicket =
     nameIdSchema.safeParse(event).success && saleIdSchema.safeParse(sale).success && saleSecretSchema.safeParse(secret).success;
   return isTicket ? { ticket: { event, number, sale, secret }, signer } : null;

@@ -37,7 +37,14 @@ export function bootstrapSite(...events: EventSpec[]): Tickets {
 
 /** Builds the recovery of kiosk 1 that begins the second generation. */
 export function recovery(heldBack?: Recovery['heldBack']): Recovery {
-  return { kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, ...(heldBack === undefined ? {} : { heldBack }) };
+  return {
+    kind: 'recovery',
+    generation: 2,
+    tag: 'k3f',
+    members: bootstrap().members,
+    at: 0,
+    ...(heldBack === undefined ? {} : { heldBack }),
+  };
 }
 
 type Origin = Partial<Pick<BuyCommand, 'kiosk' | 'clerk' | 'issued' | 'at'>>;

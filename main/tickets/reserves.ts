@@ -2,6 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { LendCommand } from '../../shared/commands/lend';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { sortByDate } from '../../shared/domain/eventTimes';
+import { joinId, splitId } from '../../shared/domain/ids';
 import type { Reserve, ReservesState, TicketNumbers } from '../../shared/domain/reserves';
 import type { Inventory, Pool } from './pool';
 
@@ -21,14 +22,14 @@ type Item = Reserve['items'][number];
 
 /** Returns the id of a reserve's nth sale, counting from 1. For example, the first sale of reserve 12.3 is 12.3001. */
 export function formatOfflineSaleId(reserve: string, nth: number): string {
-  const [slot, index] = reserve.split('.');
-  return `${slot}.${Number(index) * IDS_PER_RESERVE + nth}`;
+  const parts = splitId(reserve);
+  return joinId({ ...parts, index: parts.index * IDS_PER_RESERVE + nth });
 }
 
 /** Returns the id of an offline sale's reserve, such as 12.3 for sale 12.3001. For an online sale, the result matches no reserve. */
 export function deriveReserveId(sale: string): string {
-  const [slot, index] = sale.split('.');
-  return `${slot}.${Math.floor(Number(index) / IDS_PER_RESERVE)}`;
+  const parts = splitId(sale);
+  return joinId({ ...parts, index: Math.floor(parts.index / IDS_PER_RESERVE) });
 }
 
 /**

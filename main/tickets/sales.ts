@@ -2,7 +2,7 @@ import type { SaleStatus, SaleView, TicketState } from '../../shared/api/service
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
-import type { RequestId } from '../../shared/domain/ids';
+import { joinId, type RequestId, splitId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
 import type { ReserveSale } from '../../shared/domain/reserves';
@@ -11,6 +11,7 @@ import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
 import type { Replacement } from '../log/snapshot';
+import type { LogTags } from './logTags';
 import { expandRange, type Pool, toRanges } from './pool';
 import { RequestIndex } from './requestIndex';
 import type { Reversal } from './reversals';
@@ -61,6 +62,8 @@ export interface NewSale extends NamedSale {
   readonly slot: Slot;
   /** The position of the sale's command in its batch, starting at 1. */
   readonly index: number;
+  /** The tag of the log that `slot` is in, if it has one. */
+  readonly tag?: string | undefined;
   /**
    * The sale id of an offline sale; undefined for an online sale. If it is set, `slot` and `index` refer to the command that reported the
    * sale.
@@ -115,6 +118,7 @@ export class Sales {
   constructor(
     private readonly pools: readonly Pool[],
     private readonly currency: () => string,
+    private readonly logTags: LogTags,
     private readonly rows: Rows,
     replacements: readonly Replacement[] = [],
   ) {
@@ -150,11 +154,13 @@ export class Sales {
 
   /**
    * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. However, a kiosk whose disk was
-   * restored from a backup may use the same id twice. The second sale then gets its secret appended to the id.
+   * restored from a backup may use the same id twice. The second sale then gets its secret appended to the id's index.
    */
   deriveRecordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
     const existingSale = this.find(sale);
-    return existingSale === null || existingSale.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
+    if (existingSale === null || existingSale.secret === secret) return sale;
+    const parts = splitId(sale);
+    return joinId({ ...parts, index: `${parts.index}${String(secret).padStart(10, '0')}` });
   }
 
   private indexOfflineSale(sale: Sale): void {
@@ -179,9 +185,8 @@ export class Sales {
   find(id: string): Sale | null {
     const offlineRow = this.offlineById.get(id);
     if (offlineRow !== undefined) return this.read(offlineRow);
-    const [, slotText, indexText] = /^([1-9]\d{0,15})\.([1-9]\d{0,15})$/.exec(id) ?? [];
-    if (slotText === undefined || indexText === undefined) return null;
-    const [slot, index] = [Number(slotText), Number(indexText)];
+    const { slot, index } = splitId(id);
+    if (!(slot > 0 && index > 0) || id !== this.logTags.formatId(slot, index)) return null;
     let low = this.rows.first;
     let high = this.rows.count - 1;
     while (low <= high) {
@@ -377,6 +382,7 @@ export class Sales {
       requestId,
       slot,
       index,
+      tag: this.logTags.find(slot),
       offlineId: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
       comp: indexWithFlags & COMP_FLAG ? { guest: reader.text(), approver: reader.text() || null } : undefined,
       heldFor: indexWithFlags & HOLD_FLAG ? reader.text() : undefined,
@@ -407,9 +413,9 @@ function findCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
   return pool.spec.categories[categoryIndex]!;
 }
 
-/** Returns the id of a sale. For an online sale this is its slot and index, for example 2.1. */
-export function formatSaleId({ offlineId, slot, index }: NewSale): string {
-  return offlineId ?? `${slot}.${index}`;
+/** Returns the id of a sale. For an online sale this is its slot, its index and any tag of the log, for example 2.1. */
+export function formatSaleId(sale: NewSale): string {
+  return sale.offlineId ?? joinId(sale);
 }
 
 type Items = Pick<NewSale, 'items'>;

@@ -5,6 +5,7 @@ import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
 import type { Correction, PaymentCorrection, PaymentTotals, ShiftTotals, ShiftView, TotalsByPaymentKind } from '../../shared/domain/shifts';
 import { computeTakings, type Takings } from '../../shared/domain/takings';
+import { formatZNumber } from '../../shared/i18n/ticketText';
 import type { OpenShift } from '../log/snapshot';
 import { type Refused, refuse } from './refusals';
 import { RowReader, type Rows, RowWriter } from './rows';
@@ -90,7 +91,7 @@ export class Shifts {
 
   private refuseNotOpen(op: Command['op'], shift: number): Refused {
     const closed = this.view(shift)?.closed;
-    return closed ? refuse(op, 'no_shift', 'shift_closed', shift, closed.z) : refuse(op, 'no_shift', 'unknown_shift', shift);
+    return closed ? refuse(op, 'no_shift', 'shift_closed', shift, formatZNumber(closed)) : refuse(op, 'no_shift', 'unknown_shift', shift);
   }
 
   findOpen(kiosk: KioskId): ShiftView | null {
@@ -159,12 +160,15 @@ export class Shifts {
     this.open.set(shift, { ...open, totals, clerks: [...new Set([...open.clerks, transaction.clerk])] });
   }
 
-  /** Applies a `shift` command, which opens or closes a shift, corrects its float, or moves cash into or out of its drawer. */
-  apply(slot: Slot, { action, kiosk, clerk, at, approver }: ShiftCommand): CommandResult {
+  /**
+   * Applies a `shift` command, which opens or closes a shift, corrects its float, or moves cash into or out of its drawer.
+   * @param tag the log's tag, if it has one
+   */
+  apply(slot: Slot, { action, kiosk, clerk, at, approver }: ShiftCommand, tag: string | undefined): CommandResult {
     if (action.kind === 'open') return this.openShift(slot, kiosk, clerk, at, action.float);
     const shift = this.open.get(action.shift);
     if (shift === undefined) return this.refuseNotOpen('shift', action.shift);
-    if (action.kind === 'close') return this.closeShift(slot, shift, clerk, at, action.counted);
+    if (action.kind === 'close') return this.closeShift(slot, shift, clerk, at, action.counted, tag);
     if (action.kind === 'float') {
       const [from, to] = [shift.float, action.float];
       if (!this.hasCash(shift.shift, from - to)) return refuse('shift', 'not_allowed', 'float_spent');
@@ -203,13 +207,14 @@ export class Shifts {
     };
   }
 
-  private closeShift(slot: Slot, shift: OpenShift, clerk: string, at: number, counted: number): CommandResult {
+  private closeShift(slot: Slot, shift: OpenShift, clerk: string, at: number, counted: number, tag: string | undefined): CommandResult {
     const { expected, ...view } = toShiftView(shift);
-    const [z, difference] = [this.closed.count + 1, counted - expected];
-    const stored: StoredShift = { ...view, expected, closed: { z, at, slot, clerk, counted, difference } };
+    const number = { z: this.closed.count + 1, ...(tag === undefined ? {} : { tag }) };
+    const difference = counted - expected;
+    const stored: StoredShift = { ...view, expected, closed: { ...number, at, slot, clerk, counted, difference } };
     this.indexClosedShift(new RowWriter().text(JSON.stringify(stored)).addTo(this.closed));
     this.open.delete(shift.shift);
-    return { ok: true, op: 'shift', shift: shift.shift, expected, closed: { z, expected, counted, difference }, slot };
+    return { ok: true, op: 'shift', shift: shift.shift, expected, closed: { ...number, expected, counted, difference }, slot };
   }
 
   private indexClosedShift(row: number): void {

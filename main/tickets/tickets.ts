@@ -42,6 +42,7 @@ import { enrol, recordThefts, stolen } from './commands/roster';
 import { site } from './commands/site';
 import { update } from './commands/update';
 import { HashChain, INITIAL_HASH } from './hashChain';
+import { LogTags } from './logTags';
 import { Inventory, Pool } from './pool';
 import {
   refuse,
@@ -85,7 +86,10 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   replace,
   'reset-code': resetCode,
   settle,
-  shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
+  shift: {
+    fingerprint: ({ action }) => [action],
+    apply: ({ shifts, logTags }, command, slot) => shifts.apply(slot, command, logTags.find(slot)),
+  },
   site,
   stolen,
   update,
@@ -133,6 +137,7 @@ export class Tickets implements State {
   resetCodeHash: string | null;
   updates: Updates | undefined;
   venueSettings: VenueSettings | null;
+  readonly logTags: LogTags;
   readonly shifts: Shifts;
   readonly sales: Sales;
   readonly reversals: Reversals;
@@ -176,11 +181,12 @@ export class Tickets implements State {
     this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
     this.resetCodeHash = header.resetCodeHash ?? null;
     this.updates = header.updates;
+    this.logTags = new LogTags(header.logTags);
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
     this.epochs = header.epochs;
-    this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.tables.sales, header.replacements);
+    this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.logTags, this.tables.sales, header.replacements);
     this.reversals = new Reversals(this.tables.undone);
     for (const row of this.reversals.listCancelledAfterClose()) {
       const sale = this.sales.read(row);
@@ -206,6 +212,7 @@ export class Tickets implements State {
       locality: this.venueSettings,
       pools: this.inventory.pools.map((pool) => pool.state()),
       membership: this.membership,
+      ...(this.logTags.all.length === 0 ? {} : { logTags: this.logTags.all }),
       clerks: [...this.clerks.values()],
       ...(this.resetCodeHash === null ? {} : { resetCodeHash: this.resetCodeHash }),
       ...(this.updates && { updates: this.updates }),
@@ -451,6 +458,7 @@ export class Tickets implements State {
       case 'no-op':
         return [];
       case 'recovery':
+        this.logTags.add(slot, value.tag);
         for (const pool of this.inventory.pools) {
           const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
           this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(previousMembership!)));

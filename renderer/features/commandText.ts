@@ -11,7 +11,7 @@ import type { CategorySpec } from '../../shared/domain/site';
 import { computeTakings, type Takings } from '../../shared/domain/takings';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { formatLineAmount } from '../../shared/i18n/shiftText';
-import { formatId, formatPrintKinds, formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatId, formatPrintKinds, formatTicketRanges, formatZNumber } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 import { formatFullDate, formatMoney, formatTimeRange } from '../ui/format';
 import { findLineNames, findName, formatSoldItems, groupByEvent, spansSeveralEvents } from './orderText';
@@ -205,9 +205,10 @@ export function describePrintRun(commands: readonly LoggedCommand[], site: SiteC
 }
 
 /** Describes the outcome of counting a drawer, for example "Z report 3 · Difference $5.00 short". */
-export function describeCount({ z, difference }: DrawerCount, currency: string): string {
+export function describeCount(count: DrawerCount, currency: string): string {
+  const { difference } = count;
   const amount = formatLineAmount({ cents: difference, isDifference: true }, messages, (cents) => formatMoney(cents, currency));
-  return `${messages.shift.z(z)} · ${messages.shift.difference} ${amount}`;
+  return `${messages.shift.z(formatZNumber(count))} · ${messages.shift.difference} ${amount}`;
 }
 
 export function eventName(id: string, { events }: SiteContext): string {

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { GateTicket, KioskView } from '../../shared/api/service';
 import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
+import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery } from '../api/queries';
 import { isOffline } from '../features/offline';
 import { findName } from '../features/orderText';
@@ -15,11 +16,13 @@ export type GateMode = 'in' | 'out' | 'verify';
 /** Identifies a ticket, either by its scanned code or by its sale and ticket number. */
 export type TicketInput = Pick<AdmitRequest, 'code' | 'ticket'>;
 
-/** Parses a ticket number such as 12, or a sale number such as 34-1, 34.1 or 34,1. Returns null for any other text. */
+const TYPED_NUMBER = new RegExp(`^0*([1-9]\\d{0,6})(?:[-.,]([1-9]\\d{0,6})(?:[-.,](${LOG_TAG_PATTERN}))?)?$`);
+
+/** Parses a ticket number such as 12, or a sale number such as 34-1, 34.1, 34,1 or 34-1-k3f. Returns null for any other text. */
 export function parseTicketNumber(text: string): ManualTicketRef | null {
-  const [, first, second] = /^0*([1-9]\d{0,6})(?:[-.,]([1-9]\d{0,6}))?$/.exec(text.trim()) ?? [];
+  const [, first, second, tag] = TYPED_NUMBER.exec(text.trim().toLowerCase()) ?? [];
   if (first === undefined) return null;
-  return second === undefined ? { number: Number(first) } : { sale: `${first}.${second}` };
+  return second === undefined ? { number: Number(first) } : { sale: `${first}.${second}${tag === undefined ? '' : `.${tag}`}` };
 }
 
 interface ManualEntryProps {

@@ -5,7 +5,7 @@ import { SEARCH_SALES_MAX } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import { matchesWordStarts } from '../../shared/domain/search';
-import { formatId } from '../../shared/i18n/ticketText';
+import { formatId, LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { routeQuery } from '../api/queries';
 import { describeLoggedCommand, describeOutcome, listNewSales, listSupersededSales, type SiteContext } from '../features/commandText';
@@ -83,7 +83,7 @@ export function useFilterOf(scope: string | null, text: string): LogFilter | nul
 }
 
 function listNumbers(text: string): readonly string[] {
-  return text.match(/\d+(?:[-.,:]\d+)*/g) ?? [];
+  return text.match(new RegExp(`\\d+(?:[-.,:]\\d+)*(?:[-.]${LOG_TAG_PATTERN}\\b)?`, 'g')) ?? [];
 }
 
 /** Returns the ways in which a row may write a typed number: "$45" is "45.00", and the command line's sale "35.1" is "35-1". */

@@ -2,6 +2,7 @@ import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { ShiftHeader, ShiftView } from '../../shared/domain/shifts';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
+import { formatZNumber } from '../../shared/i18n/ticketText';
 import { CsvButton } from '../features/ExportButton';
 import { Picker } from '../features/filters';
 import { findName } from '../features/orderText';
@@ -27,7 +28,9 @@ function formatShiftHours({ shift: { openedAt, closed }, view }: ShiftProps): st
 }
 
 function formatShiftNumber({ shift, closed }: ShiftView): string {
-  return closed === null ? messages.shift.numbered(shift) : `${messages.shift.numbered(shift)} · ${messages.shift.z(closed.z)}`;
+  return closed === null
+    ? messages.shift.numbered(shift)
+    : `${messages.shift.numbered(shift)} · ${messages.shift.z(formatZNumber(closed))}`;
 }
 
 function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
@@ -107,7 +110,7 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
                 {shift.closed === null ? (
                   <StateChip shift={shift} />
                 ) : (
-                  <span className="chip chip-closed">{messages.shift.z(shift.closed.z)}</span>
+                  <span className="chip chip-closed">{messages.shift.z(formatZNumber(shift.closed))}</span>
                 )}
                 {shift.closed !== null && <CashDifference closed={shift.closed} currency={view.site.currency} />}
               </span>

@@ -16,6 +16,7 @@ import {
   listSalesRows,
   type ReportLine,
 } from '../../shared/i18n/shiftText';
+import { formatZNumber } from '../../shared/i18n/ticketText';
 import { routeQuery, useCall } from '../api/queries';
 import { PdfButton } from '../features/ExportButton';
 import { findName } from '../features/orderText';
@@ -36,7 +37,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   const { currency } = view.site;
   const formatCash = (cents: number) => formatMoney(cents, currency);
   const floatNote = compareWithLastCount(shift, messages, formatCash);
-  const z = shift.closed?.z ?? null;
+  const z = shift.closed && formatZNumber(shift.closed);
   const title = formatReportTitle(shift.shift, z, messages);
   /** The print queue, or undefined if the clerk may not see it. */
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: hasAccess(view.session, PRINT_ACCESS) }).data;

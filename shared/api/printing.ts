@@ -120,7 +120,7 @@ export interface PrintJob {
    * Set for a shift report. `z` is the number of a final (Z) report, or null for an interim (X) report. The report's figures are not stored
    * in the job, because not every clerk may see them.
    */
-  readonly report?: { readonly shift: number; readonly z: number | null } | undefined;
+  readonly report?: { readonly shift: number; readonly z: string | null } | undefined;
   /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
   /** The tickets to print, or an empty list for a receipt or report. A job covers one sheet, one PDF file, or one ticket on roll paper. */

@@ -4,6 +4,7 @@ import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
 import { formatMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { DrawerCount } from '../domain/shifts';
+import { formatZNumber } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, requestFields } from './fields';
 import {
@@ -125,7 +126,8 @@ function parseShiftNumber(options: Options): number | undefined {
   return parseIntegerOption(options, 'shift', 1, SHIFT_NUMBER_MAX);
 }
 
-function formatDrawerCount({ z: reportNumber, expected, counted, difference }: DrawerCount, currency: string): string {
+function formatDrawerCount(count: DrawerCount, currency: string): string {
+  const { expected, counted, difference } = count;
   const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatMoney(cents, currency));
-  return `closed, Z report ${reportNumber}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
+  return `closed, Z report ${formatZNumber(count)}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
 }

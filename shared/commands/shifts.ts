@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
 import { formatMoney } from '../domain/money';
 import type { CashMovement, Correction, ShiftReport } from '../domain/shifts';
-import { formatId } from '../i18n/ticketText';
+import { formatId, formatZNumber } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
@@ -44,7 +44,7 @@ function formatReport(report: ShiftReport, currency: string): string[] {
     sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${formatId(sale)} from ${from} to ${to}`;
   const count = closed === null ? '' : `, ${formatAmount(closed.counted)} counted, difference ${formatAmount(closed.difference)}`;
   return [
-    `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${closed.z}`}: ${formatAmount(expected)} expected${count}`,
+    `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${formatZNumber(closed)}`}: ${formatAmount(expected)} expected${count}`,
     `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out`,
     ...movements.map(
       (entry) =>

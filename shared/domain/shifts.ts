@@ -69,6 +69,8 @@ export interface ShiftView {
   readonly closed: {
     /** The number of the Z report. These numbers are consecutive across the whole site. */
     readonly z: number;
+    /** The tag of the log, if the shift was closed after a recovery. A lost Z report may have the same `z`, but not the same tag. */
+    readonly tag?: string;
     readonly at: number;
     readonly slot: Slot;
     /** The clerk who closed the shift. */
@@ -139,6 +141,8 @@ export function toBlindReport(report: ShiftReport): BlindShiftReport {
 export interface DrawerCount {
   /** The number of the Z report. These numbers are consecutive across the whole site. */
   readonly z: number;
+  /** The tag of the log, if the shift was closed after a recovery. */
+  readonly tag?: string;
   /** Cash that should be in the drawer. */
   readonly expected: number;
   /** Cash that the clerk counted. */

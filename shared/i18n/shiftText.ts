@@ -22,8 +22,8 @@ export interface ReportLine {
 
 type FormatCash = (cents: number) => string;
 
-/** Returns the title of a shift's report. `z` is the number of the Z (final) report, or null while the shift is open. */
-export function formatReportTitle(shift: number, z: number | null, texts: Catalogue): string {
+/** Returns the title of a shift's report. `z` is the formatted number of the Z (final) report, or null while the shift is open. */
+export function formatReportTitle(shift: number, z: string | null, texts: Catalogue): string {
   if (shift === 0) return texts.reserve.shift;
   return z === null ? texts.shift.x(shift) : texts.shift.z(z);
 }

@@ -43,15 +43,25 @@ export function formatPrintKinds(
     .join(', ');
 }
 
+/** The source of a regular expression that matches a log's tag. */
+export const LOG_TAG_PATTERN = '[a-z][a-z\\d]{2}';
+const STORED_ID = new RegExp(`^[1-9]\\d*\\.[1-9]\\d*(\\.${LOG_TAG_PATTERN})?$`);
+const TYPED_ID = new RegExp(`^\\d+[-.]\\d+([-.]${LOG_TAG_PATTERN})?$`, 'i');
+
 /**
- * Formats the id of a sale, a hold or a reserve for the screen and for paper: 12.1 becomes 12-1, which nobody reads as a decimal.
- * Any other value is returned as it is.
+ * Formats the id of a sale, a hold or a reserve for the screen and for paper: 12.1 becomes 12-1, which nobody reads as a decimal, and
+ * 12.1.k3f becomes 12-1-k3f. Any other value is returned as it is.
  */
 export function formatId<T>(id: T): T | string {
-  return typeof id === 'string' ? id.replace(/^([1-9]\d*)\.([1-9]\d*)$/, '$1-$2') : id;
+  return typeof id === 'string' && STORED_ID.test(id) ? id.replaceAll('.', '-') : id;
 }
 
 /** Undoes `formatId`, for an id that somebody has read and typed. Any other text is returned as it is. */
 export function parseId(text: string): string {
-  return text.replace(/^(\d+)-(\d+)$/, '$1.$2');
+  return TYPED_ID.test(text) ? text.toLowerCase().replaceAll('-', '.') : text;
+}
+
+/** Formats the number of a Z report, such as 2. After a recovery, it is followed by the log's tag: 2-k3f. */
+export function formatZNumber({ z, tag }: { readonly z: number; readonly tag?: string }): string {
+  return tag === undefined ? String(z) : `${z}-${tag}`;
 }

@@ -3,7 +3,7 @@ import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { chooseRecoveryTime } from '../../engine';
-import { unknownEventMessage } from '../../tickets';
+import { generateLogTag, unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or was retired or stolen. */
@@ -33,7 +33,12 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
   }
   const withheldRanges = deps.engine.tickets.inventory.computeHoldBackLimits(heldBack);
   const at = chooseRecoveryTime(deps.engine.guard.lastCommandAt, deps.engine.siteTime);
-  deps.driver.dispatch({ type: 'recover', at, ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }) });
+  deps.driver.dispatch({
+    type: 'recover',
+    at,
+    tag: generateLogTag(),
+    ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }),
+  });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
   // Reconnect to all peers, because the generation is part of the handshake.

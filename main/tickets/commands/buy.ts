@@ -54,7 +54,8 @@ export const buy: CommandHandler<BuyCommand> = {
     const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: line.pool.take(n, line.categoryIndex) }));
     const remaining = items[0]!.pool.remaining;
     const heldFor = heldTickets?.hold.for;
-    const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, own, remaining, items, comp, heldFor };
+    const tag = state.logTags.find(slot);
+    const sale: NewSale = { requestId, slot, index, tag, kiosk, clerk, at, payment, shift, secret, own, remaining, items, comp, heldFor };
     sales.add(sale);
     shifts.addSale(shift, toTransaction(sale, currency));
     return toBuyResult(sale);

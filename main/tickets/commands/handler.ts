@@ -9,6 +9,7 @@ import type { EpochRecord, MembershipEntry } from '../../log/snapshot';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
 import type { CodeDigests } from '../codeDigests';
+import type { LogTags } from '../logTags';
 import type { Inventory } from '../pool';
 import type { Reserves } from '../reserves';
 import type { StoredResult } from '../resultTable';
@@ -25,6 +26,7 @@ export interface State {
   readonly now: number;
   /** The last applied slot, or the one that is being applied. */
   readonly applied: Slot;
+  readonly logTags: LogTags;
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;

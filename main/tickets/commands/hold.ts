@@ -37,7 +37,7 @@ export const hold: CommandHandler<HoldCommand> = {
       return refuse('hold', 'not_allowed', 'holds_full', pool.spec.name, MAX_HOLDS);
     const recallResult = recallIfNeeded(state, command, [demand]);
     if (recallResult !== null) return recallResult;
-    const id = replaces ?? `${slot}.${index}`;
+    const id = replaces ?? state.logTags.formatId(slot, index);
     pool.holds.add({ id, n, for: action.for, until });
     inventory.updateDeadline();
     return { ok: true, op: 'hold', hold: id, event, n, until, remaining: pool.remaining, slot };

@@ -25,7 +25,7 @@ export const lend: CommandHandler<LendCommand> = {
     const shares = reserves.computeGrant(command, now);
     if (shares.size === 0 || !state.isMember(incarnation) || !reserves.isLendUpToDate(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
-    const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, since: now }, shares);
+    const reserve = reserves.lend({ id: state.logTags.formatId(slot, index), kiosk, incarnation, since: now }, shares);
     return { ok: true, op: 'lend', reserve: reserve.id, lent: listReserveNumbers(reserve), slot };
   },
 };

@@ -119,6 +119,8 @@ export class Model {
   private coinCents = 1;
   /** The log's time, in ms since 1970. */
   private now = 0;
+  /** The tag of the newest recovery. */
+  private tag: string | undefined;
   private position: Position = { slot: 0, index: 0 };
 
   constructor(events: readonly EventSpec[] = []) {
@@ -153,6 +155,7 @@ export class Model {
       }
     }
     if (value.kind === 'recovery') {
+      this.tag = value.tag;
       this.joining.clear();
       this.markStolen(value.stolen ?? []);
     }
@@ -613,7 +616,7 @@ export class Model {
       if (!this.addCash(action.shift, action.float - shift.float)) return refuse('not_allowed');
       shift.float = action.float;
     } else if (!this.addCash(action.shift, action.kind === 'in' ? action.cents : -action.cents)) return refuse('not_allowed');
-    const closed = shift.open ? undefined : { z: shifts.filter(({ open }) => !open).length };
+    const closed = shift.open ? undefined : { z: shifts.filter(({ open }) => !open).length, tag: this.tag };
     return this.succeed({ shift: action.shift, expected: shift.cash, closed });
   }
 
@@ -753,9 +756,9 @@ export class Model {
     return this.event(item).categories.get(item.category)!;
   }
 
-  /** Sales and holds are named after the position of their command. */
+  /** Sales and holds are named after the position of their command, and after the log if it has a tag. */
   private newId(): string {
-    return `${this.position.slot}.${this.position.index}`;
+    return `${this.position.slot}.${this.position.index}${this.tag === undefined ? '' : `.${this.tag}`}`;
   }
 
   private succeed(fields: object): ExpectedResult {

@@ -4,7 +4,7 @@ export const shift = {
   title: 'Shift and drawer',
   x: (n: number) => `X report, shift ${n}`,
   closeFor: (n: number) => `Count and close shift ${n}`,
-  z: (n: number) => `Z report ${n}`,
+  z: (n: string) => `Z report ${n}`,
   numbered: (n: number) => `Shift ${n}`,
   /** A drawer's kiosk and its shift's number. `n` is 0 if the shift was opened offline and is not in the log yet. */
   owner: (kiosk: string, n: number) => (n === 0 ? kiosk : `${kiosk}, shift ${n}`),
