@@ -229,7 +229,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     backup: /stick · hall/,
     browse: true,
     sheet,
-    lastSeen: { Gala: 7 },
+    unseen: { Gala: 5 },
     async onStep(heading) {
       if (heading === 'Is this your backup?') await expect(replacement.page.getByText(/^Site Hall, /)).toBeVisible();
       await auditScreen(replacement.page, `restore, ${heading}`);
@@ -238,7 +238,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   expect(newSheet.fingerprint).not.toBe(sheet.fingerprint);
   const restoredPage = await waitForKiosk(replacement.app);
   await sellAsManager(restoredPage, 1);
-  // Of the 50 tickets, numbers 1 to 7 are held back, and one more has just been sold.
+  // Of the 50 tickets, two were sold, five are held back, and one more has just been sold.
   expect((await call(restoredPage, 'view')).events).toMatchObject([{ remaining: 42 }]);
 });
 

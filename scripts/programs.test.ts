@@ -19,7 +19,7 @@ describe('every program has a help text', () => {
     ['out/main/cli.js verify', 'npm run verify'],
     ['out/main/cli.js audit', 'npm run audit'],
     ['out/main/cli.js backup', '--new-code <file>'],
-    ['out/main/cli.js restore', '--sold-up-to <event=n>'],
+    ['out/main/cli.js restore', '--unseen <event=n>'],
     ['out/main/cli.js doctor', 'npm run doctor'],
     ['out/main/fuzz.js', '--count'],
     ['out/main/simulate.js', '--seed <n>'],

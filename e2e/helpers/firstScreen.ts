@@ -81,11 +81,11 @@ export interface RestoreOptions extends FlowOptions {
   readonly browse?: boolean;
   /** The values from the old site's recovery sheet. Omit them when restoring a data folder. */
   readonly sheet: Partial<SheetCodes>;
-  /** For each event's name, the last ticket number that is known to have been sold. */
-  readonly lastSeen?: Readonly<Record<string, number>>;
+  /** For each event's name, how many tickets may have been sold since the backup. The default is the screen's suggestion. */
+  readonly unseen?: Readonly<Record<string, number>>;
 }
 
-export async function restoreSite(page: Page, { backup, browse, sheet, lastSeen = {}, ...options }: RestoreOptions): Promise<SheetCodes> {
+export async function restoreSite(page: Page, { backup, browse, sheet, unseen = {}, ...options }: RestoreOptions): Promise<SheetCodes> {
   await tapButtons(page, /^Restore/);
   if (browse) await tapButtons(page, /^Choose another folder/);
   const entry = page.getByRole('button', { name: backup }).first();
@@ -99,8 +99,11 @@ export async function restoreSite(page: Page, { backup, browse, sheet, lastSeen 
   await expect(page.getByText(sheet.fingerprint ?? 'Is this your backup?')).toBeVisible();
   await tap(page.getByRole('checkbox'));
   await confirmStep(page, options);
-  for (const [event, number] of Object.entries(lastSeen)) await typeByTouch(page.getByLabel(`${event}: `), String(number));
-  if (await page.getByRole('checkbox').isVisible()) await tap(page.getByRole('checkbox'));
+  for (const [event, count] of Object.entries(unseen)) {
+    const field = page.getByLabel(`${event}: `);
+    await field.clear();
+    await typeByTouch(field, String(count));
+  }
   await confirmStep(page, options);
   await confirmCounter(page, options);
   return confirmSheet(page, options);

@@ -52,7 +52,11 @@ export async function tick(page: Page, label: string | RegExp): Promise<void> {
 }
 
 async function enterNumbers(page: Page, numbers: TicketNumbers): Promise<void> {
-  for (const [event, number] of Object.entries(numbers)) await typeByTouch(flowDialog(page).getByLabel(`${event}:`), String(number));
+  for (const [event, number] of Object.entries(numbers)) {
+    const field = flowDialog(page).getByLabel(`${event}:`);
+    await field.clear();
+    await typeByTouch(field, String(number));
+  }
 }
 
 /** Opens a flow from a kiosk's card, and returns its dialog. */
@@ -152,10 +156,10 @@ export async function changeAddress(page: Page, kiosk: number, pin: Pin, address
 }
 
 /** Completes the open "Recover" dialog. `off` lists the missing kiosks, except those that are marked as stolen. */
-export async function confirmRecovery(page: Page, off: readonly number[], lastSeen: TicketNumbers): Promise<void> {
+export async function confirmRecovery(page: Page, off: readonly number[], unseen: TicketNumbers): Promise<void> {
   for (const id of off) await tick(page, new RegExp(`^Kiosk ${id}\\b`));
   await tapInFlow(page, 'Continue');
-  await enterNumbers(page, lastSeen);
+  await enterNumbers(page, unseen);
   await tapInFlow(page, 'Recover');
   await finishFlow(page, 'The site is recovered');
 }

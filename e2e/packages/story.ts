@@ -209,7 +209,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await venue.plugStickInto(6);
     const page = await switchOn(6);
     const pictures = withPictures(page, { 'Is this your backup?': 'restore' });
-    await restoreSite(page, { backup: /BACKUP/, sheet, lastSeen: { Gala: 7 }, ...pictures });
+    await restoreSite(page, { backup: /BACKUP/, sheet, unseen: { Gala: 7 }, ...pictures });
     await openCounter(await kiosk(6));
     // After a restore, tickets are sold from the other end.
     await sellTicket(6, 500);

@@ -2,11 +2,12 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
+import { MAX_CAPACITY } from '../../shared/constants';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { formatReport, formatSigner } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
-import { checkEmpty, checkSoldUpTo, type RestoreOptions, type RestoreResult, restore } from '../operator/restore';
+import { checkEmpty, checkUnseen, type RestoreOptions, type RestoreResult, restore } from '../operator/restore';
 import { isUnfinished } from '../operator/source';
 import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE } from '../operator/trustAnchor';
 import { BASE_PORT, writeKioskFiles } from '../site/create';
@@ -22,7 +23,7 @@ import { createDataOption, createFingerprintOption, createSiteOption, type PathO
 interface Options extends PathOptions {
   readonly fingerprint?: string;
   readonly codeFile?: string;
-  readonly soldUpTo?: ReadonlyMap<string, number>;
+  readonly unseen?: ReadonlyMap<string, number>;
   /** Set if nothing was sold after the backup. */
   readonly nothingSince?: true;
 }
@@ -38,18 +39,12 @@ export function defineSubcommand(command: Command, installedSite?: string): void
         'If the keys are lost too, give --site a site.json that does not exist yet, --fingerprint, and a kiosk number that the site has ' +
         'never used. That kiosk gets new keys, and the others join it anew. Tickets stay valid if the backup has their sale and the ' +
         'kiosk that printed them.\n\n' +
-        'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, give the highest ticket number of each event ' +
-        'that anybody has seen since the backup: on a ticket, a screen or in the printer. The lowest number is sold first, so ' +
-        'everything up to that number may be sold, and stays out of sale. (After an earlier recovery the highest is sold first: then ' +
-        "give the lowest number that was seen.) Scanners don't know these tickets: admit their holders by hand, and write the numbers down.",
+        'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, say for each event how many they may be. ' +
+        'So many numbers are held back from sale, with a margin for reserves. If in doubt, give more: write-off frees them again.',
     )
     .argument('<backup>', "a backup, or a kiosk's data folder", parsePath)
     .argument('<kiosk_id>', 'the number of the kiosk to restore', parseKioskId)
-    .option(
-      '--sold-up-to <event=n>',
-      'numbers up to n of the event are not sold again; 0 if none was seen. Give it for each event',
-      addSoldUpTo,
-    )
+    .option('--unseen <event=n>', 'n tickets of the event may have been sold after the backup. Give it for each event', addUnseen)
     .option('--nothing-since', 'nothing was sold after the backup, for example because all kiosks were stopped')
     .option('--code-file <file>', 'the code that the backup was encrypted with', parsePath)
     .addOption(createSiteOption(installedSite))
@@ -59,16 +54,17 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .action((backup, kiosk, options) => restoreKiosk(backup, kiosk, options, installedSite));
 }
 
-function addSoldUpTo(text: string, previous?: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
+function addUnseen(text: string, previous?: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
   const [, event, number] = /^(.+)=(\d{1,7})$/.exec(text) ?? [];
-  if (event === undefined) throw new UsageError(`--sold-up-to is EVENT=N, for example match=57, not "${text}"`);
+  if (event === undefined || Number(number) > MAX_CAPACITY)
+    throw new UsageError(`--unseen is EVENT=N, for example match=25, not "${text}"`);
   return new Map(previous).set(event, Number(number));
 }
 
 async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, installedSite?: string): Promise<void> {
-  const { site: siteFile, codeFile, fingerprint = null, soldUpTo = new Map(), nothingSince = false } = options;
+  const { site: siteFile, codeFile, fingerprint = null, unseen = new Map(), nothingSince = false } = options;
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
-  const request = { backup, code, soldUpTo, nothingSince };
+  const request = { backup, code, unseen, nothingSince };
   if (siteFile !== undefined && !(await exists(siteFile))) {
     const known =
       installedSite === undefined ? NO_TRUST_ANCHOR : loadTrustAnchor(path.dirname(installedSite), unwrap(await loadSite(installedSite)));
@@ -88,7 +84,7 @@ async function restoreWithNewKeys(
   siteFile: string,
   kiosk: KioskId,
   options: Options,
-  { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
+  { backup, code, anchor, unseen, nothingSince }: RestoreOptions,
 ): Promise<void> {
   const folder = path.dirname(siteFile);
   if (siteFile !== siteFilePath(folder)) throw new UsageError(`a new site's file must be named ${siteFilePath(folder)}`);
@@ -96,10 +92,10 @@ async function restoreWithNewKeys(
   const { audit, summary } = inspected;
   if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGE)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
   const data = options.data ?? dataFolder(summary.site, kiosk);
-  const problem = checkSoldUpTo(audit, soldUpTo, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
+  const problem = checkUnseen(audit, unseen, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);
   const self = { id: kiosk, host: os.hostname(), port: BASE_PORT };
-  const restored = unwrap(await restoreAsNewSite(inspected, { self, soldUpTo, data }));
+  const restored = unwrap(await restoreAsNewSite(inspected, { self, unseen, data }));
   await writeKioskFiles(folder, restored);
   await noteDataFolder(folder, kiosk, data);
   printRestoreResult(data, restored);
@@ -113,8 +109,5 @@ function printRestoreResult(data: string, { slot, generation, offline, notes, si
   if (signer !== null) print(formatSigner(signer));
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
   for (const note of notes) print(`note: ${note}`);
-  for (const { event, upTo, inReserves } of heldBack) {
-    const reservesNote = inReserves === 0 ? '' : `, nor the next ${inReserves}, which may be in reserves`;
-    print(`free numbers up to ${upTo} of ${event} are no longer for sale${reservesNote}`);
-  }
+  for (const { event, n } of heldBack) print(`${n} of ${event} are held back from sale`);
 }

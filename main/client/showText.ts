@@ -148,9 +148,9 @@ function describeEntry(entry: LogEntryView, currency: string, brevity: Brevity):
     case 'version':
       return [['', `commands of version ${entry.version ?? '?'} may follow`]];
     case 'recovery': {
-      const heldBackText = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
+      const unseenText = (entry.unseen ?? []).map(({ event, n }) => `, ${n} of ${event} may be sold unseen`).join('');
       const goneText = (['retired', 'stolen'] as const).map((list) => (entry[list] ? `, ${list} ${entry[list].join(' ')}` : '')).join('');
-      return [['', `recovery: generation ${entry.generation ?? '?'} begins, members ${members}${goneText}${heldBackText}`]];
+      return [['', `recovery: generation ${entry.generation ?? '?'} begins, members ${members}${goneText}${unseenText}`]];
     }
     case 'configuration':
     case 'batch': {

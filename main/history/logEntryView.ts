@@ -22,7 +22,7 @@ export function toLogEntryView(entry: AppliedEntry): LogEntryView {
         members,
         generation: value.generation,
         inForce: slot + 1,
-        ...(value.heldBack === undefined ? {} : { heldBack: value.heldBack }),
+        ...(value.unseen === undefined ? {} : { unseen: value.unseen }),
         ...(value.retired === undefined ? {} : { retired: value.retired }),
         ...(value.stolen === undefined ? {} : { stolen: value.stolen }),
       };

@@ -41,7 +41,7 @@ it('a site is restored from its automatic backup on a new machine, which another
   const backup = unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, await readNewest()), backupCode));
   const { host, port } = (await site.readSite()).kiosks[0]!;
   // The site file has pinned kiosks 1 to 5, so 6 is the next unused number.
-  const restored = unwrap(await restoreAsNewSite(backup, { self: { host, port }, soldUpTo: new Map(), data: site.dataFolder(6) }));
+  const restored = unwrap(await restoreAsNewSite(backup, { self: { host, port }, unseen: new Map(), data: site.dataFolder(6) }));
   await writeKioskFiles(site.siteFolder, restored);
   await site.start(6);
   expect(await site.sellWithRetry(6, 'after')).toEqual([100]);
@@ -69,7 +69,7 @@ it('a site that is restored twice from nothing but a data folder still knows all
     await site.killKiosks(kiosk === 2 ? [2, 1] : [kiosk], 'SIGTERM');
     const copy = path.join(site.folder, `stick${kiosk}`, 'data');
     await cp(site.dataFolder(kiosk), copy, { recursive: true });
-    const options = { self: { host, port }, soldUpTo: new Map(), data: site.dataFolder(kiosk + 1) };
+    const options = { self: { host, port }, unseen: new Map(), data: site.dataFolder(kiosk + 1) };
     const restored = unwrap(await restoreAsNewSite(unwrap(await inspectBackup(copy, null)), options));
     expect(restored.keyring.inherited!.map(({ link }) => link).sort()).toEqual(links.toSorted());
     links.push(restored.site.kiosks[0]!.keys!.link);

@@ -36,21 +36,11 @@ describe('a site that is lost', () => {
 
     const withoutCode = await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--nothing-since');
     expect(withoutCode).toMatchObject({ status: 1, stderr: expect.stringContaining('is encrypted: add --code-file FILE') });
-    const withoutSoldUpTo = await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--code-file', codeFile);
-    expect(withoutSoldUpTo).toMatchObject({ status: 1, stderr: expect.stringMatching(/would be sold AGAIN.*95 of match \(5 sold\)/s) });
-    const restoreRun = await runTool(
-      'restore',
-      backup,
-      '1',
-      '--data',
-      site.dataFolder(1),
-      '--sold-up-to',
-      'match=8',
-      '--code-file',
-      codeFile,
-    );
+    const withoutUnseen = await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--code-file', codeFile);
+    expect(withoutUnseen).toMatchObject({ status: 1, stderr: expect.stringMatching(/would be sold AGAIN.*95 of match \(5 sold\)/s) });
+    const restoreRun = await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--unseen', 'match=3', '--code-file', codeFile);
     expect(restoreRun).toMatchObject({ status: 0, stderr: '' });
-    expect(restoreRun.stdout).toMatch(/Generation 2 of the site.*free numbers up to 8 of match are no longer for sale.*start kiosk 1/s);
+    expect(restoreRun.stdout).toMatch(/Generation 2 of the site.*3 of match are held back from sale.*start kiosk 1/s);
     expect(await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--nothing-since')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('already has data'),
@@ -102,14 +92,14 @@ describe('a site that is lost', () => {
     expect(await site.runJsonCommand(1, 'recover test')).toMatchObject({
       ok: false,
       reason: 'bad_request',
-      message: expect.stringMatching(/the highest number that anybody has seen.*recover test match=N\. Not reached from here: kiosk 2, 3/),
+      message: expect.stringMatching(/say how many .*recover test match=24\. Not reached from here: kiosk 2, 3/),
     });
-    expect(await site.runJsonCommand(1, 'recover test match=6')).toMatchObject({ ok: true, generation: 2, away: [2, 3] });
+    expect(await site.runJsonCommand(1, 'recover test match=2')).toMatchObject({ ok: true, generation: 2, away: [2, 3] });
     expect(site.stderr(1)).toMatch(/RECOVERY: generation 2/);
     expect(await site.sellWithRetry(1, 'new')).toEqual([100]);
     expect(await site.firstEvent(1)).toMatchObject({ sold: 5, remaining: 93, heldBack: 2 });
     expect(await site.ask(1, { op: 'recover', site: 'test' })).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(await site.runTextCommand(1, 'show')).toMatch(/recovery: generation 2 begins, members 1, match up to number 6 not sold again/);
+    expect(await site.runTextCommand(1, 'show')).toMatch(/recovery: generation 2 begins, members 1, 2 of match may be sold unseen/);
     expect(await runTool('audit', site.dataFolder(1))).toMatchObject({ status: 0 });
     // The recovery survives a restart.
     await site.kill(1);

@@ -241,7 +241,7 @@ describe('a site that is restored with new keys', () => {
     await site.killKiosks([1, 2]);
     // The new kiosk takes the address of kiosk 1, so that the old kiosks find it.
     const { host, port } = (await site.readSite()).kiosks[0]!;
-    const options = { self: { id: 5, host, port }, soldUpTo: new Map(), data: site.dataFolder(5) };
+    const options = { self: { id: 5, host, port }, unseen: new Map(), data: site.dataFolder(5) };
     const backup = path.join(site.folder, 'backup');
     await site.runProgram('backup', ['1', backup, '--site', site.siteFile, '--data', site.dataFolder(1)]);
     const folder = path.join(site.folder, 'restored');

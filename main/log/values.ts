@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { type ChangeCommand, change } from '../../shared/commands/change';
-import { heldBackRangesSchema } from '../../shared/commands/recover';
+import { unseenSchema } from '../../shared/commands/recover';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { logTagSchema, requestIdSchema } from '../../shared/domain/ids';
@@ -49,7 +49,8 @@ const recoverySchema = z.strictObject({
   /** Goes into the ids and Z numbers from here on, so that they differ from those in the lost entries. */
   tag: logTagSchema,
   members: z.array(memberSchema).length(1),
-  heldBack: heldBackRangesSchema.optional(),
+  /** Nothing is held back of an event that is not listed, not even the margin for unknown reserves. */
+  unseen: unseenSchema.optional(),
   /** The kiosks that the recovered kiosk knows as retired or stolen. The entries that said so may be among the lost ones. */
   retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
   stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),

@@ -98,7 +98,7 @@ it('a restored kiosk finds an old one that has got the same number after the bac
   const [backup, restored] = [path.join(site.folder, 'backup'), path.join(site.folder, 'restored')];
   await site.runProgram('backup', ['1', backup, '--site', oldFile, '--data', site.dataFolder(1)]);
   const self = { id: 2, host: hosts.address(1), port: file.kiosks[1]!.port + 1 };
-  const options = { self, soldUpTo: new Map(), data: path.join(restored, 'data') };
+  const options = { self, unseen: new Map(), data: path.join(restored, 'data') };
   await writeKioskFiles(restored, unwrap(await restoreAsNewSite(unwrap(await inspectBackup(backup, null)), options)));
   await site.start(2);
   site.wrapper = () => hosts.on(1);

@@ -109,12 +109,12 @@ describe('a backup', () => {
     await writeDataFolder(tempPath('data'), entries);
     const refusal = await restore('data');
     expect(refusal).toMatchObject(failure('would be sold AGAIN'));
-    const events = [...refusal.stderr.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
+    const events = [...refusal.stderr.matchAll(/--unseen (\S+?)=/g)].map(([, event]) => event!);
     expect(events.length).toBeGreaterThan(0);
-    expect(await restore('data', '--sold-up-to', 'nothing=1')).toMatchObject(failure('there is no event "nothing"'));
+    expect(await restore('data', '--unseen', 'nothing=1')).toMatchObject(failure('there is no event "nothing"'));
     expect((await readdir(tempPath())).sort()).toEqual(['data', 'site']);
-    const soldUpToArgs = events.flatMap((event) => ['--sold-up-to', `${event}=1`]);
-    expect(await restore('data', ...soldUpToArgs)).toMatchObject({ status: 0 });
+    const unseenArgs = events.flatMap((event) => ['--unseen', `${event}=1`]);
+    expect(await restore('data', ...unseenArgs)).toMatchObject({ status: 0 });
   });
 
   it.each([
@@ -147,7 +147,7 @@ describe('offline sales', () => {
 
   it.each([
     ['backup', '--nothing-since'],
-    ['backup', '--sold-up-to=match=35'],
+    ['backup', '--unseen=match=35'],
     ['data', '--nothing-since'],
   ])('are restored with their prints from %s, %s', async (source, option) => {
     await writeOfflineFolder(tempPath('data'), 30, 2);

@@ -174,9 +174,9 @@ export class HistoryVerifier {
       hash: this.hash,
       generation: tickets.memberships.at(-1)?.generation ?? 0,
       events: tickets.events().map((event) => {
-        const { id, name, capacity, sold, downward = false } = event;
+        const { id, name, capacity, sold } = event;
         const heldCount = countHeld(event) - tickets.inventory.get(id)!.missingForHolds;
-        return { id, name, capacity, sold, remaining: event.remaining + heldCount, downward };
+        return { id, name, capacity, sold, remaining: event.remaining + heldCount };
       }),
       sales,
       returned: this.refundedTickets,

@@ -80,6 +80,6 @@ it('says how many held tickets are missing, and counts lent tickets towards the 
 it('raises the same alarm if a recovery holds back tickets that are held', () => {
   const office = new TestBoxOffice();
   hold(office, 90);
-  office.apply(recovery([{ event: 'match', upTo: 15 }]));
+  office.apply(recovery([{ event: 'match', n: 5 }]));
   expect(alarmCodes(office)).toEqual(['holds_short']);
 });

@@ -35,9 +35,9 @@ async function backUp(folder: string, kiosk: number, name: string) {
   return { file, code, fingerprint: formatFingerprint(location.site.uid, listPinnedEnrolments(location.site)[0]!) };
 }
 
-async function restoreIn(home: string, backup: string, code: string | null, soldUpTo = NOTHING_SINCE) {
+async function restoreIn(home: string, backup: string, code: string | null, unseen = NOTHING_SINCE) {
   const inspected = unwrap(await inspectBackup(backup, code));
-  const files = unwrap(await restoreAsNewSite(inspected, { self: SELF, soldUpTo, home: tempPath(home) }));
+  const files = unwrap(await restoreAsNewSite(inspected, { self: SELF, unseen, home: tempPath(home) }));
   const folder = tempPath(home, files.site.site);
   await writeKioskFiles(folder, files);
   return { ...files, folder, summary: inspected.summary };
@@ -54,16 +54,16 @@ describe('a site whose keys are lost', () => {
   it('is restored as a new root, whose own backups restore again', async () => {
     const first = await restoreIn('a', sheet.file, sheet.code, new Map([['match', 200]]));
     expect(first).toMatchObject({
-      summary: { site: 'one', fingerprint: sheet.fingerprint, chain: [{ kiosk: 1 }], events: [{ id: 'match', downward: false }] },
+      summary: { site: 'one', fingerprint: sheet.fingerprint, chain: [{ kiosk: 1 }], events: [{ id: 'match' }] },
       kiosk: 3,
       site: { uid: UID, members: [3] },
       keyring: { lost: [1, 2] },
-      heldBack: [{ event: 'match', upTo: 200 }],
+      heldBack: [{ event: 'match', n: 200 }],
     });
     const newSheet = await backUp(first.folder, 3, 'second.backup');
     expect(newSheet.fingerprint).not.toBe(sheet.fingerprint);
     expect(await restoreIn('b', newSheet.file, newSheet.code)).toMatchObject({
-      summary: { fingerprint: newSheet.fingerprint, sales: first.summary.sales, events: [{ downward: true }] },
+      summary: { fingerprint: newSheet.fingerprint, sales: first.summary.sales },
       kiosk: 4,
       generation: 3,
       keyring: { lost: [1, 2, 3] },
@@ -100,7 +100,7 @@ describe('a site whose keys are lost', () => {
     const stolenKeys = [derivePublicKeys(generateKeys()).link];
     const anchor = { ...NO_TRUST_ANCHOR, uid: UID, keyring: { ...EMPTY_KEYRING, stolenKeys } };
     const inspected = unwrap(await inspectBackup(sheet.file, sheet.code, anchor));
-    const restored = unwrap(await restoreAsNewSite(inspected, { self: SELF, soldUpTo: NOTHING_SINCE, home: tempPath('a') }));
+    const restored = unwrap(await restoreAsNewSite(inspected, { self: SELF, unseen: NOTHING_SINCE, home: tempPath('a') }));
     expect(restored.keyring).toMatchObject({ stolenKeys });
   });
 
@@ -121,7 +121,7 @@ describe('a site whose keys are lost', () => {
     const inspected = unwrap(await inspectBackup(sheet.file, sheet.code));
     const contents = await readFile(sheet.file);
     const changed = { ...inspected, audit: { ...inspected.audit, totals: { ...inspected.audit.totals, hash: 'another' } } };
-    const options = { self: SELF, soldUpTo: NOTHING_SINCE, home: tempPath('old') };
+    const options = { self: SELF, unseen: NOTHING_SINCE, home: tempPath('old') };
     expect(await restoreAsNewSite(changed, options)).toMatchObject({ said: { code: 'restore_failed' } });
     expect(await inspectBackup(tempPath('old/one/kiosk-3'), null)).toMatchObject({ ok: false });
     await writeFile(tempPath('media/STICK/._first.backup'), 'the attributes that macOS has added');
@@ -151,7 +151,7 @@ describe('a site whose keys are lost', () => {
     await writeDataFolder(tempPath('copy/data'), office.entries);
     expect(await restoreIn('a', tempPath('copy/data'), null)).toMatchObject({ kiosk: 4, keyring: { inherited: [], lost: [1, 2, 3] } });
     const inspected = unwrap(await inspectBackup(tempPath('copy/data'), null));
-    const options = { self: { ...SELF, id: 3 }, soldUpTo: NOTHING_SINCE, home: tempPath('b') };
+    const options = { self: { ...SELF, id: 3 }, unseen: NOTHING_SINCE, home: tempPath('b') };
     expect(await restoreAsNewSite(inspected, options)).toMatchObject({ message: expect.stringContaining('restore as kiosk 4') });
   });
 

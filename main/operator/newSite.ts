@@ -98,8 +98,8 @@ export async function inspectBackup(
 export interface NewSiteOptions {
   /** The new kiosk. `id` defaults to the next number that the site has never used. `name` defaults to "Kiosk N". */
   readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
-  /** Maps each event id to the last ticket number known to have been sold after the backup. Events without such sales are omitted. */
-  readonly soldUpTo: ReadonlyMap<string, number>;
+  /** Maps each event id to how many tickets may have been sold after the backup. Nothing is held back of the other events. */
+  readonly unseen: ReadonlyMap<string, number>;
   /** The folder that holds the user's sites. The data folder is created in it. */
   readonly home?: string | undefined;
   /** The data folder to use instead of the default one in `home`. It must be empty. */
@@ -113,7 +113,7 @@ export interface NewSiteOptions {
  */
 export async function restoreAsNewSite(
   { summary, path: backup, code, audit, offlineSales, metadata, keyring, ownKeyring }: InspectedBackup,
-  { self, soldUpTo, home, data }: NewSiteOptions,
+  { self, unseen, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
   const { enrolments, stolen, stolenKeys, lost } = keyring.export();
@@ -160,7 +160,7 @@ export async function restoreAsNewSite(
       audit,
       offlineSales,
       self: { node: kiosk, ...member, keys: root },
-      soldUpTo,
+      unseen,
       departures: { ...ownKeyring, stolen, enrolled: enrolments },
     });
     await rm(marker);

@@ -1,6 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import type { Ballot } from '../../shared/ballot';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { suggestUnseenCount } from '../../shared/domain/unseen';
 import { chooseRecoveryTime } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
@@ -26,8 +27,8 @@ export interface RestoreOptions {
   readonly backup: string;
   readonly code: string | null;
   readonly anchor: TrustAnchor;
-  /** Maps each event id to the last ticket number known to have been sold after the backup. */
-  readonly soldUpTo: ReadonlyMap<string, number>;
+  /** Maps each event id to how many tickets may have been sold after the backup. */
+  readonly unseen: ReadonlyMap<string, number>;
   /** Whether the operator knows that nothing was sold after the backup. */
   readonly nothingSince: boolean;
 }
@@ -36,11 +37,8 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes' | '
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
-  /**
-   * The ticket numbers that are withheld because lost kiosks may have sold them. For each event, these are all numbers up to `upTo`, plus
-   * `inReserves` more (the most that the kiosks' offline reserves could have held).
-   */
-  readonly heldBack: readonly { readonly event: string; readonly upTo: number; readonly inReserves: number }[];
+  /** How many tickets of each event the restore has held back. That includes a margin for the reserves that the backup does not know. */
+  readonly heldBack: readonly { readonly event: string; readonly n: number }[];
 }
 
 /**
@@ -49,7 +47,7 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes' | '
  */
 export async function restore(
   { spec, data }: KioskLocation,
-  { backup, code, anchor, soldUpTo, nothingSince }: RestoreOptions,
+  { backup, code, anchor, unseen, nothingSince }: RestoreOptions,
 ): Promise<Result<RestoreResult>> {
   if (anchor.problem !== null) return toFailure(anchor.problem);
   const folderProblem = await checkEmpty(data);
@@ -61,7 +59,7 @@ export async function restore(
     const remedy = source.value.uid === anchor.uid ? 'use another one' : 'to restore that site, give --site a file that does not exist yet';
     return toFailure(`${formatReport(audit)}\nnothing was restored, because the backup is not verified; ${remedy}`);
   }
-  const problem = checkSoldUpTo(audit, soldUpTo, nothingSince);
+  const problem = checkUnseen(audit, unseen, nothingSince);
   if (problem !== null) return toFailure(problem);
 
   // The audit has consumed the entries, so they are read again.
@@ -75,7 +73,7 @@ export async function restore(
   try {
     return {
       ok: true,
-      value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, soldUpTo, departures }),
+      value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, unseen, departures }),
     };
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
@@ -90,18 +88,18 @@ export async function checkEmpty(data: string): Promise<string | null> {
 }
 
 /**
- * Checks that `soldUpTo` names only known events, and that it covers every event with tickets left unless `nothingSince` is true. Returns
+ * Checks that `unseen` names only known events, and that it covers every event with tickets left unless `nothingSince` is true. Returns
  * an error message, or null if the check passes.
  */
-export function checkSoldUpTo({ totals }: AuditResult, soldUpTo: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
-  const unknownEvent = [...soldUpTo.keys()].find((event) => !totals.events.some(({ id }) => id === event));
+export function checkUnseen({ totals }: AuditResult, unseen: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
+  const unknownEvent = [...unseen.keys()].find((event) => !totals.events.some(({ id }) => id === event));
   if (unknownEvent !== undefined)
     return `there is no event "${unknownEvent}" in the backup; its events are ${totals.events.map(({ id }) => id).join(', ')}`;
-  const missingEvents = totals.events.filter(({ id, remaining }) => remaining > 0 && !soldUpTo.has(id));
+  const missingEvents = totals.events.filter(({ id, remaining }) => remaining > 0 && !unseen.has(id));
   if (nothingSince || missingEvents.length === 0) return null;
-  return `tickets sold after this backup would be sold AGAIN: for each event, give the last number that anybody has seen since, or use --nothing-since.
-The backup ends at slot ${totals.slots}. Tickets left in it: ${missingEvents.map(({ id, remaining, sold, downward }) => `${remaining} of ${id} (${sold} sold${downward ? ', highest number first' : ''})`).join(', ')}.
-For example: ${missingEvents.map(({ id }) => `--sold-up-to ${id}=N`).join(' ')}; see ${toolCommand('restore')} --help`;
+  return `tickets sold after this backup would be sold AGAIN: for each event, say how many that may be, or use --nothing-since.
+The backup ends at slot ${totals.slots}. Tickets left in it: ${missingEvents.map(({ id, remaining, sold }) => `${remaining} of ${id} (${sold} sold)`).join(', ')}.
+If in doubt, give a quarter of those: ${missingEvents.map(({ id, remaining }) => `--unseen ${id}=${suggestUnseenCount(remaining)}`).join(' ')}; see ${toolCommand('restore')} --help`;
 }
 
 interface WriteDataFolderOptions {
@@ -112,7 +110,7 @@ interface WriteDataFolderOptions {
   /** The offline sales as the audit has counted them. */
   readonly offlineSales: readonly ReserveSale[];
   readonly self: Omit<Member, 'incarnation'>;
-  readonly soldUpTo: ReadonlyMap<string, number>;
+  readonly unseen: ReadonlyMap<string, number>;
   /** What this machine knows of retired and stolen kiosks. It goes into the recovery entry, because the backup may be older. */
   readonly departures: Departures;
 }
@@ -128,7 +126,7 @@ export async function writeDataFolder({
   audit,
   offlineSales,
   self,
-  soldUpTo,
+  unseen,
   departures,
 }: WriteDataFolderOptions): Promise<RestoreResult> {
   const { uid } = source;
@@ -159,18 +157,15 @@ export async function writeDataFolder({
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const heldBack = tickets.inventory.computeHoldBackLimits([...soldUpTo].map(([event, upTo]) => ({ event, upTo })));
-    const heldBackWithReserves = heldBack.map(({ event, upTo }) => {
-      const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.maxReserves(tickets.memberships.at(-1)!);
-      return { event, upTo, inReserves };
-    });
+    const countHeldBack = () => tickets.events().map(({ id, heldBack = 0 }) => ({ event: id, n: heldBack }));
+    const heldBackBefore = countHeldBack();
     const value: Recovery = {
       kind: 'recovery',
       generation,
       tag: generateLogTag(),
       members: [{ ...self, incarnation }],
       at: chooseRecoveryTime(lastCommandAt, Date.now()),
-      ...(heldBack.length === 0 ? {} : { heldBack }),
+      ...(unseen.size === 0 ? {} : { unseen: [...unseen].map(([event, n]) => ({ event, n })) }),
       ...listDepartures(tickets, departures, self.node),
     };
     const ballot: Ballot = { round: Math.min(maxRound, RESTORED_ROUND_MAX) + 1, priority: self.priority, node: self.node, incarnation };
@@ -179,6 +174,9 @@ export async function writeDataFolder({
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
     };
     apply(value);
+    const heldBack = countHeldBack()
+      .map(({ event, n }, index) => ({ event, n: n - heldBackBefore[index]!.n }))
+      .filter(({ n }) => n > 0);
     // Import the offline sales after the recovery entry. If they came before it, they could conflict with entries that the old generation
     // committed after the backup was made.
     for (const imports of planImports(tickets, offlineSales)) apply(imports);
@@ -186,7 +184,7 @@ export async function writeDataFolder({
     await store.saveSnapshot(tickets.snapshot());
     // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all honest ones in the restored history.
     await store.checkpoint([{ t: 'promise', ballot }]);
-    return { generation, slot, heldBack: heldBackWithReserves, offline: audit.offline, notes: audit.notes, signer: audit.signer };
+    return { generation, slot, heldBack, offline: audit.offline, notes: audit.notes, signer: audit.signer };
   } finally {
     await store.close();
   }

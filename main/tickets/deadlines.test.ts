@@ -92,7 +92,7 @@ describe('held tickets', () => {
   });
 
   it('are the first to be missing after a recovery', () => {
-    tickets.apply(3, { ...recovery([{ event: 'match', upTo: 7 }]), at: toTime('18T17:01:00') });
+    tickets.apply(3, { ...recovery([{ event: 'match', n: 7 }]), at: toTime('18T17:01:00') });
     expect(tickets.events()[0]).toMatchObject({ remaining: 0 });
     expect(sellHeld('17:02', '4 match')).toMatchObject({ reason: 'not_enough', remaining: 3 });
     expect(sellHeld('17:02', '3 match')).toMatchObject({ ok: true, remaining: 0 });

@@ -36,14 +36,14 @@ export function bootstrapSite(...events: EventSpec[]): Tickets {
 }
 
 /** Builds the recovery of kiosk 1 that begins the second generation. */
-export function recovery(heldBack?: Recovery['heldBack']): Recovery {
+export function recovery(unseen?: Recovery['unseen']): Recovery {
   return {
     kind: 'recovery',
     generation: 2,
     tag: 'k3f',
     members: bootstrap().members,
     at: 0,
-    ...(heldBack === undefined ? {} : { heldBack }),
+    ...(unseen === undefined ? {} : { unseen }),
   };
 }
 

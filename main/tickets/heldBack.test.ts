@@ -17,21 +17,21 @@ function take(tickets: Tickets, n: number): readonly number[] {
 }
 
 describe('tickets that a lost part of the log may have sold', () => {
-  it('are all free numbers up to the highest one seen, returned or never sold', () => {
+  it('are the next free numbers, returned or never sold', () => {
     const tickets = makeSales();
-    tickets.apply(4, recovery([{ event: 'a', upTo: 3 }]));
+    tickets.apply(4, recovery([{ event: 'a', n: 3 }]));
     expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 12, heldBack: 3 });
     expect(tickets.events()[1]).not.toHaveProperty('heldBack');
     expect(take(tickets, 4)).toEqual([17, 18, 19, 20]);
   });
 
-  it('include the gap if the highest number seen is above all sold ones', () => {
+  it('skip the numbers that are sold', () => {
     const tickets = makeSales();
-    const heldBack = [
-      { event: 'a', upTo: 13 },
-      { event: 'gone', upTo: 5 },
+    const unseen = [
+      { event: 'a', n: 8 },
+      { event: 'gone', n: 5 },
     ];
-    tickets.apply(4, recovery(heldBack));
+    tickets.apply(4, recovery(unseen));
     expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 7, heldBack: 8 });
     expect(take(tickets, 2)).toEqual([19, 20]);
     expect(take(tickets, 6)).toEqual([]);
@@ -39,7 +39,7 @@ describe('tickets that a lost part of the log may have sold', () => {
 
   it('are part of the state, in snapshots and in the hash', () => {
     const tickets = makeSales();
-    tickets.apply(4, recovery([{ event: 'a', upTo: 99 }]));
+    tickets.apply(4, recovery([{ event: 'a', n: 99 }]));
     expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 0, heldBack: 15 });
     const restored = new Tickets(tickets.snapshot());
     expect(restored.events()).toEqual(tickets.events());
@@ -60,12 +60,17 @@ describe('tickets that a lost part of the log may have sold', () => {
     expect(numbers).toEqual([1, 2, 3, 4, 5, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]);
   });
 
-  it('are above the lowest number seen after a second recovery, and tickets are sold upwards again', () => {
-    const tickets = makeSales();
-    tickets.apply(4, recovery());
-    expect(take(tickets, 2)).toEqual([19, 20]);
-    tickets.apply(6, { ...recovery([{ event: 'a', upTo: 17 }]), generation: 3 });
-    expect(tickets.events()[0]).toMatchObject({ sold: 7, remaining: 11, heldBack: 2 });
-    expect(take(new Tickets(tickets.snapshot()), 7)).toEqual([1, 2, 3, 4, 5, 11, 12]);
+  it('are never sold again, and cost no other ticket, however often the site is recovered', () => {
+    let tickets = bootstrapSite(event('a', 100));
+    const sold: number[] = [];
+    for (const [index, tag] of ['k3f', 'x7b', 'm2m'].entries()) {
+      sold.push(...take(tickets, 4));
+      const survivor = new Tickets(tickets.snapshot());
+      sold.push(...take(tickets, 3));
+      survivor.apply(survivor.applied + 1, { ...recovery([{ event: 'a', n: 3 }]), generation: index + 2, tag });
+      tickets = survivor;
+    }
+    sold.push(...take(tickets, tickets.events()[0]!.remaining));
+    expect(sold.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
   });
 });

@@ -39,7 +39,7 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
           capacity = n;
         } else if (kind === 'recover') {
           pool.recover(n === 0 ? undefined : n, 3);
-          if (n > 0) free = free.filter((number) => (downward ? number < n : number > n));
+          if (n > 0) free = downward ? free.slice(0, -n) : free.slice(n);
           downward = !downward;
         }
         expect(pool.highestTakenNumber).toBe(Math.max(0, ...listTaken()));

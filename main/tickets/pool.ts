@@ -1,4 +1,3 @@
-import type { HeldBackRanges } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, isOver, moveTime, sortByDate } from '../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../shared/domain/site';
@@ -23,6 +22,17 @@ const RETAINED_SHARES = 7;
 const RECALL_MS = 10_000;
 
 export type Range = readonly [first: number, count: number];
+
+/** The numbers of one event that a recovery has held back. */
+export interface HeldBackNumbers {
+  readonly event: string;
+  /** Whether the old log sold the highest free number first. */
+  readonly downward: boolean;
+  /** In ascending order. */
+  readonly ranges: readonly Range[];
+  /** How far the old log may have got, from the end where it began. The numbers in it that were lent to reserves may be sold too. */
+  readonly reach: Range;
+}
 
 /** An event with its current settings, including its retired categories. */
 type PoolSpec = PoolState['spec'];
@@ -170,13 +180,6 @@ export class Pool {
 
   private get highestNumber(): number {
     return this.spec.capacity + countNumbers(this.removedRanges);
-  }
-
-  /** The last ticket number taken, in selling order. If none is taken, returns the first number in that order. */
-  get lastTakenNumber(): number {
-    if (!this.sellsHighestFirst) return Math.max(1, this.highestTakenNumber);
-    const [first, count] = this.freeRanges[0] ?? [1, 0];
-    return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
   }
 
   get isOnSale(): boolean {
@@ -327,7 +330,7 @@ export class Pool {
    */
   takeIfFree(number: number): boolean {
     const excess = number - this.highestNumber;
-    if (excess > 0 || this.removedRanges.some(([first, count]) => number >= first && number < first + count)) {
+    if (excess > 0 || this.removedRanges.some((range) => isInRange(number, range))) {
       // This number was removed when the capacity was lowered, so raise the capacity to include it again. If that adds other numbers too,
       // hold them back from sale.
       this.spec = { ...this.spec, capacity: this.spec.capacity + Math.max(1, excess) };
@@ -389,19 +392,21 @@ export class Pool {
   /**
    * Adjusts the pool after a recovery, because other kiosks may have made sales that are missing from this log. It reverses the selling
    * order, and holds back the ticket numbers that may have been sold.
-   * @param soldTo the last number, in selling order, that other kiosks may have sold. All free numbers up to it are held back
+   * @param unseen how many tickets may have been sold, or undefined if nothing was sold or lent. So many of the numbers that the old log
+   * would have sold next are held back
    * @param reserveCount how many reserves may be missing from this log. For each of them, another `spec.keep` numbers are held back
-   * @returns a function that reports whether other kiosks may have sold a given number
+   * @returns what is held back, or null if the old log can't have sold anything
    */
-  recover(soldTo: number | undefined, reserveCount: number): (number: number) => boolean {
-    const { sellsHighestFirst, freeCount: previousCount } = this;
-    this.sellsHighestFirst = !sellsHighestFirst;
-    if (soldTo === undefined) return () => false;
-    const margin = (this.spec.keep ?? 0) * reserveCount;
-    const [first, last] = sellsHighestFirst ? [soldTo - margin, this.highestNumber] : [1, soldTo + margin];
-    this.remove(first, last);
-    this.heldBack += previousCount - this.freeCount;
-    return (number) => number >= first && number <= last;
+  recover(unseen: number | undefined, reserveCount: number): HeldBackNumbers | null {
+    const { sellsHighestFirst: downward, freeCount, highestNumber } = this;
+    this.sellsHighestFirst = !downward;
+    const wanted = unseen === undefined ? 0 : unseen + (this.spec.keep ?? 0) * reserveCount;
+    if (wanted === 0) return null;
+    const ranges = freeCount === 0 ? [] : this.takeRanges(Math.min(wanted, freeCount), downward);
+    this.heldBack += freeCount - this.freeCount;
+    // The old log may also have taken reserves back, and sold those of their numbers that came before the last of these.
+    const reach: Range = wanted > freeCount ? [1, highestNumber] : spanTo(ranges, downward, highestNumber);
+    return { event: this.spec.id, downward, ranges, reach };
   }
 
   /** Returns the event's state as screens and clients see it. */
@@ -519,6 +524,16 @@ export class Pool {
   }
 }
 
+/** Returns all numbers from the first in selling order to the last of `ranges`, which must not be empty. */
+function spanTo(ranges: readonly Range[], downward: boolean, highestNumber: number): Range {
+  const [first, count] = ranges.at(downward ? 0 : -1)!;
+  return downward ? [first, highestNumber + 1 - first] : [1, first + count - 1];
+}
+
+export function isInRange(number: number, [first, count]: Range): boolean {
+  return number >= first && number < first + count;
+}
+
 /** Returns a copy of `ranges` with the numbers from `first` to `last` removed. */
 function subtractRange(ranges: readonly Range[], first: number, last: number): Range[] {
   return ranges.flatMap(([start, count]): Range[] => {
@@ -598,18 +613,6 @@ export class Inventory {
     this.pools.push(pool);
     this.byId.set(pool.spec.id, pool);
     this.updateDeadline();
-  }
-
-  /**
-   * Returns, for each event, the ticket number up to which a recovery must hold tickets back from sale. An event that uses reserves is
-   * included even if the operator saw no sales, because the lost log entries may have lent some of its tickets.
-   * @param seen for each event, the last ticket number that the operator has seen sold, or 0 for none
-   */
-  computeHoldBackLimits(seen: HeldBackRanges): HeldBackRanges {
-    return seen.flatMap(({ event, upTo }) => {
-      const pool = this.get(event);
-      return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTakenNumber }] : [];
-    });
   }
 
   /** Returns an alarm for each event that has too few tickets for its holds. */

@@ -207,8 +207,7 @@ describe('a lost reserve', () => {
 
   it('stays lent after a recovery, and frees no number that the lost log may have sold', () => {
     const office = new TestBoxOffice();
-    expect(office.tickets.inventory.computeHoldBackLimits([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
-    office.apply(recovery([{ event: 'match', upTo: 15 }]));
+    office.apply(recovery([{ event: 'match', n: 5 }]));
     expect(office.matchEvent).toMatchObject({ lent: 10, heldBack: 25 });
     office.sellOffline('a', '3 match');
     expect(office.settle()).toMatchObject({ freed: [] });
@@ -225,7 +224,7 @@ describe('a lost reserve', () => {
       wanted: [{ event: 'match', n: 10 }],
     });
     lostOffice.settle();
-    recoveredOffice.apply(recovery([{ event: 'match', upTo: 1 }]));
+    recoveredOffice.apply(recovery([{ event: 'match', n: 0 }]));
     const highest = lostOffice.tickets.reserves.open[0]!.items[0]!.tickets.at(-1)!;
     expect(recoveredOffice.tickets.inventory.get('match')!.takeIfFree(highest)).toBe(false);
   });

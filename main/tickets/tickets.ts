@@ -43,7 +43,7 @@ import { site } from './commands/site';
 import { update } from './commands/update';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { LogTags } from './logTags';
-import { Inventory, Pool } from './pool';
+import { Inventory, isInRange, Pool } from './pool';
 import {
   refuse,
   refuseCancelled,
@@ -460,8 +460,9 @@ export class Tickets implements State {
       case 'recovery':
         this.logTags.add(slot, value.tag);
         for (const pool of this.inventory.pools) {
-          const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
-          this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(previousMembership!)));
+          const unseen = value.unseen?.find(({ event }) => event === pool.spec.id)?.n;
+          const held = pool.recover(unseen, this.maxReserves(previousMembership!));
+          if (held !== null) this.reserves.markUncertain(held.event, (number) => isInRange(number, held.reach));
         }
         recordThefts(this, value.stolen ?? []);
         return [];

@@ -1,40 +1,41 @@
 import { FolderOpen, HardDrive, Usb } from 'lucide-react';
 import { useState } from 'react';
 import type { BackupSummary, FoundBackup } from '../../shared/api/backups';
+import type { Unseen } from '../../shared/commands/recover';
 import { useCall, useDeviceRoute } from '../api/queries';
+import { toUnseenField, useEventFields } from '../features/useEventFields';
 import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Checkbox, TextField } from '../ui/fields';
+import { Checkbox } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 
-const STEPS = ['backup', 'check', 'numbers', 'machine'] as const;
+const STEPS = ['backup', 'check', 'unseen', 'machine'] as const;
 
 type Navigation = Pick<StepProps, 'progress' | 'onBack'>;
-type SoldUpTo = [event: string, number: number][];
 
 /** Restores a site from a backup or from an old data folder. Nothing is written before the last step. */
 export function RestoreSite({ template, onBack, onDone }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.restore.title, STEPS, onBack);
   const [summary, setSummary] = useState<BackupSummary | null>(null);
-  const [soldUpTo, setSoldUpTo] = useState<SoldUpTo>([]);
+  const [unseen, setUnseen] = useState<Unseen>([]);
   const machine = useMachineSetup(template, summary);
   const restore = useCall('restoreSite');
   const onOpened = (opened: BackupSummary) => {
     setSummary(opened);
-    setSoldUpTo([]);
+    setUnseen([]);
     goToNext();
   };
-  const onSubmitNumbers = (numbers: SoldUpTo) => {
-    setSoldUpTo(numbers);
+  const onSubmitUnseen = (counts: Unseen) => {
+    setUnseen(counts);
     goToNext();
   };
   if (summary === null || step === 'backup') return <BackupStep {...navigation} onOpened={onOpened} />;
   if (step === 'check') return <VerifyBackupStep {...navigation} summary={summary} onNext={goToNext} />;
-  if (step === 'numbers') return <SoldNumbersStep {...navigation} summary={summary} initial={soldUpTo} onSubmitNumbers={onSubmitNumbers} />;
+  if (step === 'unseen') return <UnseenStep {...navigation} summary={summary} initial={unseen} onSubmit={onSubmitUnseen} />;
   return (
     <MachineStep
       {...navigation}
@@ -42,7 +43,7 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
       nextLabel={texts.restore}
       busy={restore.isPending || restore.isSuccess}
       error={restore.error}
-      onNext={() => restore.mutate({ soldUpTo, choices: machine.choices }, { onSuccess: onDone })}
+      onNext={() => restore.mutate({ unseen, choices: machine.choices }, { onSuccess: onDone })}
     />
   );
 }
@@ -137,42 +138,25 @@ function VerifyBackupStep({ summary, ...navigation }: Navigation & { summary: Ba
   );
 }
 
-interface SoldNumbersStepProps extends Navigation {
+interface UnseenStepProps extends Navigation {
   readonly summary: BackupSummary;
-  readonly initial: SoldUpTo;
-  readonly onSubmitNumbers: (numbers: SoldUpTo) => void;
+  readonly initial: Unseen;
+  readonly onSubmit: (unseen: Unseen) => void;
 }
 
-/**
- * Asks for the last ticket number sold for each event, so that tickets sold after the backup are not sold again. To leave a field empty,
- * the user must confirm that nothing more was sold.
- */
-function SoldNumbersStep({ summary: { events }, initial, onSubmitNumbers, ...navigation }: SoldNumbersStepProps) {
-  const [typed, setTyped] = useState(new Map(initial.map(([id, number]) => [id, String(number)])));
-  const [isRestUnsold, setRestUnsold] = useState(false);
+/** Asks how many tickets of each event may have been sold after the backup, so that they are not sold again. */
+function UnseenStep({ summary: { events }, initial, onSubmit, ...navigation }: UnseenStepProps) {
   const texts = messages.assistant;
-  const filled = events.filter(({ id }) => typed.get(id));
-  const tooHigh = filled.find(({ id, capacity }) => Number(typed.get(id)) > capacity);
+  const { fields, numbers } = useEventFields(
+    events.map((event) => {
+      const earlier = initial.find((entry) => entry.event === event.id);
+      return { ...toUnseenField(event, event.remaining), ...(earlier && { initial: earlier.n }) };
+    }),
+  );
   return (
-    <Step
-      {...navigation}
-      title={texts.numbersTitle}
-      canContinue={tooHigh === undefined && (isRestUnsold || filled.length === events.length)}
-      onNext={() => onSubmitNumbers(filled.map(({ id }) => [id, Number(typed.get(id))]))}
-    >
-      <p className="hint">{texts.numbersHint}</p>
-      {events.map(({ id, name, sold, downward }) => (
-        <TextField
-          key={id}
-          label={(downward ? texts.lowestNumber : texts.highestNumber)(name, formatNumber(sold))}
-          inputMode="numeric"
-          aria-invalid={id === tooHigh?.id}
-          value={typed.get(id) ?? ''}
-          onValue={(value) => setTyped(new Map(typed).set(id, value.replace(/\D/g, '').replace(/^0+/, '')))}
-        />
-      ))}
-      {tooHigh !== undefined && <p className="dialog-warning">{texts.tooHigh(tooHigh.name, formatNumber(tooHigh.capacity))}</p>}
-      {filled.length < events.length && <Checkbox label={texts.restUnsold} checked={isRestUnsold} onChecked={setRestUnsold} />}
+    <Step {...navigation} title={texts.unseenTitle} canContinue={numbers !== null} onNext={() => onSubmit(numbers!)}>
+      <p className="hint">{texts.unseenHint}</p>
+      {fields}
     </Step>
   );
 }

@@ -57,8 +57,6 @@ export interface EventTotals {
   readonly sold: number;
   /** The number of unsold tickets, including those on hold for a customer. */
   readonly remaining: number;
-  /** True if ticket numbers are assigned in descending order, so that the most recently sold ticket has the lowest number. */
-  readonly downward: boolean;
 }
 
 /** A mounted drive other than the system drive. */

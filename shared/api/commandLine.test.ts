@@ -137,9 +137,9 @@ describe('a correct line', () => {
       {
         op: 'recover',
         site: 'one',
-        heldBack: [
-          { event: 'a', upTo: 57 },
-          { event: 'b', upTo: 1 },
+        unseen: [
+          { event: 'a', n: 57 },
+          { event: 'b', n: 1 },
         ],
       },
     ],

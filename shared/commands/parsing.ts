@@ -216,10 +216,10 @@ function parseAddress(text: string): { host: string; port: number } {
   return { host, port: port.data };
 }
 
-/** Parses `event=N`, where N is a ticket number. @throws ParseError if either part is invalid */
-export function parseLastSoldNumber(word: string): { event: string; upTo: number } {
-  const [event = '', upTo = ''] = word.split(/=(.*)/s);
-  return { event: parseEventId(event), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
+/** Parses `event=N`, where N is a ticket number or a count of tickets. @throws ParseError if either part is invalid */
+export function parseEventNumber(word: string): { event: string; n: number } {
+  const [event = '', n = ''] = word.split(/=(.*)/s);
+  return { event: parseEventId(event), n: parseInteger(n, `${event}=N`, 0, MAX_CAPACITY) };
 }
 
 /** Parses `--ticket 3,gala/4`. Returns undefined if the option is absent. @throws ParseError if it is invalid */

@@ -1,32 +1,22 @@
 import { z } from 'zod';
 import type { KioskId } from '../ballot';
-import { MAX_CAPACITY } from '../constants';
+import { MAX_CAPACITY, MAX_EVENTS } from '../constants';
 import { nameIdSchema } from '../domain/site';
 import type { CommandDefinition } from './definition';
-import { ParseError, parseLastSoldNumber, parseNameId } from './parsing';
+import { ParseError, parseEventNumber, parseNameId } from './parsing';
+
+/** For each event, how many tickets may have been sold in the part of the log that is lost. */
+export const unseenSchema = z.array(z.strictObject({ event: nameIdSchema, n: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_EVENTS);
+export type Unseen = z.infer<typeof unseenSchema>;
 
 const requestSchema = z.strictObject({
   op: z.literal('recover'),
   /** The site's id, which the operator must type to confirm the recovery. */
   site: nameIdSchema,
-  /**
-   * For each event, the last ticket number that the lost kiosks may have sold, or 0 if they sold none. "Last" normally means the highest,
-   * but means the lowest if the event's tickets are sold in descending order.
-   */
-  heldBack: z
-    .array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) }))
-    .max(200)
-    .optional(),
+  unseen: unseenSchema.optional(),
   /** Set if the operator confirms that no sale is missing from this kiosk's log. */
   nothingSince: z.literal(true).optional(),
 });
-
-/**
- * The tickets that a recovery withholds from sale, because they may have been sold in the lost part of the log. For each event, these are
- * all unsold numbers up to and including `upTo`, in selling order.
- */
-export const heldBackRangesSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
-export type HeldBackRanges = z.infer<typeof heldBackRangesSchema>;
 
 export type RecoverRequest = z.infer<typeof requestSchema>;
 export interface RecoverResponse {
@@ -45,15 +35,15 @@ export const recover = {
   help: [
     {
       usage: 'recover <site> event=N ... | nothing-since',
-      description: 'after a majority was lost for good: go on with this kiosk alone; N is the last ticket number that anybody has seen',
+      description: 'after a majority was lost for good: go on with this kiosk alone; N is how many tickets may have been sold unseen',
     },
   ],
   parse([site, ...words]): RecoverRequest {
     if (site === undefined) throw new ParseError('say which site, to show that it is meant: recover <site>');
     const base = { op: 'recover', site: parseNameId(site, 'site') } as const;
     if (words.join() === 'nothing-since') return { ...base, nothingSince: true };
-    const heldBack = words.map(parseLastSoldNumber);
-    return heldBack.length === 0 ? base : { ...base, heldBack };
+    const unseen = words.map(parseEventNumber);
+    return unseen.length === 0 ? base : { ...base, unseen };
   },
   formatResponse: ({ generation, away }: RecoverResponse) =>
     `generation ${generation} of the site has begun at this kiosk${away.length === 0 ? '' : `; end kiosk ${away.join(' and ')} if one still runs, then start each with --rejoin and add it again`}`,

@@ -7,7 +7,7 @@ import { formatTicketNumbers } from '../i18n/reserveText';
 import { formatId, parseId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
-import { ParseError, parseLastSoldNumber, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
+import { ParseError, parseEventNumber, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const fields = {
   op: z.literal('write-off'),
@@ -55,7 +55,7 @@ export const writeOff = {
     const reserve = parseId(id);
     if (!reserveIdSchema.safeParse(reserve).success)
       throw new ParseError('say which reserve, as status lists it: for example write-off 12-1 match=17');
-    const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(parseLastSoldNumber);
+    const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(parseEventNumber).map(({ event, n }) => ({ event, upTo: n }));
     return { op: 'write-off', reserve, soldUpTo, ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>

@@ -10,15 +10,15 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
   const events = [
     { id: 'match', remaining: 9 },
     // All remaining tickets are on hold.
-    { id: 'cup', remaining: 0, holds: [{ n: 9 }], downward: true },
+    { id: 'cup', remaining: 0, holds: [{ n: 9 }] },
     { id: 'over', remaining: 0 },
   ];
   const replica = { members: [{ node: 1 }, { node: 2 }], reachesMajority: false, canPropose: false, catchUpProgress, generation: 2 };
   const deps = {
     self: { id: 1 },
     files: { site: { site: 'test' } },
-    engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, guard: { lastCommandAt: null } },
-    driver: { view: () => replica, dispatch: ({ heldBack }: { heldBack: unknown }) => recoveries.push(heldBack) },
+    engine: { tickets: { events: () => events }, problem: null, guard: { lastCommandAt: null } },
+    driver: { view: () => replica, dispatch: ({ unseen }: { unseen: unknown }) => recoveries.push(unseen) },
     feed: { view: { role: 'follower' } },
     links: { relink: () => {} },
     log: () => {},
@@ -45,20 +45,23 @@ it('a kiosk is not recovered while it installs a snapshot', () => {
   expect(recoveries).toEqual([undefined]);
 });
 
-it('recover needs the highest sold number of each event that has tickets left', () => {
+it('recover asks how many tickets may be sold of each event that has some left, and suggests a quarter', () => {
   const { deps, recoveries } = createIsolatedKiosk(null);
-  const runRecover = (...heldBack: { event: string; upTo: number }[]) => handleRecover({ op: 'recover', site: 'test', heldBack }, deps);
+  const runRecover = (...unseen: { event: string; n: number }[]) => handleRecover({ op: 'recover', site: 'test', unseen }, deps);
   expect(runRecover()).toMatchObject({
     reason: 'bad_request',
-    message: expect.stringMatching(
-      /for match the highest number .*for cup the lowest number .*recover test match=N cup=N\. Not reached from here: kiosk 2/,
-    ),
+    message: expect.stringMatching(/say how many .*recover test match=3 cup=3\. Not reached from here: kiosk 2/),
   });
-  expect(runRecover({ event: 'match', upTo: 57 })).toMatchObject({ reason: 'bad_request', message: expect.not.stringContaining('match') });
-  expect(runRecover({ event: 'final', upTo: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
+  expect(runRecover({ event: 'match', n: 57 })).toMatchObject({ reason: 'bad_request', message: expect.not.stringContaining('match') });
+  expect(runRecover({ event: 'final', n: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
   expect(recoveries).toEqual([]);
-  expect(runRecover({ event: 'match', upTo: 57 }, { event: 'cup', upTo: 0 })).toMatchObject({ ok: true });
-  expect(recoveries).toEqual([[{ event: 'match', upTo: 57 }]]);
+  expect(runRecover({ event: 'match', n: 57 }, { event: 'cup', n: 0 })).toMatchObject({ ok: true });
+  expect(recoveries).toEqual([
+    [
+      { event: 'match', n: 57 },
+      { event: 'cup', n: 0 },
+    ],
+  ]);
 });
 
 it.each([

@@ -1,13 +1,14 @@
 import type { Response } from '../../../shared/api/responses';
 import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
+import { suggestUnseenCount } from '../../../shared/domain/unseen';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { chooseRecoveryTime } from '../../engine';
 import { generateLogTag, unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or was retired or stolen. */
-export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
+export function handleRecover({ site, unseen = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
   const refuse = refusalFactory('recover');
   const problem = deps.engine.problem;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
@@ -21,23 +22,22 @@ export function handleRecover({ site, heldBack = [], nothingSince }: RecoverRequ
   if (replica.catchUpProgress !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
   const events = deps.engine.tickets.events();
   const eventIds = events.map(({ id }) => id);
-  const unknownEntry = heldBack.find(({ event }) => !eventIds.includes(event));
+  const unknownEntry = unseen.find(({ event }) => !eventIds.includes(event));
   if (unknownEntry !== undefined) return refuse('unknown_event', unknownEventMessage(unknownEntry.event, eventIds));
   const unreachableKiosks = replica.members.map(({ node }) => node).filter((kiosk) => kiosk !== deps.self.id);
   const missingEvents = events.filter(
-    (event) => event.remaining + countHeld(event) > 0 && !heldBack.some((entry) => entry.event === event.id),
+    (event) => event.remaining + countHeld(event) > 0 && !unseen.some((entry) => entry.event === event.id),
   );
   if (nothingSince !== true && missingEvents.length > 0) {
-    const eventsToAsk = missingEvents.map(({ id, downward = false }) => ({ id, downward }));
+    const eventsToAsk = missingEvents.map((event) => ({ id: event.id, n: suggestUnseenCount(event.remaining + countHeld(event)) }));
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
-  const withheldRanges = deps.engine.tickets.inventory.computeHoldBackLimits(heldBack);
   const at = chooseRecoveryTime(deps.engine.guard.lastCommandAt, deps.engine.siteTime);
   deps.driver.dispatch({
     type: 'recover',
     at,
     tag: generateLogTag(),
-    ...(withheldRanges.length === 0 ? {} : { heldBack: withheldRanges }),
+    ...(unseen.length === 0 ? {} : { unseen }),
   });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);

@@ -128,7 +128,7 @@ export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase
   findBackups: { validArgument: undefined },
   browseBackups: { validArgument: undefined },
   inspectBackup: { validArgument: { file: '/none', code: null } },
-  restoreSite: { validArgument: { soldUpTo: [['match', 3]], choices } },
+  restoreSite: { validArgument: { unseen: [{ event: 'match', n: 3 }], choices } },
   printInitialRecoverySheet: { validArgument: undefined },
   saveInitialRecoverySheet: { validArgument: undefined },
   startSelling: { validArgument: undefined },

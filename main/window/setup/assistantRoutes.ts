@@ -1,9 +1,9 @@
 import { rm } from 'node:fs/promises';
 import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
-import { MAX_CAPACITY } from '../../../shared/constants';
+import { unseenSchema } from '../../../shared/commands/recover';
 import { chooseSheetSize, SHEET_FORMATS, type SheetFormat } from '../../../shared/domain/paper';
-import { listPinnedEnrolments, nameIdSchema } from '../../../shared/domain/site';
+import { listPinnedEnrolments } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { Discovery, findOtherMachine } from '../../mesh/discovery';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
@@ -155,21 +155,19 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         return inspected.summary;
       },
     ),
-    restoreSite: route(
-      'anyone',
-      z.strictObject({ soldUpTo: z.array(z.tuple([nameIdSchema, z.int().min(0).max(MAX_CAPACITY)])).max(10_000), choices }),
-      async ({ soldUpTo, choices }) => {
-        const backup = inspected;
-        if (backup === null) throw appError('setup_out_of_order');
-        const data = restoredDataFolder();
-        const restore = async () => {
-          await rm(data, { recursive: true, force: true });
-          return unwrap(await restoreAsNewSite(backup, { self: await findOwnAddress(), soldUpTo: new Map(soldUpTo), data }));
-        };
-        // The site keeps its reset code. A new one would make a manager of whoever finds an old data folder on this machine.
-        finished = await setUp(choices, restore, { data });
-      },
-    ),
+    restoreSite: route('anyone', z.strictObject({ unseen: unseenSchema, choices }), async ({ unseen, choices }) => {
+      const backup = inspected;
+      if (backup === null) throw appError('setup_out_of_order');
+      const data = restoredDataFolder();
+      const restore = async () => {
+        await rm(data, { recursive: true, force: true });
+        return unwrap(
+          await restoreAsNewSite(backup, { self: await findOwnAddress(), unseen: new Map(unseen.map(({ event, n }) => [event, n])), data }),
+        );
+      };
+      // The site keeps its reset code. A new one would make a manager of whoever finds an old data folder on this machine.
+      finished = await setUp(choices, restore, { data });
+    }),
 
     printInitialRecoverySheet: route('anyone', noArgumentSchema, async () => {
       const { sheet, sheetSize, choices } = requireFinished();

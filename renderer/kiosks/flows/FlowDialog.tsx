@@ -4,13 +4,11 @@ import { CircleCheckBig } from 'lucide-react';
 import { createContext, type ReactNode, useContext, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
-import { MAX_CAPACITY } from '../../../shared/constants';
 import type { Action } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { type DisplayError, ErrorLine } from '../../ui/errors';
-import { TextField } from '../../ui/fields';
 import { StatusLine } from '../../ui/layout';
 import { type Flow, lacksMajority } from './flow';
 
@@ -101,25 +99,6 @@ export function MajorityWarning() {
       {lacksMajority(view) && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{messages.flows.recover.offer}</Button>}
     </>
   );
-}
-
-/**
- * Provides one ticket number input per event (`fields`) and the values entered (`numbers`). The inputs start empty, and `numbers` is null
- * until all of them are valid.
- */
-export function useTicketNumberFields(events: readonly { readonly event: string; readonly label: string }[]) {
-  const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());
-  const numbers = events.map(({ event }) => ({ event, upTo: Number.parseInt(texts.get(event) ?? '', 10) }));
-  const fields = events.map(({ event, label }) => (
-    <TextField
-      key={event}
-      label={label}
-      inputMode="numeric"
-      value={texts.get(event) ?? ''}
-      onValue={(text) => setTexts(new Map(texts).set(event, text.replace(/\D/g, '')))}
-    />
-  ));
-  return { fields, numbers: numbers.every(({ upTo }) => upTo <= MAX_CAPACITY) ? numbers : null };
 }
 
 /** Returns the ids of the checked kiosks, and a function that returns the props for a kiosk's checkbox. */

@@ -4,25 +4,26 @@ import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
+import { toUnseenField, useEventFields } from '../../features/useEventFields';
 import { messages } from '../../messages';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
-import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, useTicketNumberFields, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, findMemberWithLongerLog } from './flow';
 
 /**
  * Recovers a site that has lost its majority, with this kiosk as the only member. A manager must first confirm that the missing kiosks are
- * off, and enter the last ticket number that was seen for each event.
+ * off, and say how many tickets of each event may have been sold unseen.
  */
 export function RecoverFlow() {
   const { view, approval } = useFlow();
   const texts = messages.flows.recover;
   const [checkedIds, checkbox] = useCheckedKiosks();
   const [hasContinued, setHasContinued] = useState(false);
-  const { fields, numbers } = useTicketNumberFields(
+  const { fields, numbers } = useEventFields(
     view.events
       .filter((event) => event.remaining + countHeld(event) > 0)
-      .map(({ id, name, downward }) => ({ event: id, label: downward ? texts.lowest(name) : texts.highest(name) })),
+      .map((event) => toUnseenField(event, event.remaining + countHeld(event))),
   );
   const { mutate, data: response, isPending } = useMutation({ mutationFn: (request: RecoverRequest) => send(request, approval) });
   if (response?.ok) return <NextSteps />;
@@ -46,13 +47,13 @@ export function RecoverFlow() {
       </FlowDialog>
     );
 
-  const run = () => mutate({ op: 'recover', site: view.site.id, heldBack: numbers! });
+  const run = () => mutate({ op: 'recover', site: view.site.id, unseen: numbers! });
   return (
     <FlowDialog
       action={{ label: texts.confirm, run, disabled: numbers === null || isPending, danger: true }}
       error={response === undefined ? null : refusalError(response)}
     >
-      <p>{texts.numbers}</p>
+      <p>{texts.unseenHint}</p>
       {fields}
     </FlowDialog>
   );

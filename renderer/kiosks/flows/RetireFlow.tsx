@@ -7,13 +7,14 @@ import { isMember, isOnline } from '../../../shared/readiness/members';
 import { useDeviceRoute } from '../../api/queries';
 import { LeftOpenShifts } from '../../features/LeftOpenShifts';
 import { findName } from '../../features/orderText';
+import { useEventFields } from '../../features/useEventFields';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { messageError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
 import { ChangeStatus } from '../ChangeStatus';
 import { useMembershipChange } from '../useMembershipChange';
-import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, useTicketNumberFields, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeFailureRisk, describeKiosk } from './flow';
 
 interface RetireFlowProps {
@@ -106,7 +107,7 @@ export function WriteOffFlow({ id }: { id: string }) {
   const [outcome, setOutcome] = useState<string | null>(null);
   const ledgers = useDeviceRoute('ledgers').data ?? [];
   const reserve = view.reserves.find((other) => other.id === id);
-  const { fields, numbers } = useTicketNumberFields(
+  const { fields, numbers } = useEventFields(
     (reserve?.items ?? []).map(({ event, tickets }) => ({
       event,
       label: writeOff.number(findName(view.events, event), formatTicketRanges(tickets)),
@@ -125,7 +126,10 @@ export function WriteOffFlow({ id }: { id: string }) {
     if (response?.ok && response.op === 'import') setImported(writeOff.imported(response.sales.length));
   };
   const run = async () => {
-    const response = await action.run({ op: 'write-off', reserve: id, soldUpTo: numbers! }, approval);
+    const response = await action.run(
+      { op: 'write-off', reserve: id, soldUpTo: numbers!.map(({ event, n }) => ({ event, upTo: n })) },
+      approval,
+    );
     if (response?.ok && response.op === 'write-off')
       setOutcome(writeOff.done(countTickets(response.freed), countTickets(response.heldBack)));
   };

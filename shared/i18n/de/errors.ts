@@ -382,7 +382,8 @@ export const errors: Catalogue['errors'] = {
     'dieser Kiosk wurde entfernt oder als gestohlen eingetragen und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
-  recover_asks: () => 'nichts wurde geändert, weil für eine Veranstaltung die zuletzt gesehene Ticketnummer fehlt; für jede eine eingeben',
+  recover_asks: () =>
+    'nichts wurde geändert, weil für eine Veranstaltung fehlt, wie viele Tickets unbemerkt verkauft sein können; für jede eine Anzahl eingeben',
   nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske stilllegen',
   kiosk_nowhere: (kiosk) =>
     `die Adresse von Kiosk ${kiosk} ist unbekannt; ihn starten, oder den Rechner mit „Kiosk aufnehmen“ beitreten lassen`,

@@ -176,10 +176,9 @@ export const flows: Catalogue['flows'] = {
       `Dieser Kiosk hat ${n} Einträge im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
     otherKioskAhead: (kiosk) => `${kiosk} kennt mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
     notNeeded: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
-    numbers:
-      'Sehen Sie auf gedruckten Tickets, Bildschirmen und in Druckern nach. Geben Sie im Zweifel eine Nummer ein, die später verkauft worden wäre: Dann bleiben Plätze frei, mit einer früheren werden sie doppelt verkauft.',
-    highest: (event) => `${event}: höchste Ticketnummer, die jemand gesehen hat, oder 0 für keine`,
-    lowest: (event) => `${event}: niedrigste Ticketnummer, die jemand gesehen hat, oder 0 für keine`,
+    unseenHint:
+      'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? So viele werden für den Verkauf gesperrt. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später abschreiben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
+    unseen: (event, left) => `${event}: vielleicht verkaufte Tickets, von ${left} übrigen`,
     confirm: 'Wiederherstellen',
     done: 'Der Standort ist wiederhergestellt, und dieser Kiosk verkauft wieder.',
     quotas: (events) =>

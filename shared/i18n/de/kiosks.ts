@@ -73,13 +73,9 @@ export const assistant: Catalogue['assistant'] = {
   noFingerprint: 'Diese Daten haben keinen Fingerabdruck, weil sie der Datenordner eines Kiosks sind. Nur Sie wissen, woher sie kommen.',
   fingerprintMatches: 'Der Fingerabdruck ist derselbe wie auf meinem Notfallblatt',
   trusted: 'Diese Daten stammen von meinem eigenen Kiosk',
-  numbersTitle: 'Seit der Sicherung verkaufte Tickets',
-  numbersHint:
-    'Die Sicherung kennt keine späteren Verkäufe. Geben Sie die letzte Ticketnummer an, die jemand gesehen hat, oder eine sichere Schätzung darüber hinaus, damit kein Ticket doppelt verkauft wird.',
-  highestNumber: (event, sold) => `${event}: höchste gesehene Nummer (${sold} verkauft laut Sicherung)`,
-  lowestNumber: (event, sold) => `${event}: niedrigste gesehene Nummer (${sold} verkauft laut Sicherung, von oben nach unten)`,
-  tooHigh: (event, capacity) => `${event} hat kein Ticket über Nummer ${capacity}.`,
-  restUnsold: 'Wo ich keine Nummer angebe, wurde seit der Sicherung nichts verkauft',
+  unseenTitle: 'Seit der Sicherung verkaufte Tickets',
+  unseenHint:
+    'Wie viele Tickets können seit der Sicherung verkauft worden sein? So viele werden für den Verkauf gesperrt. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später abschreiben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
   restore: 'Standort wiederherstellen',
 
   setUpAgain: {

@@ -393,12 +393,8 @@ export const errors = {
   recover_removed: () =>
     'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
-  recover_asks: (site: string, events: readonly { readonly id: string; readonly downward: boolean }[], absentIds: readonly number[]) =>
-    `nothing was changed: tickets that others have sold without this kiosk would be sold again; give ${events
-      .map(({ id, downward }) => `for ${id} the ${downward ? 'lowest' : 'highest'} number that anybody has seen`)
-      .join(
-        ', ',
-      )}, or 0 for none: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
+  recover_asks: (site: string, events: readonly { readonly id: string; readonly n: number }[], absentIds: readonly number[]) =>
+    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
   kiosk_nowhere: (kiosk: number, op: string, knownIds: readonly number[]) =>
     `the address of kiosk ${kiosk} is unknown: use ${op} ${kiosk} host:port, or add it to the site file (which has ${knownIds.join(', ')})`,

@@ -169,10 +169,9 @@ export const flows = {
       `This kiosk has ${n} log entries. If another one has survived, compare this number, and recover at the one with the most.`,
     otherKioskAhead: (kiosk: string) => `${kiosk} knows more sales than this one. Recover there instead.`,
     notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
-    numbers:
-      'Look at printed tickets, screens and printers. If in doubt, enter a number that would have been sold later: that leaves seats unsold, but an earlier one sells seats twice.',
-    highest: (event: string) => `${event}: highest ticket number that anybody has seen, or 0 for none`,
-    lowest: (event: string) => `${event}: lowest ticket number that anybody has seen, or 0 for none`,
+    unseenHint:
+      'How many tickets may the missing kiosks have sold without this one? So many are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
+    unseen: (event: string, left: string) => `${event}: tickets that may be sold, of ${left} left`,
     confirm: 'Recover',
     done: 'The site is recovered, and this kiosk sells again.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,

@@ -63,13 +63,9 @@ export const assistant = {
   noFingerprint: 'These data have no fingerprint, because they are a kiosk’s data folder. Only you can tell where they come from.',
   fingerprintMatches: 'The fingerprint is the same as on my recovery sheet',
   trusted: 'These data come from my own kiosk',
-  numbersTitle: 'Tickets sold since the backup',
-  numbersHint:
-    'The backup does not know later sales. Give the last ticket number that anybody has seen, or a safe guess beyond it, so that no ticket is sold twice.',
-  highestNumber: (event: string, sold: string) => `${event}: highest number seen (${sold} sold in the backup)`,
-  lowestNumber: (event: string, sold: string) => `${event}: lowest number seen (${sold} sold in the backup, from the top down)`,
-  tooHigh: (event: string, capacity: string) => `${event} has no ticket above number ${capacity}.`,
-  restUnsold: 'Where I gave no number, nothing was sold since the backup',
+  unseenTitle: 'Tickets sold since the backup',
+  unseenHint:
+    'How many tickets may have been sold since the backup? So many are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
   restore: 'Restore the site',
 
   setUpAgain: {
