@@ -7,7 +7,7 @@ import { findShownEvent, formatStock, type ShowRequest, show } from '../../share
 import { breakLine, quote } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
 import { formatMoney } from '../../shared/domain/money';
-import { formatReserve } from '../../shared/i18n/reserveText';
+import { formatHeldBack, formatReserve } from '../../shared/i18n/reserveText';
 import { formatId } from '../../shared/i18n/ticketText';
 import { breakLines } from './format';
 
@@ -43,14 +43,14 @@ export class ShowText {
   /** Returns the lines before the table. The first one is the summary. */
   formatState(): readonly string[] {
     const { request, response, shownEvent } = this;
-    const { events, reserves = [], alarms = [] } = response.state;
+    const { events, reserves = [], heldBack = [], alarms = [] } = response.state;
     if (request.event !== undefined && shownEvent === undefined)
       return [`there is no event ${quote(request.event)}; show --all lists them`];
     const details = [
       ...(request.all ? events.flatMap((event) => this.formatEvent(event)) : []),
       ...events.filter((event) => request.all || event === shownEvent).flatMap(formatHolds),
       ...events.flatMap(formatLostHolds),
-      ...(request.all ? reserves.map(formatReserve) : []),
+      ...(request.all ? [...reserves.map(formatReserve), ...heldBack.map(formatHeldBack)] : []),
       ...alarms.map((alarm) => `alarm: ${alarm}`),
     ];
     return [show.formatResponse(response), ...details.map(breakLines)];

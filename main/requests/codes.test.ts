@@ -242,6 +242,22 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(results).toEqual(['admitted', 'used_before', 'used_before', 'used_before', 'admitted']);
   });
 
+  it('admits one person for each held-back number, if a kiosk that was left behind has signed it', async () => {
+    const site = runSite((office) => office.apply({ ...recovery([{ event: 'match', n: 1 }]), members: [member(2)], retired: [3] }));
+    const ticket = { ...site.tickets['its own sale'], sale: '9000.1', number: 26 };
+    expect(await openGate(site, mode).verify(sign(ticket, 1))).toMatchObject({ ok: true, unreported: true, checked: 'log' });
+    expect(await openGate(site, mode, { stolen: [1] }).scan(sign(ticket, 1))).toBe('ticket_of_thief');
+    expect(await openGate(site, mode).scan(sign(ticket, 3))).toBe('ticket_of_retired');
+    const gate = openGate(site, mode);
+    const results = [];
+    const takenId = site.tickets['its own sale'].sale;
+    for (const change of [{}, { secret: 8 }, { sale: '9001.1001' }, { sale: takenId }, { sale: takenId, number: 27, secret: 8 }])
+      results.push(await gate.scan(sign({ ...ticket, ...change }, 1)));
+    expect(results).toEqual(['admitted', 'used_before', 'used_before', 'used_before', 'admitted']);
+    // An id without the tag is not newer than this log, whatever its slot.
+    for (const signer of [1, 2]) expect(await gate.scan(sign({ ...ticket, number: 90 }, signer))).not.toBe('admitted');
+  });
+
   it('acts on a theft, a retirement or a restore that only its keyring knows of', async () => {
     const site = runSite(() => {});
     const scan = (kind: Kind, saved: Partial<SavedKeyring>) => openGate(site, mode, saved).scan(sign(site.tickets[kind], 1));

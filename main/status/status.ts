@@ -196,6 +196,7 @@ export class Status {
       warnings: this.listWarnings(),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
+      heldBack: engine.tickets.reserves.heldBack.view(),
       reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
       backup: this.deps.backups.state,
       isUnplugged: links.isUnplugged,

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { member } from '../paxos/fixtures';
 import { applyOne, batch, bootstrapSite, buy, event, recovery } from './fixtures';
+import { RESERVE_ID, TestBoxOffice } from './testing/office';
 import { Tickets } from './tickets';
 
 /** Returns a state with two sales of five tickets each, the first of which was cancelled. */
@@ -72,5 +74,88 @@ describe('tickets that a lost part of the log may have sold', () => {
     }
     sold.push(...take(tickets, tickets.events()[0]!.remaining));
     expect(sold.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
+  });
+});
+
+describe('the reserve of a recovery', () => {
+  const ID = '4.1.k3f';
+  /** Kiosk 1, whose reserve has 1-10, is left behind. Five tickets and a margin of 20 are held back: 11-35. */
+  function recoverOffice(): TestBoxOffice {
+    const office = new TestBoxOffice();
+    office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)] });
+    return office;
+  }
+  const writeOff = (office: TestBoxOffice, upTo: number, reserve = ID) =>
+    office.execute({ op: 'write-off', reserve, soldUpTo: [{ event: 'match', upTo }] });
+  const handIn = (office: TestBoxOffice, sale: string, number: number) => {
+    const items = [{ event: 'match', category: 'adult', price: 1_200, tickets: [number] }];
+    return office.execute({ op: 'import', sale: { ...new TestBoxOffice().sellOffline(sale, '1 match'), sale, items } });
+  };
+
+  it.each([
+    ['held back', 12],
+    ['in a reserve that the lost entries may have taken back', 3],
+  ])('admits a number that is %s once, also after its sale is handed in', (_, number) => {
+    const office = recoverOffice();
+    expect(office.admit('9.1', number)).toMatchObject({ ok: true, unreported: true });
+    expect(office.admit('9.2', number)).toMatchObject({ reason: 'already_used' });
+    expect(handIn(office, '9.1', number)).toMatchObject({ sales: [{ sale: '9.1' }], notes: [] });
+    expect(office.tickets.sale('9.1')!.items[0]!.states).toEqual(['used']);
+    expect(office.admit('9.1', number)).toMatchObject({ reason: 'already_used' });
+    expect(office.admit('9.2', number)).toMatchObject({ reason: 'unknown_sale' });
+    expect(office.matchEvent).toMatchObject({ sold: 1, inside: 1 });
+  });
+
+  it('does not make a refunded ticket valid again', () => {
+    const office = new TestBoxOffice();
+    office.execute({ ...buy('a', '1 match'), secret: 7 });
+    office.execute({ op: 'void', sale: '4.1' });
+    office.apply(recovery([{ event: 'match', n: 5 }]));
+    expect(office.admit('4.1', 11)).toMatchObject({ reason: 'already_void' });
+    expect(office.admit('9.1', 11)).toMatchObject({ ok: true });
+  });
+
+  it('is written off after the last number sold or admitted, as often as needed', () => {
+    const office = recoverOffice();
+    expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ id: ID, state: 'open', items: [{ n: 25, first: 11, last: 35 }] }]);
+    // A count is no ticket number.
+    expect(writeOff(office, 5)).toMatchObject({ said: { code: 'write_off_asks', values: ['match', 11, 35] } });
+    expect(writeOff(office, 20)).toMatchObject({ counts: { freed: 15, heldBack: 10 } });
+    expect(office.admit('9.1', 21)).toMatchObject({ ok: false });
+    expect(office.admit('9.1', 13)).toMatchObject({ ok: true });
+    handIn(office, '8.1', 11);
+    expect(writeOff(office, 0)).toMatchObject({ counts: { freed: 7, heldBack: 2 } });
+    expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ state: 'written_off', items: [{ n: 2, first: 12, last: 13 }] }]);
+    expect(office.matchEvent).toMatchObject({ sold: 1, heldBack: 2, lent: 10, remaining: 97 });
+  });
+
+  it('is written off from the other end after a second recovery', () => {
+    const office = recoverOffice();
+    office.apply({ ...recovery([{ event: 'match', n: 0 }]), generation: 3, tag: 'x7b' });
+    expect(writeOff(office, 95, '5.1.x7b')).toMatchObject({ counts: { freed: 14, heldBack: 6 } });
+    office.admit('9.1.k3f', 98);
+    expect(writeOff(office, 0, '5.1.x7b')).toMatchObject({ counts: { freed: 3, heldBack: 3 } });
+    expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ items: [{ n: 25 }] }, { items: [{ first: 98, last: 100 }] }]);
+  });
+
+  it.each([
+    [RESERVE_ID, ID],
+    [ID, RESERVE_ID],
+  ])('shares the numbers of a lent reserve, which are on sale again once both %s and %s are written off', (first, second) => {
+    const office = recoverOffice();
+    writeOff(office, 0, first);
+    expect(office.tickets.inventory.get('match')!.state().free[0]![0]).toBeGreaterThan(10);
+    writeOff(office, 0, second);
+    expect(office.tickets.inventory.get('match')!.state().free).toEqual([[1, 100]]);
+    expect(office.matchEvent).toMatchObject({ sold: 0, remaining: 100 });
+    expect(office.tickets.reserves.heldBack.view()).toEqual([]);
+  });
+
+  it('takes no more room for a million numbers than for a few', () => {
+    const tickets = bootstrapSite(event('a', 1_000_000));
+    tickets.apply(2, recovery([{ event: 'a', n: 999_999 }]));
+    const result = applyOne(tickets, { op: 'write-off', reserve: '2.1.k3f', soldUpTo: [{ event: 'a', upTo: 500_000 }] });
+    expect(result).toMatchObject({ counts: { freed: 499_999, heldBack: 500_000 } });
+    expect(JSON.stringify([result, tickets.reserves.state(), tickets.reserves.heldBack.view()]).length).toBeLessThan(1_000);
   });
 });

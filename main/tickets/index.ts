@@ -17,6 +17,7 @@ export { toShiftView } from './shifts';
 export {
   checkSigner,
   type Departures,
+  findHeldBackReserve,
   findSignerStanding,
   listDepartures,
   listMemberKeys,

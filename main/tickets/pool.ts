@@ -1,5 +1,6 @@
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, isOver, moveTime, sortByDate } from '../../shared/domain/eventTimes';
+import type { HeldBackReserve } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
@@ -22,17 +23,6 @@ const RETAINED_SHARES = 7;
 const RECALL_MS = 10_000;
 
 export type Range = readonly [first: number, count: number];
-
-/** The numbers of one event that a recovery has held back. */
-export interface HeldBackNumbers {
-  readonly event: string;
-  /** Whether the old log sold the highest free number first. */
-  readonly downward: boolean;
-  /** In ascending order. */
-  readonly ranges: readonly Range[];
-  /** How far the old log may have got, from the end where it began. The numbers in it that were lent to reserves may be sold too. */
-  readonly reach: Range;
-}
 
 /** An event with its current settings, including its retired categories. */
 type PoolSpec = PoolState['spec'];
@@ -322,7 +312,11 @@ export class Pool {
 
   /** Puts the unsold numbers of a reserve back on sale. They must be in ascending order. */
   release(numbers: readonly number[]): void {
-    for (const range of toRanges(numbers)) this.add(range);
+    this.releaseRanges(toRanges(numbers));
+  }
+
+  releaseRanges(ranges: readonly Range[]): void {
+    for (const range of ranges) this.add(range);
   }
 
   /**
@@ -397,7 +391,7 @@ export class Pool {
    * @param reserveCount how many reserves may be missing from this log. For each of them, another `spec.keep` numbers are held back
    * @returns what is held back, or null if the old log can't have sold anything
    */
-  recover(unseen: number | undefined, reserveCount: number): HeldBackNumbers | null {
+  recover(unseen: number | undefined, reserveCount: number): HeldBackReserve['items'][number] | null {
     const { sellsHighestFirst: downward, freeCount, highestNumber } = this;
     this.sellsHighestFirst = !downward;
     const wanted = unseen === undefined ? 0 : unseen + (this.spec.keep ?? 0) * reserveCount;
@@ -406,7 +400,7 @@ export class Pool {
     this.heldBack += freeCount - this.freeCount;
     // The old log may also have taken reserves back, and sold those of their numbers that came before the last of these.
     const reach: Range = wanted > freeCount ? [1, highestNumber] : spanTo(ranges, downward, highestNumber);
-    return { event: this.spec.id, downward, ranges, reach };
+    return { event: this.spec.id, downward, first: ranges[0]?.[0] ?? highestNumber, ranges, reach };
   }
 
   /** Returns the event's state as screens and clients see it. */
@@ -490,38 +484,49 @@ export class Pool {
 
   /** Adds a range to the free numbers. It throws InvariantError if a number is already free or does not exist. */
   private add([first, count]: Range): void {
-    const end = first + count;
-    const index = this.findIndexAbove(first);
-    const [below, above] = [this.freeRanges[index - 1], this.freeRanges[index]];
-    const isNew = (below === undefined || below[0] + below[1] <= first) && (above === undefined || end <= above[0]);
-    invariant(first >= 1 && end - 1 <= this.highestNumber && isNew, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
-    const joinsBelow = below !== undefined && below[0] + below[1] === first;
-    const joinsAbove = above !== undefined && above[0] === end;
-    const from = joinsBelow ? below[0] : first;
-    const to = joinsAbove ? above[0] + above[1] : end;
-    this.freeRanges.splice(joinsBelow ? index - 1 : index, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
+    const isInPool = first >= 1 && first + count - 1 <= this.highestNumber;
+    invariant(isInPool && insertRange(this.freeRanges, [first, count]), `ticket ${first} of ${this.spec.id} is returned but was not sold`);
     this.freeCount += count;
   }
 
   private remove(first: number, last: number): void {
-    const from = Math.max(0, this.findIndexAbove(first) - 1);
-    const to = this.findIndexAbove(last);
-    const overlapping = this.freeRanges.slice(from, to);
-    const retained = subtractRange(overlapping, first, last);
-    this.freeRanges.splice(from, to - from, ...retained);
-    this.freeCount += countNumbers(retained) - countNumbers(overlapping);
+    this.freeCount -= countNumbers(removeRange(this.freeRanges, first, last));
   }
+}
 
-  /** Returns the index of the first free range that starts above `number`, by binary search. */
-  private findIndexAbove(number: number): number {
-    let low = 0;
-    for (let high = this.freeRanges.length; low < high; ) {
-      const middle = (low + high) >> 1;
-      if (this.freeRanges[middle]![0] > number) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+/** Adds a range to ascending, non-adjacent ranges. Returns false, and changes nothing, if they already have one of its numbers. */
+export function insertRange(ranges: Range[], [first, count]: Range): boolean {
+  const end = first + count;
+  const index = findIndexAbove(ranges, first);
+  const [below, above] = [ranges[index - 1], ranges[index]];
+  if ((below !== undefined && below[0] + below[1] > first) || (above !== undefined && end > above[0])) return false;
+  const joinsBelow = below !== undefined && below[0] + below[1] === first;
+  const joinsAbove = above !== undefined && above[0] === end;
+  const from = joinsBelow ? below[0] : first;
+  const to = joinsAbove ? above[0] + above[1] : end;
+  ranges.splice(joinsBelow ? index - 1 : index, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
+  return true;
+}
+
+/** Removes the numbers from `first` to `last` from ascending ranges, and returns those that were there. */
+export function removeRange(ranges: Range[], first: number, last: number): Range[] {
+  const from = Math.max(0, findIndexAbove(ranges, first) - 1);
+  const overlapping = ranges.slice(from, findIndexAbove(ranges, last));
+  ranges.splice(from, overlapping.length, ...subtractRange(overlapping, first, last));
+  return overlapping
+    .map(([start, count]): Range => [Math.max(start, first), Math.min(start + count, last + 1) - Math.max(start, first)])
+    .filter(([, count]) => count > 0);
+}
+
+/** Returns the index of the first of the ascending ranges that starts above `number`, by binary search. */
+export function findIndexAbove(ranges: readonly Range[], number: number): number {
+  let low = 0;
+  for (let high = ranges.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    if (ranges[middle]![0] > number) high = middle;
+    else low = middle + 1;
   }
+  return low;
 }
 
 /** Returns all numbers from the first in selling order to the last of `ranges`, which must not be empty. */
@@ -544,7 +549,7 @@ function subtractRange(ranges: readonly Range[], first: number, last: number): R
   });
 }
 
-function countNumbers(ranges: readonly Range[]): number {
+export function countNumbers(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [, count]) => sum + count, 0);
 }
 

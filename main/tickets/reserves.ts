@@ -3,7 +3,8 @@ import type { LendCommand } from '../../shared/commands/lend';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { joinId, splitId } from '../../shared/domain/ids';
-import type { Reserve, ReservesState, TicketNumbers } from '../../shared/domain/reserves';
+import type { HeldBackReserve, Reserve, ReservesState, TicketNumbers } from '../../shared/domain/reserves';
+import { HeldBack } from './heldBack';
 import type { Inventory, Pool } from './pool';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
@@ -54,10 +55,14 @@ export function listReserveNumbers({ items }: Reserve): TicketNumbers[] {
  * This is the escrow method (O'Neil, 1986).
  */
 export class Reserves {
+  readonly heldBack: HeldBack;
+
   constructor(
     private readonly inventory: Inventory,
-    private readonly current: ReservesState = { all: [], borrowers: [], alarms: [] },
-  ) {}
+    private readonly current: ReservesState = { all: [], heldBack: [], borrowers: [], alarms: [] },
+  ) {
+    this.heldBack = new HeldBack(inventory, current.heldBack);
+  }
 
   /** All reserves that are not settled, oldest first. */
   get all(): readonly Reserve[] {
@@ -93,7 +98,7 @@ export class Reserves {
 
   /** Returns the state to store in a snapshot, or null if the site has never used reserves. */
   state(): ReservesState | null {
-    return this.current.borrowers.length + this.alarms.length === 0 ? null : this.current;
+    return this.current.borrowers.length + this.heldBack.all.length + this.alarms.length === 0 ? null : this.current;
   }
 
   get(id: string): Reserve | undefined {
@@ -108,6 +113,11 @@ export class Reserves {
   /** Returns the unsettled reserve that contains a ticket number. */
   findByTicket(event: string, number: number): Reserve | undefined {
     return this.all.find((reserve) => listEventNumbers(reserve, event).includes(number));
+  }
+
+  /** Returns a recovery's reserve if the entries that it has lost may have sold this number. The number may also be in a lent reserve. */
+  findHeldBack(event: string, number: number): HeldBackReserve | undefined {
+    return this.heldBack.all.length === 0 ? undefined : this.heldBack.find(event, number, this.findByTicket(event, number)?.id);
   }
 
   /** Returns the id of a kiosk's newest reserve, even if it is settled, or null if the kiosk has never had one. */
@@ -167,7 +177,7 @@ export class Reserves {
   lend(holder: Omit<Reserve, 'state' | 'items'>, shares: ReadonlyMap<string, number>): Reserve {
     const items = [...shares].map(([event, n]): Item => {
       const tickets = this.pool(event).lend(n);
-      return { event, first: tickets[0]!, tickets, unsure: [] };
+      return { event, first: tickets[0]!, tickets };
     });
     const reserve: Reserve = { ...holder, state: 'open', items };
     const { kiosk, id } = holder;
@@ -192,13 +202,14 @@ export class Reserves {
   removeSoldNumber(event: string, number: number): boolean {
     const reserve = this.findByTicket(event, number);
     const item = reserve?.items.find((candidate) => candidate.event === event);
-    if (reserve === undefined || item === undefined) return false;
+    if (reserve === undefined || item === undefined) return this.heldBack.removeSoldNumber(event, number);
     this.removeNumbers(reserve, item, (other) => other === number);
     return true;
   }
 
   /**
-   * Ends a reserve. Tickets that are certainly unsold go back to the pool, and the rest are held back from sale.
+   * Ends a reserve. Tickets that are certainly unsold go back to the pool, and the rest are held back from sale. Those that a lost
+   * part of the log may have sold pass to that recovery's reserve.
    * @param state the new state of the reserve; a settled reserve is deleted
    * @returns the ticket numbers that went back to the pool
    */
@@ -208,9 +219,13 @@ export class Reserves {
     isUnsold: (event: string, number: number) => boolean,
   ): TicketNumbers[] {
     const freed = reserve.items.map((item) => {
-      const { event, unsure } = item;
+      const { event } = item;
       const pool = this.pool(event);
-      const tickets = this.removeNumbers(reserve, item, (number) => isUnsold(event, number) && !unsure.includes(number));
+      const findHeir = (number: number) => this.heldBack.find(event, number, reserve.id);
+      const hasNoOtherSale = state === 'settled' && reserve.state !== 'stolen';
+      const passes = (number: number) => findHeir(number) !== undefined && (hasNoOtherSale || isUnsold(event, number));
+      for (const number of this.removeNumbers(reserve, item, passes)) this.heldBack.adopt(findHeir(number)!, event, number);
+      const tickets = this.removeNumbers(reserve, item, (number) => isUnsold(event, number));
       pool.release(tickets);
       if (reserve.state === 'open') {
         pool.lent -= item.tickets.length;
@@ -221,15 +236,6 @@ export class Reserves {
     if (state === 'settled') this.current.all = this.all.filter((other) => other !== reserve);
     else reserve.state = state;
     return freed.filter(({ tickets }) => tickets.length > 0);
-  }
-
-  /**
-   * Marks the lent ticket numbers for which `mayBeSold` is true, so that they are never put back on sale. This is needed after a recovery,
-   * because the lost log entries may have returned these numbers to the pool and sold them.
-   */
-  markUncertain(event: string, mayBeSold: (number: number) => boolean): void {
-    for (const item of this.all.flatMap(({ items }) => items))
-      if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));
   }
 
   private removeNumbers({ state }: Reserve, item: Item, shouldRemove: (number: number) => boolean): number[] {

@@ -93,15 +93,19 @@ export class Roster {
     return change.kind === 'add' && this.current.withdrawals.some(({ kiosk, slot }) => kiosk === change.kiosk && issued < slot);
   }
 
-  /** Applies a recovery. It also drops the kiosks that are joining, because the lost entries may have made them members. */
-  recover(formerMembers: readonly KioskId[], { retired = [], missed = [] }: Pick<Recovery, 'retired' | 'missed'>): void {
+  /**
+   * Applies a recovery. It also drops the kiosks that are joining, because the lost entries may have made them members.
+   * @returns the kiosks that it drops
+   */
+  recover(formerMembers: readonly KioskId[], { retired = [], missed = [] }: Pick<Recovery, 'retired' | 'missed'>): KioskId[] {
     const { current } = this;
     const missedKiosks = missed.map(({ kiosk }) => kiosk);
     if (missed.length > 0) current.missed = [...this.missedKeys, ...missed];
     current.retired = [...new Set([...current.retired, ...retired, ...missedKiosks])];
-    current.dropped = [...current.dropped, ...current.joining.splice(0), ...formerMembers, ...missedKiosks].filter(
-      (kiosk) => !retired.includes(kiosk),
-    );
+    const isNotRetired = (kiosk: KioskId) => !retired.includes(kiosk);
+    const dropped = [...current.joining.splice(0), ...formerMembers, ...missedKiosks].filter(isNotRetired);
+    current.dropped = [...current.dropped.filter(isNotRetired), ...dropped];
+    return dropped;
   }
 
   markStolen(kiosk: KioskId): void {

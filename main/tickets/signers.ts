@@ -1,6 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
 import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
+import type { HeldBackReserve } from '../../shared/domain/reserves';
 import { type Epoch, findCommonSlot } from '../log/epochs';
 import { getFirstGovernedSlot, type MembershipEntry } from '../log/snapshot';
 import type { Recovery } from '../log/values';
@@ -79,12 +80,15 @@ export function listDepartures(state: State, known: Departures, self: KioskId): 
  * a separate question.
  *
  * Whoever has the disk of a retired or stolen kiosk can sign anything, and knows the earlier secrets. So such a signature is believed only
- * where the log bears it out. The two differ in one thing: a retired kiosk is still believed for the numbers of its unsettled reserve.
+ * where the log bears it out. The two differ in one thing: a retired kiosk is still believed for the numbers of its unsettled reserve,
+ * and for those that were held back when a recovery left it behind.
  * @param standing the signer's standing, if the caller knows more than the log
  */
 export function checkSigner(state: State, code: TicketCode, signer: KioskId, standing = findSignerStanding(state, signer)): Refused | null {
   const sale = state.sales.findReported(code) ?? state.sales.find(code.sale);
   const reserve = state.reserves.get(deriveReserveId(code.sale));
+  const heldBack = findHeldBackReserve(state, code);
+  if (heldBack !== undefined && (standing === 'trusted' || (standing === 'retired' && heldBack.kiosks.includes(signer)))) return null;
   if (standing === 'trusted') {
     const holder = sale === null ? (reserve?.kiosk ?? signer) : signer;
     return holder === signer ? null : refuse('admit', 'bad_code', 'not_reported_by', holder, signer);
@@ -96,6 +100,16 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
   return isOwnReserve && listEventNumbers(reserve, code.event).includes(code.number)
     ? null
     : refuse('admit', 'bad_code', 'ticket_of_retired', signer);
+}
+
+/** Returns a recovery's reserve if a ticket may be from a sale that was lost: its number is held back, and the log does not know the ticket. */
+export function findHeldBackReserve(state: State, ticket: Omit<TicketCode, 'secret'>): HeldBackReserve | undefined {
+  const { sale: id, event, number } = ticket;
+  const heldBack = state.reserves.findHeldBack(event, number);
+  if (heldBack === undefined || state.reserves.findByTicket(event, number)?.id === deriveReserveId(id)) return undefined;
+  // The log may have another sale with this id, if the recovery has committed a proposal that the old majority never chose.
+  const sale = state.sales.find(id);
+  return sale === null || findTicketIndex(sale, event, number) === -1 ? heldBack : undefined;
 }
 
 /** Reports whether the log allows that `signer` printed this code before it left the site. */

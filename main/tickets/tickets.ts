@@ -23,7 +23,7 @@ import {
   type SnapshotPart,
   toMembershipEntry,
 } from '../log/snapshot';
-import { type Bootstrap, type ConfigurationEntry, commandsIn, findSubmitter, type Member, type Value } from '../log/values';
+import { type Bootstrap, type ConfigurationEntry, commandsIn, findSubmitter, type Member, type Recovery, type Value } from '../log/values';
 import { Admissions } from './admissions';
 import { CodeDigests } from './codeDigests';
 import { admit } from './commands/admit';
@@ -43,7 +43,7 @@ import { site } from './commands/site';
 import { update } from './commands/update';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { LogTags } from './logTags';
-import { Inventory, isInRange, Pool } from './pool';
+import { Inventory, Pool } from './pool';
 import {
   refuse,
   refuseCancelled,
@@ -443,11 +443,13 @@ export class Tickets implements State {
       previousMembership === undefined ? null : { ...previousMembership, fromSlot: getFirstGovernedSlot(previousMembership) },
     );
     if (membership !== null) this.membership.push(membership);
-    if (value.kind === 'recovery')
-      this.roster.recover(
-        previousMembership!.members.map(({ node }) => node),
-        value,
-      );
+    const leftBehind =
+      value.kind === 'recovery'
+        ? this.roster.recover(
+            previousMembership!.members.map(({ node }) => node),
+            value,
+          )
+        : [];
     for (const { node: kiosk } of membership?.members ?? []) this.roster.welcome(kiosk);
     if (value.kind === 'configuration' && membership !== null && value.command.change.kind === 'remove')
       this.roster.withdrawAdditions(value.command.change.kiosk, slot);
@@ -459,11 +461,7 @@ export class Tickets implements State {
         return [];
       case 'recovery':
         this.logTags.add(slot, value.tag);
-        for (const pool of this.inventory.pools) {
-          const unseen = value.unseen?.find(({ event }) => event === pool.spec.id)?.n;
-          const held = pool.recover(unseen, this.maxReserves(previousMembership!));
-          if (held !== null) this.reserves.markUncertain(held.event, (number) => isInRange(number, held.reach));
-        }
+        this.holdBack(slot, value, leftBehind, previousMembership!);
         recordThefts(this, value.stolen ?? []);
         return [];
       case 'version':
@@ -474,6 +472,16 @@ export class Tickets implements State {
       case 'batch':
         return value.commands.map((command, position) => this.applyOnce(slot, position + 1, command));
     }
+  }
+
+  /** Turns the selling order of each event round, and holds back what the kiosks that a recovery has left behind may have sold. */
+  private holdBack(slot: Slot, { unseen, members }: Recovery, leftBehind: readonly KioskId[], before: MembershipEntry): void {
+    const items = this.inventory.pools.flatMap(
+      (pool) => pool.recover(unseen?.find(({ event }) => event === pool.spec.id)?.n, this.maxReserves(before)) ?? [],
+    );
+    const kiosks = leftBehind.filter((kiosk) => kiosk !== members[0]!.node);
+    if (items.length > 0)
+      this.reserves.heldBack.all.push({ id: this.logTags.formatId(slot, 1), kiosks, since: this.time, state: 'open', items });
   }
 
   private bootstrap({ events, locality, manager, version }: Bootstrap): void {

@@ -126,7 +126,8 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   'write-off': {
     formatCommand: ({ reserve, change }) =>
       change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
-    formatResult: ({ freed, heldBack }, site) => describeUnsoldNumbers(freed, heldBack, site) || doneText(),
+    formatResult: ({ freed, heldBack, counts }, site) =>
+      counts ? messages.commands.writeOffCounts(counts.freed, counts.heldBack) : describeUnsoldNumbers(freed, heldBack, site) || doneText(),
   },
 };
 

@@ -2,6 +2,7 @@ import { ClipboardCheck, DatabaseBackup, Pencil, Plus } from 'lucide-react';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
+import { formatSpan } from '../../shared/i18n/reserveText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { useRoute } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
@@ -172,10 +173,16 @@ function describeChange({ kind, change, isTheft, generation }: MembershipChange)
   }
 }
 
-/** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows. */
+/** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows, and what recoveries have held back. */
 function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'onFlowChange'>) {
-  if (view.reserves.length === 0) return null;
+  if (view.reserves.length + view.heldBack.length === 0) return null;
   const reserves = view.reserves.map((reserve) => withoutUnreportedSales(reserve, view));
+  const formatNumbers = (event: string, numbers: string) => `${findName(view.events, event)}: ${messages.result.numbers(numbers)}`;
+  const renderWriteOff = (id: string, state: ReserveView['state']) => (
+    <Button className="self-start" onClick={() => onFlowChange({ kind: 'writeOff', reserve: id })}>
+      {state === 'written_off' ? messages.flows.writeOff.correct : messages.flows.writeOff.open}
+    </Button>
+  );
   return (
     <section className="card history" aria-label={messages.reserve.title}>
       <h3>{messages.reserve.title}</h3>
@@ -189,17 +196,20 @@ function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'o
                 <span className="chip chip-low">{messages.reserve.maybeSold}</span>
               )}
             </span>
-            <span>
-              {items
-                .map(({ event, tickets }) => `${findName(view.events, event)}: ${messages.result.numbers(formatTicketRanges(tickets))}`)
-                .join(' · ')}
-            </span>
+            <span>{items.map(({ event, tickets }) => formatNumbers(event, formatTicketRanges(tickets))).join(' · ')}</span>
             <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
-            {canWriteOff(view, { id, state }) && (
-              <Button className="self-start" onClick={() => onFlowChange({ kind: 'writeOff', reserve: id })}>
-                {state === 'written_off' ? messages.flows.writeOff.correct : messages.flows.writeOff.open}
-              </Button>
-            )}
+            {canWriteOff(view, { id, state }) && renderWriteOff(id, state)}
+          </li>
+        ))}
+        {view.heldBack.map(({ id, since, state, items }) => (
+          <li key={id} className="text-row flex-column">
+            <span>
+              <strong>{messages.reserve.heldBack(items.reduce((sum, { n }) => sum + n, 0))}</strong>{' '}
+              {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
+            </span>
+            <span>{items.map((item) => formatNumbers(item.event, formatSpan(item))).join(' · ')}</span>
+            <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
+            {renderWriteOff(id, state)}
           </li>
         ))}
       </ul>

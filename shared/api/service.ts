@@ -7,7 +7,7 @@ import type { EventState } from '../domain/events';
 import type { FaultKind } from '../domain/faults';
 import type { IncidentView } from '../domain/incidents';
 import type { PaymentDetails } from '../domain/payment';
-import type { LocalReserveView, ReserveView } from '../domain/reserves';
+import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
 import type { NamedSale, ReplacementView, SoldItem } from '../domain/sales';
 import type { PaymentCorrection } from '../domain/shifts';
 import type { UpdateView } from '../domain/updates';
@@ -132,6 +132,8 @@ export interface KioskView {
   readonly incidents: readonly IncidentView[];
   /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];
+  /** What recoveries have held back, oldest first. */
+  readonly heldBack: readonly HeldBackView[];
   /** This kiosk's automatic backups. */
   readonly backup: BackupState;
   /** True while the demo simulates an unplugged network cable. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, type Slot, slotSchema } from '../ballot';
 import type { EventState } from '../domain/events';
-import type { ReserveView } from '../domain/reserves';
+import type { HeldBackView, ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { CommandDefinition } from './definition';
 import { parseEventId, parseIntegerOption, parseOptional, rejectExtraWords, splitOptions } from './parsing';
@@ -39,6 +39,8 @@ export interface ShowSummary {
     readonly hash: string;
     /** The reserves that are lent to kiosks. Omitted if there are none. */
     readonly reserves?: readonly ReserveView[];
+    /** What recoveries have held back. Omitted if there is nothing. */
+    readonly heldBack?: readonly HeldBackView[];
     /** Messages about problems with reserves or offline sales. Omitted if there are none. */
     readonly alarms?: readonly string[];
   };

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import type { Incarnation, KioskId, Slot } from '../ballot';
 import type { Check } from '../domain/findings';
 import type { IncidentView } from '../domain/incidents';
-import type { LocalReserveView, ReserveView } from '../domain/reserves';
-import { formatReserve } from '../i18n/reserveText';
+import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
+import { formatHeldBack, formatReserve } from '../i18n/reserveText';
 import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 
@@ -53,6 +53,8 @@ export interface StatusResponse {
   readonly incidents?: readonly (IncidentView & { readonly text: string })[];
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
+  /** What recoveries have held back; absent if there is nothing. */
+  readonly heldBack?: readonly HeldBackView[];
   /** The state of this kiosk's own reserve. It is absent if the kiosk has never asked for a reserve or worked offline. */
   readonly reserve?: LocalReserveView;
   /** The results of this kiosk's readiness checks (shown as "Ready for tonight?"), if the request asked for them. */
@@ -81,7 +83,7 @@ export const status = {
     if (response.problem !== null) lines.push(`problem: ${response.problem}`);
     else if (reserve?.alone) lines.push(`cut off: ${reserve.left.map(({ event, n }) => `${n} of ${event}`).join(', ')} left here`);
     else if (response.notSelling !== null) lines.push(`not selling: ${response.notSelling}`);
-    lines.push(...reserves.map(formatReserve));
+    lines.push(...reserves.map(formatReserve), ...(response.heldBack ?? []).map(formatHeldBack));
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
     if (reserve?.scans) lines.push(`scans not yet reported: ${reserve.scans}`);
     for (const lostKiosk of response.lost)

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_RESERVE_TOTAL } from '../constants';
+import { MAX_CAPACITY, MAX_EVENTS } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
 import type { TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
@@ -13,11 +13,11 @@ const fields = {
   op: z.literal('write-off'),
   reserve: reserveIdSchema,
   /**
-   * For each event, the highest ticket number that the kiosk sold, or 0 if it sold none. If the kiosk was stolen, the value is `stolen`
+   * For each event, the last ticket number that the kiosk sold, or 0 if it sold none. If the kiosk was stolen, the value is `stolen`
    * instead of a list, and no tickets are freed.
    */
   soldUpTo: z.union([
-    z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE_TOTAL),
+    z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_EVENTS),
     z.literal('stolen'),
   ]),
 };
@@ -33,6 +33,8 @@ export interface WriteOffResult extends AppliedResult<'write-off'> {
   readonly freed: readonly TicketNumbers[];
   /** The ticket numbers that stay withheld from sale, because they may have been sold. */
   readonly heldBack: readonly TicketNumbers[];
+  /** Set in place of those two lists for the reserve of a recovery, which may have too many numbers to list. */
+  readonly counts?: { readonly freed: number; readonly heldBack: number };
 }
 
 /** Writes off a lost kiosk's reserve. With this command, the operator confirms that the kiosk will never sell from it again. */
@@ -45,7 +47,7 @@ export const writeOff = {
   help: [
     {
       usage: 'write-off <reserve> event=N ...',
-      description: 'only if its kiosk can never sell again: free the numbers above N, the last one it sold (0: none)',
+      description: 'only if its kiosk can never sell again: free the numbers after N, the last one it sold (0: none)',
     },
     { usage: 'write-off <reserve> stolen', description: 'free nothing, and refuse its unreported tickets at the gates' },
   ],
@@ -65,12 +67,13 @@ export const writeOff = {
       reserve,
       change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
     }),
-    result: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
+    result: ({ freed, heldBack, counts }: WriteOffResult) => ({ freed, heldBack, ...(counts && { counts }) }),
     formatCommand: ({ reserve, change }) => `write-off ${formatId(reserve)} ${change}`.trim(),
     formatResult: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;
 
-function formatOutcome({ freed, heldBack }: Pick<WriteOffResult, 'freed' | 'heldBack'>): string {
+function formatOutcome({ freed, heldBack, counts }: Pick<WriteOffResult, 'freed' | 'heldBack' | 'counts'>): string {
+  if (counts !== undefined) return `${counts.freed} back, ${counts.heldBack} out of sale`;
   return `${formatTicketNumbers(freed)} back, ${formatTicketNumbers(heldBack)} out of sale`;
 }

@@ -28,15 +28,38 @@ export const reserveSchema = z.strictObject({
       first: ticketNumberSchema,
       /** The ticket numbers that have not been reported as sold, in ascending order. */
       tickets: z.array(ticketNumberSchema),
-      /**
-       * Ticket numbers whose status is unknown after a recovery: they may have been recalled and sold in the lost part of the log. They
-       * never return to the pool.
-       */
-      unsure: z.array(ticketNumberSchema),
     }),
   ),
 });
 export type Reserve = z.infer<typeof reserveSchema>;
+
+/** Ticket numbers in a row: the first, and how many they are. */
+const rangeSchema = z.tuple([z.int().min(1), z.int().min(0)]).readonly();
+
+/** The ticket numbers that one recovery has held back, because the lost part of the log may have sold them. See docs/reserves.md. */
+const heldBackReserveSchema = z.strictObject({
+  /** It is named after the recovery's slot. */
+  id: reserveIdSchema,
+  /** The kiosks that the recovery has left behind. Their signatures count for these numbers. */
+  kiosks: z.array(kioskIdSchema),
+  /** The time of the recovery, in ms since 1970. */
+  since: z.int().min(0),
+  state: z.enum(['open', 'written_off']),
+  items: z.array(
+    z.strictObject({
+      event: nameIdSchema,
+      /** Whether the old log sold the highest free number first. */
+      downward: z.boolean(),
+      /** The lowest number that was held back. */
+      first: z.int().min(1),
+      /** The numbers whose sales have not reached the log, in ascending order. */
+      ranges: z.array(rangeSchema),
+      /** How far the old log may have got, from the end where it began. The numbers in it that were lent to reserves may be sold too. */
+      reach: rangeSchema,
+    }),
+  ),
+});
+export type HeldBackReserve = z.infer<typeof heldBackReserveSchema>;
 
 /** What has been printed for a sale. Both arrays have one element per ticket, in the order of the sale's items. */
 export interface SalePrintState {
@@ -122,6 +145,8 @@ export type ReconciliationNote = z.infer<typeof reconciliationNoteSchema>;
 export const reservesSchema = z.strictObject({
   /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),
+  /** What each recovery has held back, oldest first. */
+  heldBack: z.array(heldBackReserveSchema),
   /**
    * One record per kiosk that has borrowed tickets. `newest` is the id of its newest reserve, which might already be settled. A kiosk that
    * is being removed gets no new reserves until the log time `leavingUntil`.
@@ -149,6 +174,18 @@ export interface ReserveView {
   /** A reserve is `lost` if its kiosk was removed or has lost its data. Its numbers stay lent until it is written off. */
   readonly state: Reserve['state'] | 'lost';
   readonly items: readonly TicketNumbers[];
+}
+
+/** The numbers that a recovery has held back, as displayed by `show`, `status` and the window. */
+export interface HeldBackView extends Pick<HeldBackReserve, 'id' | 'since' | 'state'> {
+  /** For each event, `n` numbers from `first` to `last`, with any gaps. If `downward` is true, the old log sold `last` first. */
+  readonly items: readonly {
+    readonly event: string;
+    readonly n: number;
+    readonly first: number;
+    readonly last: number;
+    readonly downward: boolean;
+  }[];
 }
 
 /** A kiosk's view of its own reserve, and of its offline sales and scans. */

@@ -1,6 +1,6 @@
 // This file imports no schemas, because the page loads it at start-up.
 
-import type { ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves';
+import type { HeldBackView, ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves';
 import { type LocalizedMessage, localized } from './messages';
 import { formatId, formatTicketRanges } from './ticketText';
 
@@ -60,4 +60,17 @@ const STATE_SUFFIXES: Readonly<Record<ReserveView['state'], string>> = {
 /** Formats a reserve as a line of `show` or `status`. */
 export function formatReserve({ id, kiosk, since, state, items }: ReserveView): string {
   return `reserve ${formatId(id)}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
+}
+
+/** Formats what a recovery has held back as a line of `show` or `status`. */
+export function formatHeldBack({ id, since, state, items }: HeldBackView): string {
+  const numbers = items
+    .map((item) => `${item.n} of ${item.event} (${formatSpan(item)}${item.downward ? ', highest first' : ''})`)
+    .join(', ');
+  return `reserve ${formatId(id)}: a recovery holds back ${numbers} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
+}
+
+/** Formats the span of held-back numbers, for example "6-30". */
+export function formatSpan({ first, last }: HeldBackView['items'][number]): string {
+  return first === last ? String(first) : `${first}-${last}`;
 }

@@ -9,7 +9,7 @@ import { getDayRange } from '../../../shared/domain/day';
 import type { GateScope } from '../../../shared/domain/eventTimes';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { getVenueSettings } from '../../status/status';
-import { deriveReserveId, hasUnknownSecret, parseSaleSlot } from '../../tickets';
+import { deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot } from '../../tickets';
 import { readCode } from '../codes';
 import { findByNumber, resolveTicketNumber, type TicketLookupDeps } from '../ticketNumbers';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
@@ -33,7 +33,8 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const tickets = deps.engine.tickets;
-  const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(deriveReserveId(sale)) !== undefined;
+  const isKnown =
+    tickets.sale(sale) !== null || (tickets.reserves.get(deriveReserveId(sale)) ?? findHeldBackReserve(tickets, ticket)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the ticket is forged.
   if (!isKnown && parseSaleSlot(sale) <= tickets.applied) return refuse('unknown_sale', messageFields('never_made', sale));

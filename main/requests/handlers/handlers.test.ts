@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/log';
+import { Tickets } from '../../tickets';
 import { Inventory } from '../../tickets/pool';
 import type { HandlerDeps } from './handler';
 import { handleRecover } from './recover';
@@ -80,7 +81,7 @@ it.each([
     config: { self: {} },
     problem: null,
     siteTime: 0,
-    tickets: { events: () => [], applied: LAST_SLOT, hash: '', inventory: new Inventory(), reserves: { all: [], alarms: [] } },
+    tickets: { events: () => [], applied: LAST_SLOT, hash: '', inventory: new Inventory(), reserves: new Tickets().reserves },
     reads: { ageSeconds: () => 0 },
   };
   const deps = {

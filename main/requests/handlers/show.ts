@@ -25,6 +25,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
   );
   const to = from + limit - 1;
   const reserves = listReserves(deps.driver);
+  const heldBack = tickets.reserves.heldBack.view();
   const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
     events,
@@ -33,6 +34,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
     applied: tickets.applied,
     hash: tickets.hash,
     ...(reserves.length === 0 ? {} : { reserves }),
+    ...(heldBack.length === 0 ? {} : { heldBack }),
     ...(alarms.length === 0 ? {} : { alarms }),
   };
   // Stop at `lastSlot`, so that the page matches `state` even if more entries are applied while it is being read.

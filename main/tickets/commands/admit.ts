@@ -10,7 +10,7 @@ import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknown
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
-import { checkSigner, findSignerStanding } from '../signers';
+import { checkSigner, findHeldBackReserve, findSignerStanding } from '../signers';
 import type { CommandHandler, State } from './handler';
 
 export type Scan = Pick<
@@ -124,7 +124,7 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
   const { sale, event, number, signer } = scan;
   const refusal = checkScanSigner(state, scan);
   if (refusal !== null) return refusal;
-  const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
+  const isNewer = parseSaleSlot(sale) > state.applied && !state.logTags.isLost(sale) && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);
   const isUnknownCode = hasUnknownSecret(state, scan);
   const lookup = isNewer
@@ -135,11 +135,13 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
   // admits one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
-  // Whoever has a retired kiosk's disk can sign a number of its reserve with any sale id and any secret. The number still admits only one.
+  // Whoever has a retired kiosk's disk can sign a number of its reserve, or one that is held back, with any sale id and any secret. The
+  // number still admits only one.
+  const isHeldBack = state.reserves.findHeldBack(event, number) !== undefined && lookup.ok && lookup.resultFields.unreported;
   const isFromRetiredReserve = secrets.length === 0 && signer !== undefined && findSignerStanding(state, signer) === 'retired';
-  const scans = earlierScans.filter((other) =>
-    isFromRetiredReserve ? deriveReserveId(other.sale) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other),
-  );
+  const isSameTicket = (other: AdmitCommand) =>
+    isFromRetiredReserve ? deriveReserveId(other.sale) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other);
+  const scans = isHeldBack ? earlierScans : earlierScans.filter(isSameTicket);
   const ticket = checkScan<AdmissionState>(
     state,
     lookup.ok ? { ...lookup, lastAdmission: scans.reduce(applyScan, lookup.lastAdmission) } : lookup,
@@ -163,6 +165,7 @@ function toAdmitResult({ pool, resultFields }: FoundTicket<AdmissionState>, scan
  */
 export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<Scan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
+  if (findHeldBackReserve(state, { sale, event, number }) !== undefined) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
 
@@ -235,6 +238,7 @@ function withdrawAlarm({ reserves: { alarms } }: State, { sale, event, number, k
 /** Looks up a scanned ticket, and refuses it if it was never sold or its code was replaced. */
 function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
+  if (findHeldBackReserve(state, scan) !== undefined) return toUnreportedTicket(state, event, number);
   const sale = state.sales.findReported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
   const ticketIndex = findTicketIndex(sale, event, number);
@@ -300,6 +304,13 @@ export function toProofKey(unreportedKey: TicketKey): TicketKey {
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
   const key = deriveUnreportedKey(state, event, number);
   return (state.admissions.find(key) ?? state.admissions.find(toProofKey(key))) !== null;
+}
+
+/** Returns the numbers of an event for which `wasAdmittedUnreported` is true. A number may be listed more than once. */
+export function listAdmittedUnreported(state: State, event: string): number[] {
+  const base = deriveUnreportedKey(state, event, 0).sale;
+  const numbers = state.admissions.listKeys(base + 1, base + MAX_CAPACITY).map(({ sale }) => sale - base);
+  return numbers.filter((number) => wasAdmittedUnreported(state, event, number));
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */

@@ -2,17 +2,19 @@ import type { Slot } from '../../../shared/ballot';
 import { isClearlyAfter } from '../../../shared/clocks';
 import type { ImportCommand } from '../../../shared/commands/import';
 import type { LendCommand } from '../../../shared/commands/lend';
+import type { CommandResult } from '../../../shared/commands/results';
 import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands/settle';
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { getSalesEndTime } from '../../../shared/domain/eventTimes';
-import { type ReconciliationNote, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
+import { type HeldBackReserve, type ReconciliationNote, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
+import { toHeldBackView } from '../heldBack';
 import type { Pool } from '../pool';
 import { refuse } from '../refusals';
 import { deriveReserveId, listReserveNumbers } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { computeTotal, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../sales';
 import { toTransaction } from '../shifts';
-import { deriveUnreportedKey, toProofKey, wasAdmittedUnreported } from './admit';
+import { deriveUnreportedKey, listAdmittedUnreported, toProofKey, wasAdmittedUnreported } from './admit';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
 
@@ -38,6 +40,8 @@ export const lend: CommandHandler<LendCommand> = {
 export const writeOff: CommandHandler<WriteOffCommand> = {
   fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
   apply(state, { reserve: id, soldUpTo }, slot) {
+    const heldBackReserve = state.reserves.heldBack.get(id);
+    if (heldBackReserve !== undefined) return writeOffHeldBack(state, heldBackReserve, soldUpTo, slot);
     const reserve = state.reserves.get(id);
     const isStolen = soldUpTo === 'stolen';
     if (reserve === undefined || (reserve.state === 'stolen' && !isStolen))
@@ -45,22 +49,49 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
     const lastSold = new Map<string, number>();
     for (const { event, first, tickets } of reserve.items) {
       if (isStolen || tickets.length === 0) continue;
-      const limits = soldUpTo.filter((limit) => limit.event === event);
-      const upTo = limits.length === 1 ? limits[0]!.upTo : undefined;
-      // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
-      if (upTo === undefined || (upTo > 0 && upTo < first))
-        return refuse('write-off', 'not_allowed', 'write_off_asks', event, first, tickets.at(-1)!);
+      const upTo = findLastSold(soldUpTo, event, first);
+      if (upTo === null) return refuse('write-off', 'not_allowed', 'write_off_asks', event, first, tickets.at(-1)!);
       // A ticket that a gate has admitted must have been sold, so raise the operator's number to cover it.
       lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
     }
+    const numbersBefore = listReserveNumbers(reserve);
     const freed = state.reserves.end(
       reserve,
       isStolen ? 'stolen' : 'written_off',
       (event, number) => !isStolen && number > lastSold.get(event)!,
     );
-    return { ok: true, op: 'write-off', reserve: id, freed, heldBack: listReserveNumbers(reserve), slot };
+    const heldBack = numbersBefore.flatMap(({ event, tickets }) => {
+      const freedNumbers = freed.find((item) => item.event === event)?.tickets ?? [];
+      return freedNumbers.length === tickets.length ? [] : { event, tickets: tickets.filter((number) => !freedNumbers.includes(number)) };
+    });
+    return { ok: true, op: 'write-off', reserve: id, freed, heldBack, slot };
   },
 };
+
+/** Writes off what a recovery has held back. The last number sold is the lowest one if the old log sold the highest first. */
+function writeOffHeldBack(state: State, reserve: HeldBackReserve, soldUpTo: WriteOffCommand['soldUpTo'], slot: Slot): CommandResult {
+  const { reserves } = state;
+  const plan: [HeldBackReserve['items'][number], number][] = [];
+  let count = 0;
+  for (const { event, downward, n, last } of toHeldBackView(reserve).items) {
+    const item = reserve.items.find((other) => other.event === event)!;
+    const upTo = soldUpTo === 'stolen' ? null : findLastSold(soldUpTo, event, item.first);
+    if (upTo === null) return refuse('write-off', 'not_allowed', 'write_off_asks', event, item.first, last);
+    const admitted = listAdmittedUnreported(state, event).filter((number) => reserves.findHeldBack(event, number) === reserve);
+    plan.push([item, admitted.reduce((a, b) => (downward && a > 0 ? Math.min(a, b) : Math.max(a, b)), upTo)]);
+    count += n;
+  }
+  const freed = plan.reduce((sum, [item, lastSold]) => sum + reserves.heldBack.free(item, lastSold), 0);
+  reserve.state = 'written_off';
+  return { ok: true, op: 'write-off', reserve: reserve.id, freed: [], heldBack: [], counts: { freed, heldBack: count - freed }, slot };
+}
+
+/** Returns the last sold number that the operator gave for an event, or null if there is not exactly one that fits a reserve from `first`. */
+function findLastSold(soldUpTo: Exclude<WriteOffCommand['soldUpTo'], 'stolen'>, event: string, first: number): number | null {
+  const [limit, other] = soldUpTo.filter((entry) => entry.event === event);
+  // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
+  return limit === undefined || other !== undefined || (limit.upTo > 0 && limit.upTo < first) ? null : limit.upTo;
+}
 
 /** The kinds of notes that raise an alarm for the manager. */
 const ALARM_KINDS: ReadonlySet<ReconciliationNote['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled', 'capacity_raised']);
@@ -112,7 +143,9 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, own: boolean,
   const reserve = reserves.get(deriveReserveId(offlineSale.sale));
   const admissionKeys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) =>
-      (reserves.findByTicket(event, number) ?? reserve) === reserve ? deriveUnreportedKey(state, event, number) : null,
+      reserves.findHeldBack(event, number) !== undefined || (reserves.findByTicket(event, number) ?? reserve) === reserve
+        ? deriveUnreportedKey(state, event, number)
+        : null,
     ),
   );
   const recordedId = sales.deriveRecordedId(offlineSale);

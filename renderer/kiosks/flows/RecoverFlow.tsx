@@ -60,7 +60,7 @@ export function RecoverFlow() {
 }
 
 function NextSteps() {
-  const { events, reserves } = useFlow().view;
+  const { events, reserves, heldBack } = useFlow().view;
   const texts = messages.flows.recover;
   const withQuotas = events.filter(({ open, categories }) => open && categories.some(({ left }) => left !== undefined));
   return (
@@ -68,9 +68,9 @@ function NextSteps() {
       <Success text={texts.done} />
       <ol className="flow-list">
         {withQuotas.length > 0 && <li>{texts.quotas(withQuotas.map(({ name }) => name).join(', '))}</li>}
-        {reserves.some(({ state }) => state === 'lost') && <li>{texts.reserves}</li>}
+        {(heldBack.length > 0 || reserves.some(({ state }) => state === 'lost')) && <li>{texts.reserves}</li>}
         <li>{texts.others}</li>
-        <li>{texts.gates}</li>
+        {heldBack.length > 0 && <li>{texts.gates}</li>}
       </ol>
     </FlowDialog>
   );

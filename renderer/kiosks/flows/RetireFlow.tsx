@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
 import { localized } from '../../../shared/i18n/messages';
+import { formatSpan } from '../../../shared/i18n/reserveText';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { useDeviceRoute } from '../../api/queries';
@@ -97,7 +98,8 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
 }
 
 /**
- * Frees the unsold tickets of a lost reserve. If the lost kiosk's ledger of offline sales is on a drive, the manager can import it first.
+ * Frees the unsold tickets of a lost reserve, or of those that a recovery has held back.
+ * If the lost kiosk's ledger of offline sales is on a drive, the manager can import it first.
  */
 export function WriteOffFlow({ id }: { id: string }) {
   const { view, approval, action } = useFlow();
@@ -107,13 +109,16 @@ export function WriteOffFlow({ id }: { id: string }) {
   const [outcome, setOutcome] = useState<string | null>(null);
   const ledgers = useDeviceRoute('ledgers').data ?? [];
   const reserve = view.reserves.find((other) => other.id === id);
-  const { fields, numbers } = useEventFields(
-    (reserve?.items ?? []).map(({ event, tickets }) => ({
-      event,
-      label: writeOff.number(findName(view.events, event), formatTicketRanges(tickets)),
-    })),
-  );
-  if (outcome !== null || reserve === undefined) {
+  const heldBack = view.heldBack.find((other) => other.id === id);
+  const toField = (event: string, tickets: string, downward = false) => ({
+    event,
+    label: (downward ? writeOff.lowestNumber : writeOff.number)(findName(view.events, event), tickets),
+  });
+  const { fields, numbers } = useEventFields([
+    ...(reserve?.items ?? []).map(({ event, tickets }) => toField(event, formatTicketRanges(tickets))),
+    ...(heldBack?.items ?? []).map((item) => toField(item.event, formatSpan(item), item.downward)),
+  ]);
+  if (outcome !== null || (reserve ?? heldBack) === undefined) {
     const result = outcome ?? imported;
     return (
       <FlowDialog isDone error={result === null && !action.busy ? messageError(localized('unknown_reserve', id)) : null}>
@@ -130,25 +135,32 @@ export function WriteOffFlow({ id }: { id: string }) {
       { op: 'write-off', reserve: id, soldUpTo: numbers!.map(({ event, n }) => ({ event, upTo: n })) },
       approval,
     );
-    if (response?.ok && response.op === 'write-off')
-      setOutcome(writeOff.done(countTickets(response.freed), countTickets(response.heldBack)));
+    if (!response?.ok || response.op !== 'write-off') return;
+    const counts = response.counts ?? { freed: countTickets(response.freed), heldBack: countTickets(response.heldBack) };
+    setOutcome(writeOff.done(counts.freed, counts.heldBack));
   };
-  const isOwn = reserve.kiosk === view.kiosk.id;
+  const isOwn = reserve?.kiosk === view.kiosk.id;
   const disabled = numbers === null || !(isOwn || isConfirmed) || action.busy;
   return (
     <>
       <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error}>
-        <p>{isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
-        {!isOwn && <p className="quiet">{writeOff.ledger}</p>}
+        <p>{reserve === undefined ? writeOff.heldBackText : isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
+        {reserve && !isOwn && <p className="quiet">{writeOff.ledger}</p>}
         {ledgers.map((file) => (
           <Button key={file} disabled={action.busy} onClick={() => importLedger(file)}>
             {writeOff.import(file)}
           </Button>
         ))}
         {imported !== null && <Success text={imported} />}
-        <Warning text={writeOff.numbers} />
+        <Warning text={reserve ? writeOff.numbers : writeOff.heldBackNumbers} />
         {fields}
-        {!isOwn && <Checkbox label={writeOff.neverSellsAgain(reserve.kiosk)} checked={isConfirmed} onChecked={setIsConfirmed} />}
+        {!isOwn && (
+          <Checkbox
+            label={reserve ? writeOff.neverSellsAgain(reserve.kiosk) : writeOff.noneSellsAgain}
+            checked={isConfirmed}
+            onChecked={setIsConfirmed}
+          />
+        )}
       </FlowDialog>
       {action.dialog}
     </>

@@ -144,7 +144,7 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} hat dieses Ticket signiert, ist aber stillgelegt, und hier ist nicht bekannt, dass er es ausgegeben hat; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
   unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; die Vorräte stehen unter „Kioske“`,
   write_off_asks: (event, first, last) =>
-    `die letzte Ticketnummer für ${event}, die dieser Kiosk verkauft hat, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0, wenn er keine verkauft hat`,
+    `die letzte Ticketnummer für ${event}, die aus diesem Vorrat verkauft wurde, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0 für keine`,
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>

@@ -114,6 +114,12 @@ export const flows: Catalogue['flows'] = {
     numbers:
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Alle höheren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
     number: (event, tickets) => `${event}: höchste verkaufte Nummer von ${tickets}, oder 0 für keine`,
+    heldBackText:
+      'Die Kioske, die eine Wiederherstellung zurückgelassen hat, können diese Tickets verkauft haben. Der Einlass nimmt jedes einmal an.',
+    heldBackNumbers:
+      'Prüfen Sie gedruckte Tickets, Drucker und Kassen. Alle späteren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine spätere ein.',
+    lowestNumber: (event, tickets) => `${event}: niedrigste verkaufte Nummer von ${tickets}, oder 0 für keine`,
+    noneSellsAgain: 'Keiner dieser Kioske kann mit seinen alten Daten wieder verkaufen',
     neverSellsAgain: (id) => `Kiosk ${id} kann mit seinen alten Daten nie wieder verkaufen`,
     done: (freed, withheld) => `Der Vorrat ist abgeschrieben. Wieder im Verkauf: ${freed}. Gelten als verkauft: ${withheld}.`,
   },
@@ -183,9 +189,10 @@ export const flows: Catalogue['flows'] = {
     done: 'Der Standort ist wiederhergestellt, und dieser Kiosk verkauft wieder.',
     quotas: (events) =>
       `Senken Sie unter „Veranstaltungen“ die Kontingente von ${events}, denn niemand weiß, wie viele der verlorenen Verkäufe dazu zählen.`,
-    reserves: 'Schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske ab.',
+    reserves:
+      'Sobald Sie wissen, was verkauft wurde, schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske und die gesperrten Tickets ab.',
     others: 'Läuft einer der anderen Kioske wieder, wählen Sie dort „Neu beitreten“. Nehmen Sie ihn dann hier unter „Kioske“ auf.',
-    gates: 'Der Einlass kennt die verlorenen Verkäufe nicht. Lassen Sie diese Gäste nach einem Blick auf das gedruckte Ticket ein.',
+    gates: 'Der Einlass nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
   },
 
   rejoin: {

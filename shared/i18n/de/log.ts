@@ -161,6 +161,7 @@ export const commands: Catalogue['commands'] = {
   writtenOff: (reserve) => `Vorrat ${formatId(reserve)} abgeschrieben`,
   writeOff: (reserve) => `Vorrat ${formatId(reserve)} abschreiben`,
   writeOffStolen: (reserve) => `Vorrat ${formatId(reserve)} als gestohlen abschreiben`,
+  writeOffCounts: (freed, heldBack) => `${freed} wieder im Verkauf · ${heldBack} gesperrt`,
   heldBack: (numbers) => `${numbers} gesperrt`,
   eventOpened: (event) => `Veranstaltung ${event} geöffnet`,
   eventClosed: (event) => `Veranstaltung ${event} geschlossen`,

@@ -161,7 +161,7 @@ export const errors = {
     `kiosk ${kiosk} signed this ticket, but is retired, and is not known here to have issued it; scan it at a connected kiosk, and call a manager if that refuses it too`,
   unknown_reserve: (reserve: string) => `there is no open reserve ${formatId(reserve)}; status lists the reserves`,
   write_off_asks: (event: string, first: number, last: number) =>
-    `the last ticket number of ${event} that this kiosk sold is needed; give ${event}=N with N from ${first} to ${last}, or 0 if it sold none`,
+    `the last ticket number of ${event} that was sold from this reserve is needed; give ${event}=N with N from ${first} to ${last}, or 0 if none was`,
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>

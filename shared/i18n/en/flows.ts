@@ -110,6 +110,10 @@ export const flows = {
     imported: (n: number) => `The ledger was imported. Sales that were new: ${n}.`,
     numbers: 'Check its printed tickets, printer and cash. All higher numbers go back on sale, so if in doubt, enter a higher one.',
     number: (event: string, tickets: string) => `${event}: highest number sold of ${tickets}, or 0 for none`,
+    heldBackText: 'The kiosks that a recovery has left behind may have sold these tickets. The gates admit each of them once.',
+    heldBackNumbers: 'Check printed tickets, printers and cash. All later numbers go back on sale, so if in doubt, enter a later one.',
+    lowestNumber: (event: string, tickets: string) => `${event}: lowest number sold of ${tickets}, or 0 for none`,
+    noneSellsAgain: 'None of those kiosks can sell again with its old data',
     neverSellsAgain: (id: number) => `Kiosk ${id} can never sell again with its old data`,
     done: (freed: number, withheld: number) => `The reserve is written off. Back on sale: ${freed}. Counted as sold: ${withheld}.`,
   },
@@ -175,9 +179,9 @@ export const flows = {
     confirm: 'Recover',
     done: 'The site is recovered, and this kiosk sells again.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
-    reserves: 'Write off the other kiosks’ reserves under Kiosks.',
+    reserves: 'Once you know what was sold, write off the other kiosks’ reserves and the held-back tickets under Kiosks.',
     others: 'If one of the other kiosks runs again, choose Rejoin there. Then add it here, under Kiosks.',
-    gates: 'The gates don’t know the lost sales. Admit their holders after a look at the printed ticket.',
+    gates: 'The gates admit the tickets of lost sales, if their numbers are held back.',
   },
 
   rejoin: {

@@ -161,6 +161,7 @@ export const commands = {
   writtenOff: (reserve: string) => `reserve ${formatId(reserve)} written off`,
   writeOff: (reserve: string) => `Write off reserve ${formatId(reserve)}`,
   writeOffStolen: (reserve: string) => `Write off reserve ${formatId(reserve)} as stolen`,
+  writeOffCounts: (freed: number, heldBack: number) => `${freed} back on sale · ${heldBack} out of sale`,
   heldBack: (numbers: string) => `${numbers} out of sale`,
   eventOpened: (event: string) => `Event ${event} opened`,
   eventClosed: (event: string) => `Event ${event} closed`,
