@@ -388,7 +388,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   const decoded = verifyCode(code, new Keyring(site.uid, listPinnedEnrolments(site)));
   if (!decoded.ok) throw new Error(decoded.message);
   await scan(await encodeTicket(soloSite, { ...decoded.ticket, secret: 1 }), []);
-  await expect(verdict).toContainText('This ticket is forged');
+  await expect(verdict).toContainText('This code is signed, but is not one of sale');
   // After a touch elsewhere, the scan still goes into the field.
   await page.getByTestId('verdict').click();
   await scan(code);

@@ -72,7 +72,7 @@ describe('with the command-line client', () => {
     const forgedCode = await encodeTicket('gala', 1, String(purchase.sale));
     await expectRefused(forgedCode, {
       reason: 'bad_code',
-      message: expect.stringMatching(/^this ticket is forged: .*don't admit anybody/),
+      message: expect.stringMatching(/^this code is signed, but is not one of sale .*Don't admit anybody/),
     });
     await expectRefused(`${firstCode} --event match`, { reason: 'wrong_event', event: 'gala' });
     expect(await run(`verify ${firstCode}`)).toMatchObject({ ok: true, op: 'verify', event: 'gala', number: 1, checked: 'log', exit: 0 });

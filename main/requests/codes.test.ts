@@ -47,7 +47,7 @@ function runSite(change: (office: TestBoxOffice) => unknown) {
   const sell = (kiosk: number): TicketCode => {
     const slot = office.tickets.applied + 1;
     office.execute({ ...buy(`sale${slot}`, '1 match', { kiosk }), own: true, secret: 7 });
-    const sale = `${slot}.1`;
+    const sale = office.tickets.logTags.formatId(slot, 1);
     const ticket = { event: 'match', number: office.tickets.sale(sale)!.items[0]!.tickets[0]!, sale, secret: 7 };
     return print(ticket, kiosk);
   };
@@ -182,7 +182,7 @@ const STANDINGS: Readonly<Record<string, Standing>> = {
   'stolen and imported': { steps: [steal, retire, importSale], valid: [...PRINTED, 'its offline sale'] },
 };
 
-describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (_, { signer = 1, steps, valid, isTrusted }) => {
+describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (standing, { signer = 1, steps, valid, isTrusted }) => {
   const site = runSite((office) => steps.map((step) => step(office)));
   const codes = Object.entries(site.tickets).map(([kind, ticket]) => [kind as Kind, sign(ticket, signer)] as const);
 
@@ -190,8 +190,10 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (_, { 
     const [admitted, verified]: [Kind[], Kind[]] = [[], []];
     for (const [kind, code] of codes) {
       const gate = openGate(site, mode);
-      if ((await gate.verify(code)).ok) verified.push(kind);
-      if ((await gate.scan(code)) === 'admitted') admitted.push(kind);
+      const [verdict, outcome] = [await gate.verify(code), await gate.scan(code)];
+      if (verdict.ok) verified.push(kind);
+      if (outcome === 'admitted') admitted.push(kind);
+      if (!standing.includes('stolen')) expect(`${outcome} ${verdict.ok || verdict.message}`, kind).not.toContain('forged');
     }
     expect(admitted.sort()).toEqual([...valid, ...(isTrusted && mode === 'offline' ? NEWS : [])].sort());
     if (mode === 'offline' || (mode === 'online' && !isTrusted)) expect(verified.sort()).toEqual(admitted);
@@ -255,7 +257,7 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
       results.push(await gate.scan(sign({ ...ticket, ...change }, 1)));
     expect(results).toEqual(['admitted', 'used_before', 'used_before', 'used_before', 'admitted']);
     // An id without the tag is not newer than this log, whatever its slot.
-    for (const signer of [1, 2]) expect(await gate.scan(sign({ ...ticket, number: 90 }, signer))).not.toBe('admitted');
+    for (const signer of [1, 2]) expect(await gate.scan(sign({ ...ticket, number: 90 }, signer))).toBe('sale_lost');
   });
 
   it('acts on a theft, a retirement or a restore that only its keyring knows of', async () => {

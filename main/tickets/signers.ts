@@ -89,6 +89,8 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
   const reserve = state.reserves.get(deriveReserveId(code.sale));
   const heldBack = findHeldBackReserve(state, code);
   if (heldBack !== undefined && (standing === 'trusted' || (standing === 'retired' && heldBack.kiosks.includes(signer)))) return null;
+  if (heldBack === undefined && sale === null && standing !== 'stolen' && state.logTags.isLost(code.sale))
+    return refuse('admit', 'unknown_sale', 'sale_lost', code.sale, code.number);
   if (standing === 'trusted') {
     const holder = sale === null ? (reserve?.kiosk ?? signer) : signer;
     return holder === signer ? null : refuse('admit', 'bad_code', 'not_reported_by', holder, signer);

@@ -36,12 +36,12 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   const isKnown =
     tickets.sale(sale) !== null || (tickets.reserves.get(deriveReserveId(sale)) ?? findHeldBackReserve(tickets, ticket)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
-  // doesn't know the sale, the ticket is forged.
+  // doesn't know the sale, the sale was never made.
   if (!isKnown && parseSaleSlot(sale) <= tickets.applied) return refuse('unknown_sale', messageFields('never_made', sale));
   // An unknown secret could belong to a replacement ticket that this kiosk has not heard of yet. But a kiosk that is online and up to date
-  // knows all replacements, so in that case the code is forged.
+  // knows all replacements, so in that case the code is refused.
   const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
-  if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('ticket_forged', sale));
+  if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('code_not_of_sale', sale));
   const at = deps.engine.siteTime;
   const verdict = deps.engine.escrow.ledger.checkScan({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };

@@ -187,6 +187,16 @@ export function refundTwice(): void {
   for (const kiosk of [1, 2]) awaitResult(site, site.void(kiosk, sale));
 }
 
+export function sellAfterRecovery(): void {
+  const { site } = sellThree(1);
+  site.run(1_000);
+  for (const kiosk of [2, 3]) site.crash(kiosk);
+  site.run(3_000);
+  site.recover(1);
+  site.run(3_000);
+  sell(site, 1);
+}
+
 export function scanAtTwoGates(): void {
   const { scan } = sellThree(1);
   scan(1);

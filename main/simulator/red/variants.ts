@@ -160,6 +160,12 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
     caughtBy: /refused as already_void|is returned but/,
   },
   {
+    name: 'gives out the ids of lost sales again',
+    patches: [patch(TICKETS, 'this.logTags.add(slot, value.tag);', '')],
+    scenario: (scenarios) => scenarios.sellAfterRecovery(),
+    caughtBy: /buy should succeed.*"sale":"\d+\.1\.r/,
+  },
+  {
     name: 'forgets a theft',
     patches: [patch(ROSTER, 'return this.stolenKiosks.includes(kiosk)', 'return false')],
     scenario: (scenarios) => scenarios.enrolStolenKiosk(),

@@ -160,8 +160,8 @@ function toAdmitResult({ pool, resultFields }: FoundTicket<AdmissionState>, scan
 }
 
 /**
- * Reports whether a code has a secret that the applied log does not know. Such a code is either forged, or was issued after the last
- * applied slot.
+ * Reports whether a code has a secret that the applied log does not know. Such a code is forged, was issued after the last applied
+ * slot, or was lost in a recovery.
  */
 export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<Scan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
@@ -243,8 +243,8 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   if (sale === null) return findUnreportedTicket(state, scan);
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
-  // Refuse a code with the wrong secret as forged, even if its signature is valid.
-  if (generation === -1) return refuse('admit', 'bad_code', 'ticket_forged', id);
+  // Refuse a code with the wrong secret, even if its signature is valid.
+  if (generation === -1) return refuse('admit', 'bad_code', 'code_not_of_sale', id);
   const replacement = listReplacements(sale, ticketIndex)[generation];
   if (replacement !== undefined) {
     const { slot, at, kiosk, clerk } = replacement;

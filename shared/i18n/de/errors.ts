@@ -360,6 +360,10 @@ export const errors: Catalogue['errors'] = {
   signer_retired: (kiosk) =>
     `Kiosk ${kiosk}, der dieses Ticket signiert hat, ist stillgelegt, daher beweist die Signatur allein nichts; scannen Sie es an einem Kiosk`,
   ticket_forged: (sale) => `dieses Ticket ist gefälscht: es gehört nicht zu Verkauf ${sale}; kein Einlass, bitte die Leitung informieren`,
+  code_not_of_sale: (sale) =>
+    `dieser Code ist signiert, gehört aber nicht zu Verkauf ${sale}; vielleicht ging ein Ersatz bei einer Wiederherstellung verloren. Kein Einlass damit, bitte die Leitung rufen`,
+  sale_lost: (sale, number) =>
+    `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht gesperrt, wird also vielleicht erneut verkauft; bitte die Leitung rufen, die die Verkäufe des alten Kiosks importieren kann`,
   number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Einlass; die Nummern prüfen, und ob der Kiosk getrennt ist',
   number_ambiguous: (count, choices) => `${count} Tickets passen; mit dem Papier vergleichen und eines wählen: ${choices}`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,

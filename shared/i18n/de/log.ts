@@ -103,7 +103,7 @@ export const log: Catalogue['log'] = {
     wrong_event: 'falsche Veranstaltung',
     not_inside: 'nicht eingelassen',
     too_late: 'zu spät',
-    bad_code: 'gefälscht',
+    bad_code: 'Code nicht erkannt',
     unknown_clerk: 'unbekannter Mitarbeiter',
   },
   duplicate: 'Wiederholung einer früheren Anfrage',

@@ -370,6 +370,10 @@ export const errors = {
     `kiosk ${kiosk}, which signed this ticket, is retired, so the signature alone proves nothing; scan it at a kiosk`,
   ticket_forged: (sale: string) =>
     `this ticket is forged: it does not belong to sale ${formatId(sale)}; don't admit anybody, and tell the manager`,
+  code_not_of_sale: (sale: string) =>
+    `this code is signed, but is not one of sale ${formatId(sale)}; a recovery may have lost a replacement. Don't admit anybody with it, and call a manager`,
+  sale_lost: (sale: string, number: number) =>
+    `sale ${formatId(sale)} was lost in a recovery, and ticket ${number} is not held back, so it may be sold again; call a manager, who can import the old kiosk's sales`,
   number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is offline',
   number_ambiguous: (count: number, choices: string) => `${count} tickets match; compare the paper, and choose one: ${choices}`,
   not_of_sale: (sale: string, number: number, event: string) =>

@@ -102,7 +102,7 @@ export const log = {
     wrong_event: 'wrong event',
     not_inside: 'not checked in',
     too_late: 'too late',
-    bad_code: 'forged',
+    bad_code: 'code not recognised',
     unknown_clerk: 'unknown clerk',
   },
   duplicate: 'repeat of an earlier request',
