@@ -141,6 +141,28 @@ describe('a hand-in', () => {
     expect(site.tickets.events()[0]).toMatchObject({ sold: 1, heldBack: 1, remaining: 98 });
   });
 
+  it('takes its numbers from those that a recovery has held back, and learns of their admissions', async () => {
+    const old = new TestLog();
+    old.sell(1);
+    const recovered = old.fork();
+    recovered.apply(recovery([{ event: 'match', n: 5 }]));
+    const sale = old.sell(2)!;
+    old.refund('2.1', 1);
+    const scan = { op: 'admit', action: 'in', sale, event: 'match', number: 2, gate: 'match' } as const;
+    expect(recovered.execute({ ...scan, secret: old.tickets.ticketSecrets(scan)[0] })).toMatchObject({ ok: true, unreported: true });
+    const [ofOld, ofRecovered] = [await old.handIn(), await recovered.handIn()];
+    for (const [site, handIn] of [
+      [old, ofRecovered],
+      [recovered, ofOld],
+    ] as const) {
+      expect(await site.enter(handIn)).toMatchObject({ ok: true, notes: [] });
+      expect([site.admit(sale, 2), site.admit(sale, 3)]).toMatchObject([{ reason: 'already_used' }, { ok: true }]);
+    }
+    const reserve = recovered.tickets.reserves.heldBack.all[0]!.id;
+    recovered.execute({ op: 'write-off', reserve, soldUpTo: [{ event: 'match', upTo: 0 }] });
+    expect(recovered.tickets.events()[0]).toMatchObject({ sold: 2, remaining: 98 });
+  });
+
   it('keeps apart two sales with one id, also when the result is handed in', async () => {
     const site = new TestLog();
     const [other, third] = [site.fork(), site.fork()];

@@ -151,7 +151,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells a number again that another log has refunded',
-    patches: [patch(HAND_IN, 'pool.holdBackRefunded(', 'pool.restock(')],
+    patches: [patch(HAND_IN, 'state.reserves.heldBack.add(pool.spec.id, number)', '')],
     scenario: (scenarios) => scenarios.handInRefunds(),
     caughtBy: /buy should succeed/,
   },
@@ -177,6 +177,12 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
     patches: [patch(SALES, "status: Exclude<SaleStatus, 'live'>): void {", '$& return;')],
     scenario: (scenarios) => scenarios.refundTwice(),
     caughtBy: /refused as already_void|is returned but/,
+  },
+  {
+    name: 'gives out the ids of lost sales again',
+    patches: [patch(TICKETS, 'this.logTags.add(slot, value.tag);', '')],
+    scenario: (scenarios) => scenarios.sellAfterRecovery(),
+    caughtBy: /buy should succeed.*"sale":"\d+\.1\.r/,
   },
   {
     name: 'forgets a theft',

@@ -115,6 +115,12 @@ export const flows: Catalogue['flows'] = {
     numbers:
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Alle höheren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
     number: (event, tickets) => `${event}: höchste verkaufte Nummer von ${tickets}, oder 0 für keine`,
+    heldBackText:
+      'Die Kioske, die eine Wiederherstellung zurückgelassen hat, können diese Tickets verkauft haben. Der Einlass nimmt jedes einmal an.',
+    heldBackNumbers:
+      'Prüfen Sie gedruckte Tickets, Drucker und Kassen. Alle späteren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine spätere ein.',
+    lowestNumber: (event, tickets) => `${event}: niedrigste verkaufte Nummer von ${tickets}, oder 0 für keine`,
+    noneSellsAgain: 'Keiner dieser Kioske kann mit seinen alten Daten wieder verkaufen',
     neverSellsAgain: (id) => `Kiosk ${id} kann mit seinen alten Daten nie wieder verkaufen`,
     done: (freed, withheld) => `Der Vorrat ist abgeschrieben. Wieder im Verkauf: ${freed}. Gelten als verkauft: ${withheld}.`,
   },
@@ -177,17 +183,17 @@ export const flows: Catalogue['flows'] = {
       `Dieser Kiosk hat ${n} Einträge im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
     otherKioskAhead: (kiosk) => `${kiosk} kennt mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
     notNeeded: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
-    numbers:
-      'Sehen Sie auf gedruckten Tickets, Bildschirmen und in Druckern nach. Geben Sie im Zweifel eine Nummer ein, die später verkauft worden wäre: Dann bleiben Plätze frei, mit einer früheren werden sie doppelt verkauft.',
-    highest: (event) => `${event}: höchste Ticketnummer, die jemand gesehen hat, oder 0 für keine`,
-    lowest: (event) => `${event}: niedrigste Ticketnummer, die jemand gesehen hat, oder 0 für keine`,
+    unseenHint:
+      'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? So viele werden für den Verkauf gesperrt. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später abschreiben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
+    unseen: (event, left) => `${event}: vielleicht verkaufte Tickets, von ${left} übrigen`,
     confirm: 'Wiederherstellen',
     done: 'Der Standort ist wiederhergestellt, und dieser Kiosk verkauft wieder.',
     quotas: (events) =>
       `Senken Sie unter „Veranstaltungen“ die Kontingente von ${events}, denn niemand weiß, wie viele der verlorenen Verkäufe dazu zählen.`,
-    reserves: 'Schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske ab.',
+    reserves:
+      'Sobald Sie wissen, was verkauft wurde, schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske und die gesperrten Tickets ab.',
     others: 'Läuft einer der anderen Kioske wieder, wählen Sie dort „Neu beitreten“. Nehmen Sie ihn dann hier unter „Kioske“ auf.',
-    gates: 'Der Einlass kennt die verlorenen Verkäufe nicht. Lassen Sie diese Gäste nach einem Blick auf das gedruckte Ticket ein.',
+    gates: 'Der Einlass nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
   },
 
   rejoin: {

@@ -111,6 +111,10 @@ export const flows = {
     differences: (file: string) => `What else differs is listed in ${file}.`,
     numbers: 'Check its printed tickets, printer and cash. All higher numbers go back on sale, so if in doubt, enter a higher one.',
     number: (event: string, tickets: string) => `${event}: highest number sold of ${tickets}, or 0 for none`,
+    heldBackText: 'The kiosks that a recovery has left behind may have sold these tickets. The gates admit each of them once.',
+    heldBackNumbers: 'Check printed tickets, printers and cash. All later numbers go back on sale, so if in doubt, enter a later one.',
+    lowestNumber: (event: string, tickets: string) => `${event}: lowest number sold of ${tickets}, or 0 for none`,
+    noneSellsAgain: 'None of those kiosks can sell again with its old data',
     neverSellsAgain: (id: number) => `Kiosk ${id} can never sell again with its old data`,
     done: (freed: number, withheld: number) => `The reserve is written off. Back on sale: ${freed}. Counted as sold: ${withheld}.`,
   },
@@ -170,16 +174,15 @@ export const flows = {
       `This kiosk has ${n} log entries. If another one has survived, compare this number, and recover at the one with the most.`,
     otherKioskAhead: (kiosk: string) => `${kiosk} knows more sales than this one. Recover there instead.`,
     notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
-    numbers:
-      'Look at printed tickets, screens and printers. If in doubt, enter a number that would have been sold later: that leaves seats unsold, but an earlier one sells seats twice.',
-    highest: (event: string) => `${event}: highest ticket number that anybody has seen, or 0 for none`,
-    lowest: (event: string) => `${event}: lowest ticket number that anybody has seen, or 0 for none`,
+    unseenHint:
+      'How many tickets may the missing kiosks have sold without this one? So many are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
+    unseen: (event: string, left: string) => `${event}: tickets that may be sold, of ${left} left`,
     confirm: 'Recover',
     done: 'The site is recovered, and this kiosk sells again.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
-    reserves: 'Write off the other kiosks’ reserves under Kiosks.',
+    reserves: 'Once you know what was sold, write off the other kiosks’ reserves and the held-back tickets under Kiosks.',
     others: 'If one of the other kiosks runs again, choose Rejoin there. Then add it here, under Kiosks.',
-    gates: 'The gates don’t know the lost sales. Admit their holders after a look at the printed ticket.',
+    gates: 'The gates admit the tickets of lost sales, if their numbers are held back.',
   },
 
   rejoin: {
