@@ -27,6 +27,7 @@ import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { pageChoicesSchema } from '../../shared/domain/updates';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
+import { formatZNumber } from '../../shared/i18n/ticketText';
 import { isMember, isOnlyMember } from '../../shared/readiness/members';
 import { isKioskRunning } from '../client/connection';
 import type { RunningKiosk } from '../kiosk';
@@ -45,7 +46,7 @@ import { listUsbPrinters } from '../printing/escpos/link';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeToFolder } from '../reports/exportFiles';
-import { findLedgers } from '../requests/handlers/reserves';
+import { findImports } from '../requests/handlers/import';
 import { generateResetCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import { readCalendarFile } from '../storage/calendarFile';
@@ -237,7 +238,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     const [view, context] = [service.view(), getPrintDeps()];
     const unreportedSales = (view.reserve?.unreported ?? []).flatMap((id) => service.sale(id) ?? []);
     const slip = layOutShiftReport(report, { printedAt: Date.now() - view.clockOffMs, view, unreportedSales }, context);
-    return queue.addReport({ shift: number, z: report.closed?.z ?? null }, slip, clerk);
+    return queue.addReport({ shift: number, z: report.closed && formatZNumber(report.closed) }, slip, clerk);
   };
   /** Saves an export, and returns its path. Nobody can get at the folder of a locked kiosk, so it saves only to a USB stick. */
   const saveExport = async (drivePath: string | null, name: string, contents: string | Uint8Array) => {
@@ -351,8 +352,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
-    /** Returns the paths of the ledger files on the drives that are plugged in, for the `import` command. */
-    ledgers: route('clerk', noArgument, () => findLedgers()),
+    /** Lists what the `import` command can take from the drives that are plugged in. */
+    imports: route('clerk', noArgument, () => findImports()),
     calendars: route(['events'], noArgument, () => findCalendars()),
     /**
      * Returns the contents of a file listed by `calendars`, in base64. Parsing is left to the page, so that a malformed file can't stall

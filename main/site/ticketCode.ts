@@ -1,7 +1,8 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
 import { CODE_HEAD_LENGTH, CODE_PREFIX, type SignedTicket, type TicketCode } from '../../shared/domain/codes';
-import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
+import type { HandedInKey } from '../../shared/domain/handIn';
+import { joinId, saleIdSchema, saleSecretSchema, splitId } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import { fromBase32, toBase32 } from './base32';
@@ -17,7 +18,8 @@ export interface TicketSigner {
 }
 
 export type CodeVerification =
-  | ({ readonly ok: true } & SignedTicket)
+  /** `hasHandedInKey` is set if the signer is not the kiosk that has this number here, but one of another log. */
+  | ({ readonly ok: true; readonly hasHandedInKey?: true } & SignedTicket)
   | ({
       readonly ok: false;
       /**
@@ -49,6 +51,8 @@ const CODE_LENGTH_MAX = 400;
 /** The maximum length of a varint in bytes. Eight groups of 7 bits hold any integer below 2^53. */
 const VARINT_BYTES_MAX = 8;
 const VARINT_BASE = 128;
+/** Stands between the event id and the log's tag. No event id contains it. */
+const TAG_SEPARATOR = ':';
 
 /**
  * Returns the text in a ticket's QR code: site, signer, event, number, sale and the sale's secret, signed with Ed25519. It has about 150
@@ -73,8 +77,14 @@ export function measureCode({ ticket, signer }: SignedTicket): number {
  * another. The caller must still check whether the signer is retired or stolen. Only the log knows whether the ticket was
  * refunded or used.
  * @param findByHead is asked if `code` is only a head. It returns what the whole code says, or null if it has no proof of that
+ * @param handedInKeys are tried too, because a recovery may have missed a pairing, and given that number again
  */
-export function verifyCode(code: string, keyring: Keyring, findByHead?: (head: string) => SignedTicket | null): CodeVerification {
+export function verifyCode(
+  code: string,
+  keyring: Keyring,
+  findByHead?: (head: string) => SignedTicket | null,
+  handedInKeys: readonly HandedInKey[] = [],
+): CodeVerification {
   const { uid } = keyring;
   const text = code.trim().toUpperCase();
   const findEnrolment = (signer: KioskId) => keyring.listPinned().find(({ kiosk }) => kiosk === signer);
@@ -91,10 +101,12 @@ export function verifyCode(code: string, keyring: Keyring, findByHead?: (head: s
   if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
   const enrolment = findEnrolment(contents.signer);
-  if (enrolment === undefined) return refuseSigner(contents.signer);
-  if (!isSignedBy(enrolment.signing, buildSignedMessage(uid, payload), signature))
-    return { ok: false, reason: 'forged', ...messageFields('code_forged') };
-  return { ok: true, ...contents };
+  const otherKeys = handedInKeys.filter(({ kiosk }) => kiosk === contents.signer);
+  const isSigner = ({ signing }: HandedInKey) => isSignedBy(signing, buildSignedMessage(uid, payload), signature);
+  if (enrolment !== undefined && isSigner(enrolment)) return { ok: true, ...contents };
+  if (otherKeys.some(isSigner)) return { ok: true, ...contents, hasHandedInKey: true };
+  if (enrolment === undefined && otherKeys.length === 0) return refuseSigner(contents.signer);
+  return { ok: false, reason: 'forged', ...messageFields('code_forged') };
 }
 
 function refuseSigner(signer: KioskId): CodeVerification {
@@ -109,13 +121,14 @@ function hashSite(uid: string): Buffer {
   return createHash('sha256').update(uid).digest().subarray(0, SITE_HASH_BYTES);
 }
 
-/** Encodes a code's payload: the header, three varints (the ticket number, and the sale's slot and index), and the event id. */
+/** Encodes a code's payload: the header, three varints (the ticket number, and the sale's slot and index), the event id, and any tag. */
 function pack({ event, number, sale, secret }: TicketCode, uid: string, signer: KioskId): Buffer {
-  const [slot = 0, index = 0] = sale.split('.').map(Number);
+  const { slot, index, tag } = splitId(sale);
   const secretBytes = Buffer.alloc(SECRET_BYTES);
   secretBytes.writeUInt32BE(secret);
   const varints = [number, slot, index].map(encodeVarint);
-  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([signer]), ...varints, Buffer.from(event)]);
+  const text = tag === undefined ? event : event + TAG_SEPARATOR + tag;
+  return Buffer.concat([hashSite(uid), secretBytes, Buffer.from([signer]), ...varints, Buffer.from(text)]);
 }
 
 /** Decodes a payload. Returns null for anything that `pack` can't have written. */
@@ -137,10 +150,10 @@ function unpack(payload: Buffer): SignedTicket | null {
     }
     numbers.push(value);
   }
-  const [number, slot, index] = numbers;
-  if (!number || signer === 0) return null;
-  const event = payload.toString('latin1', offset);
-  const sale = `${slot}.${index}`;
+  const [number, slot = 0, index = 0] = numbers;
+  const [event = '', tag, surplus] = payload.toString('latin1', offset).split(TAG_SEPARATOR);
+  if (!number || signer === 0 || surplus !== undefined) return null;
+  const sale = joinId({ slot, index, tag });
   const isTicket =
     nameIdSchema.safeParse(event).success && saleIdSchema.safeParse(sale).success && saleSecretSchema.safeParse(secret).success;
   return isTicket ? { ticket: { event, number, sale, secret }, signer } : null;

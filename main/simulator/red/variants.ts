@@ -12,6 +12,7 @@ const OFFLINE = 'main/engine/offlineHandler.ts';
 const DISK = 'main/simulator/kiosk.ts';
 const LEDGER = 'main/log/ledger.ts';
 const ADMISSIONS = 'main/tickets/admissions.ts';
+const HAND_IN = 'main/tickets/commands/handIn.ts';
 const HOLDS = 'main/tickets/holds.ts';
 const POOL = 'main/tickets/pool.ts';
 const RESERVES = 'main/tickets/reserves.ts';
@@ -167,6 +168,24 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
     caughtBy: /takes effect a second time/,
   },
   {
+    name: 'sells a number again that another log has refunded',
+    patches: [patch(HAND_IN, 'state.reserves.heldBack.add(pool.spec.id, number)', '')],
+    scenario: (scenarios) => scenarios.handInRefunds(),
+    caughtBy: /buy should succeed/,
+  },
+  {
+    name: 'takes a refunded ticket of a hand-in for sold twice',
+    patches: [patch(HAND_IN, 'return refunded.filter(', 'return [].filter(')],
+    scenario: (scenarios) => scenarios.handInRefunds(),
+    caughtBy: /must not have the note sold_twice/,
+  },
+  {
+    name: 'admits a ticket again that another log has admitted',
+    patches: [patch(HAND_IN, 'of history.admissions', 'of []')],
+    scenario: (scenarios) => scenarios.handInRefunds(),
+    caughtBy: /should be refused as already_used/,
+  },
+  {
     name: 'forgets refusals',
     patches: [patch(TICKETS, '?? this.recentResults.find(id, this.slot)', '')],
     caughtBy: /should be a duplicate|one answer/,
@@ -176,6 +195,12 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
     patches: [patch(SALES, "status: Exclude<SaleStatus, 'live'>): void {", '$& return;')],
     scenario: (scenarios) => scenarios.refundTwice(),
     caughtBy: /refused as already_void|is returned but/,
+  },
+  {
+    name: 'gives out the ids of lost sales again',
+    patches: [patch(TICKETS, 'this.logTags.add(slot, value.tag);', '')],
+    scenario: (scenarios) => scenarios.sellAfterRecovery(),
+    caughtBy: /buy should succeed.*"sale":"\d+\.1\.r/,
   },
   {
     name: 'forgets a theft',

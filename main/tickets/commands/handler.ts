@@ -2,6 +2,7 @@ import type { KioskId, Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { Clerk } from '../../../shared/domain/clerks';
 import type { TicketCode } from '../../../shared/domain/codes';
+import type { HandedInKey } from '../../../shared/domain/handIn';
 import type { RequestId } from '../../../shared/domain/ids';
 import type { VenueSettings } from '../../../shared/domain/site';
 import type { Updates } from '../../../shared/domain/updates';
@@ -9,6 +10,7 @@ import type { EpochRecord, MembershipEntry } from '../../log/snapshot';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
 import type { CodeDigests } from '../codeDigests';
+import type { LogTags } from '../logTags';
 import type { Inventory } from '../pool';
 import type { Reserves } from '../reserves';
 import type { StoredResult } from '../resultTable';
@@ -25,6 +27,7 @@ export interface State {
   readonly now: number;
   /** The last applied slot, or the one that is being applied. */
   readonly applied: Slot;
+  readonly logTags: LogTags;
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
@@ -42,6 +45,8 @@ export interface State {
   readonly shifts: Shifts;
   readonly reserves: Reserves;
   readonly roster: Roster;
+  /** The keys that hand-ins have brought. They only verify tickets. A kiosk of the roster may have the same number. */
+  handedInKeys: readonly HandedInKey[];
   /** Every list of members that the site has had, oldest first. */
   readonly memberships: readonly MembershipEntry[];
   /** Oldest first; see `epochs.ts`. */

@@ -144,7 +144,7 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} hat dieses Ticket signiert, ist aber stillgelegt, und hier ist nicht bekannt, dass er es ausgegeben hat; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
   unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; die Vorräte stehen unter „Kioske“`,
   write_off_asks: (event, first, last) =>
-    `die letzte Ticketnummer für ${event}, die dieser Kiosk verkauft hat, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0, wenn er keine verkauft hat`,
+    `die letzte Ticketnummer für ${event}, die aus diesem Vorrat verkauft wurde, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0 für keine`,
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>
@@ -159,12 +159,15 @@ export const errors: Catalogue['errors'] = {
   link_missing: (kiosk) =>
     `Kiosk ${kiosk} läuft, hat aber keine Verbindung zu diesem Kiosk, sodass ein weiterer Ausfall den Verkauf stoppen kann; prüfen Sie beide Adressen und Firewalls`,
   ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',
-  no_ledger: (file) =>
-    `${file} ist kein lesbares Vorratsbuch dieses Standorts; geben Sie den vollen Pfad einer ledger.db auf dem Rechner dieses Kiosks an`,
-  ledger_invented: (file, sale, kiosk) =>
-    `es wurde nichts importiert: Verkauf ${sale} in ${file} stammt aus keinem offenen Vorrat von Kiosk ${kiosk}, die Datei wurde also vielleicht verändert; verwenden Sie eine Kopie, die immer in Ihren Händen war`,
-  ledger_in_part: (file, sales, records, lost) =>
-    `${file} ist beschädigt; aus den intakten Einträgen wurden ${sales} neue Verkäufe importiert, aber Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  nothing_to_import: (file) =>
+    `${file} ist kein lesbarer Datenordner, keine Sicherung und kein Vorratsbuch dieses Standorts; geben Sie den vollen Pfad auf dem Rechner dieses Kiosks an`,
+  import_needs_code: (file) => `${file} ist verschlüsselt; geben Sie den Code an, mit dem die Sicherung erstellt wurde`,
+  hand_in_unread: (file) =>
+    `${file} ist beschädigt oder gehört zu einem anderen Standort, daher fehlen vielleicht Verkäufe; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  hand_in_of_other_site: () =>
+    'diese Daten gehören zu einem anderen Standort, daher werden ihre Verkäufe nicht übernommen; importieren Sie sie dort',
+  ledger_in_part: (file, records, lost) =>
+    `${file} ist beschädigt, daher werden nur die intakten Verkäufe übernommen: Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   old_ledger_unread: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts, daher werden seine Verkäufe nicht gemeldet; prüfen Sie die Tickets, bevor Sie abschreiben`,
   old_ledger_in_part: (file, lost) =>
@@ -360,6 +363,10 @@ export const errors: Catalogue['errors'] = {
   signer_retired: (kiosk) =>
     `Kiosk ${kiosk}, der dieses Ticket signiert hat, ist stillgelegt, daher beweist die Signatur allein nichts; scannen Sie es an einem Kiosk`,
   ticket_forged: (sale) => `dieses Ticket ist gefälscht: es gehört nicht zu Verkauf ${sale}; kein Einlass, bitte die Leitung informieren`,
+  code_not_of_sale: (sale) =>
+    `dieser Code ist signiert, gehört aber nicht zu Verkauf ${sale}; vielleicht ging ein Ersatz bei einer Wiederherstellung verloren. Kein Einlass damit, bitte die Leitung rufen`,
+  sale_lost: (sale, number) =>
+    `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht gesperrt, wird also vielleicht erneut verkauft; bitte die Leitung rufen, die die Verkäufe des alten Kiosks importieren kann`,
   number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Einlass; die Nummern prüfen, und ob der Kiosk getrennt ist',
   number_ambiguous: (count, choices) => `${count} Tickets passen; mit dem Papier vergleichen und eines wählen: ${choices}`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,
@@ -382,7 +389,8 @@ export const errors: Catalogue['errors'] = {
     'dieser Kiosk wurde entfernt oder als gestohlen eingetragen und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
-  recover_asks: () => 'nichts wurde geändert, weil für eine Veranstaltung die zuletzt gesehene Ticketnummer fehlt; für jede eine eingeben',
+  recover_asks: () =>
+    'nichts wurde geändert, weil für eine Veranstaltung fehlt, wie viele Tickets unbemerkt verkauft sein können; für jede eine Anzahl eingeben',
   nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske stilllegen',
   kiosk_nowhere: (kiosk) =>
     `die Adresse von Kiosk ${kiosk} ist unbekannt; ihn starten, oder den Rechner mit „Kiosk aufnehmen“ beitreten lassen`,

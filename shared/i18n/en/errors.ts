@@ -161,7 +161,7 @@ export const errors = {
     `kiosk ${kiosk} signed this ticket, but is retired, and is not known here to have issued it; scan it at a connected kiosk, and call a manager if that refuses it too`,
   unknown_reserve: (reserve: string) => `there is no open reserve ${formatId(reserve)}; status lists the reserves`,
   write_off_asks: (event: string, first: number, last: number) =>
-    `the last ticket number of ${event} that this kiosk sold is needed; give ${event}=N with N from ${first} to ${last}, or 0 if it sold none`,
+    `the last ticket number of ${event} that was sold from this reserve is needed; give ${event}=N with N from ${first} to ${last}, or 0 if none was`,
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>
@@ -176,12 +176,14 @@ export const errors = {
   link_missing: (kiosk: number) =>
     `kiosk ${kiosk} is running, but has no link with this kiosk, so one more failure may stop sales; check both addresses and firewalls`,
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
-  no_ledger: (file: string) =>
-    `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,
-  ledger_invented: (file: string, sale: string, kiosk: number) =>
-    `nothing was imported: sale ${formatId(sale)} in ${file} is not from an unsettled reserve of kiosk ${kiosk}, so somebody may have changed the file; use a copy that has always been in your hands`,
-  ledger_in_part: (file: string, sales: number, records: string, lost: string) =>
-    `${file} is damaged; ${sales} new sales were imported from its intact records, but record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
+  nothing_to_import: (file: string) =>
+    `${file} is not a readable data folder, backup or ledger of this site; give its full path on the machine of this kiosk`,
+  import_needs_code: (file: string) => `${file} is encrypted; give the code that it was made with`,
+  hand_in_unread: (file: string) =>
+    `${file} is damaged or belongs to another site, so some sales may be missing; check the tickets before you write off`,
+  hand_in_of_other_site: () => 'these data belong to another site, so their sales are not entered; import them at that site',
+  ledger_in_part: (file: string, records: string, lost: string) =>
+    `${file} is damaged, so only its intact sales are entered: record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
   old_ledger_unread: (file: string) =>
     `${file} is not a readable ledger of this site, so its offline sales are not reported; check the tickets before you write off`,
   old_ledger_in_part: (file: string, lost: string) =>
@@ -326,7 +328,7 @@ export const errors = {
   float_spent: () => 'with so little starting cash, the drawer could not have paid what it has paid; check the amount',
   shift_open_already: () => 'a shift is already open at this kiosk; use that one, or count and close it first',
   unknown_shift: (shift: number) => `there is no shift ${shift}; open one`,
-  shift_closed: (shift: number, z: number) => `shift ${shift} was closed (Z report ${z}); open a new one and try again`,
+  shift_closed: (shift: number, z: string) => `shift ${shift} was closed (Z report ${z}); open a new one and try again`,
   event_exists: (event: string) => `event ${event} already exists; use another id, or change that one`,
   event_imported: (event: string) => `this entry of the calendar is already imported as ${event}; change that event instead`,
   calendar_not_read: (file: string) => `${file} can't be read; check that it is a file, and that its drive is plugged in`,
@@ -370,6 +372,10 @@ export const errors = {
     `kiosk ${kiosk}, which signed this ticket, is retired, so the signature alone proves nothing; scan it at a kiosk`,
   ticket_forged: (sale: string) =>
     `this ticket is forged: it does not belong to sale ${formatId(sale)}; don't admit anybody, and tell the manager`,
+  code_not_of_sale: (sale: string) =>
+    `this code is signed, but is not one of sale ${formatId(sale)}; a recovery may have lost a replacement. Don't admit anybody with it, and call a manager`,
+  sale_lost: (sale: string, number: number) =>
+    `sale ${formatId(sale)} was lost in a recovery, and ticket ${number} is not held back, so it may be sold again; call a manager, who can import the old kiosk's sales`,
   number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is offline',
   number_ambiguous: (count: number, choices: string) => `${count} tickets match; compare the paper, and choose one: ${choices}`,
   not_of_sale: (sale: string, number: number, event: string) =>
@@ -393,12 +399,8 @@ export const errors = {
   recover_removed: () =>
     'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
-  recover_asks: (site: string, events: readonly { readonly id: string; readonly downward: boolean }[], absentIds: readonly number[]) =>
-    `nothing was changed: tickets that others have sold without this kiosk would be sold again; give ${events
-      .map(({ id, downward }) => `for ${id} the ${downward ? 'lowest' : 'highest'} number that anybody has seen`)
-      .join(
-        ', ',
-      )}, or 0 for none: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
+  recover_asks: (site: string, events: readonly { readonly id: string; readonly n: number }[], absentIds: readonly number[]) =>
+    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
   kiosk_nowhere: (kiosk: number, op: string, knownIds: readonly number[]) =>
     `the address of kiosk ${kiosk} is unknown: use ${op} ${kiosk} host:port, or add it to the site file (which has ${knownIds.join(', ')})`,
