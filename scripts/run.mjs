@@ -62,12 +62,14 @@ function findKiosk() {
   try {
     const { values, positionals } = parseArgs({
       args,
-      options: { ...options, headless: flag, rejoin: flag, 'undo-recovery': flag },
+      options: { ...options, headless: flag, 'start-over': flag, rejoin: flag, 'undo-recovery': flag },
       allowPositionals: true,
     });
     const { site, data, join, headless = false } = values;
     const paths = { ...(site && { site: resolveFromInitCwd(site) }), ...(data && { data: resolveFromInitCwd(data) }) };
-    const [id] = positionals;
+    // A kiosk that starts over leaves its number and its site file behind.
+    if (values['start-over']) delete paths.site;
+    const [id] = values['start-over'] ? [] : positionals;
     const joinedFile = path.join(appHomeFolder(), 'joined.json');
     const joinedId = existsSync(joinedFile) ? String(readJson(joinedFile).kiosk) : null;
     // A kiosk that joins a site has no id and no site file yet, so its screenshot is saved under the home folder.

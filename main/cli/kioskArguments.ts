@@ -4,9 +4,9 @@ import type { KioskArguments } from '../kiosk';
 import type { JoinArguments } from '../pairing/unattended';
 import { defaultSiteFile, readJoinedKiosk } from '../site/folders';
 import type { Result } from '../site/load';
-import { toolCommand } from '../site/remedies';
+import { quotePath, toolCommand } from '../site/remedies';
 import { type MetricsAddress, parseMetricsAddress } from '../status/metricsAddress';
-import { createProgram, describeUsageError, UsageError } from './command';
+import { createProgram, describeUsageError, printError, UsageError } from './command';
 import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
 
 /** The arguments of a command line without a kiosk id. Such a command runs this machine's own kiosk, or joins a site as a new kiosk. */
@@ -22,10 +22,11 @@ export interface KioskOptions extends PathOptions {
   readonly join?: string;
   readonly codeFile?: string;
   readonly name?: string;
+  readonly startOver?: true;
 }
 
 const USAGE =
-  '[<kiosk_id> [--site FILE] | --join ADDRESS --code-file FILE [--name NAME]] [--data DIR] [--headless] [--rejoin | --undo-recovery] [--metrics [HOST:]PORT]';
+  '[<kiosk_id> [--site FILE]] [--join ADDRESS --code-file FILE [--name NAME] [--start-over]] [--data DIR] [--headless] [--rejoin | --undo-recovery] [--metrics [HOST:]PORT]';
 
 /** Adds the kiosk id argument and the options for running a kiosk. Pass the parsed values to `resolveKioskOptions` to validate them. */
 export function addKioskOptions(command: Command): Command {
@@ -36,6 +37,7 @@ export function addKioskOptions(command: Command): Command {
     .option('--join <address>', 'join the site of the kiosk at HOST[:PORT], and run as a new kiosk. Give it at the first start only')
     .option('--code-file <file>', 'with --join: the file with the code that the command invite has shown there', parsePath)
     .option('--name <name>', "with --join: the new kiosk's name")
+    .option('--start-over', "with --join: hand in this stopped kiosk's data, set them aside, and go on as a new kiosk")
     .option('--headless', 'run without a window, on plain Node')
     .option('--metrics <[host:]port>', 'serve metrics for Prometheus at /metrics; without a host, to this machine only', parseMetrics)
     .option('--rejoin', 'set the data aside and join the site as a new kiosk. To let it vote again: change readmit <kiosk_id>')
@@ -57,9 +59,12 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
     ...(undoRecovery && { undoRecovery }),
     metrics: metrics === 'off' ? null : metrics,
   };
-  if (join !== undefined || codeFile !== undefined || name !== null) {
+  if (join !== undefined || codeFile !== undefined || name !== null || options.startOver) {
     if (join === undefined || codeFile === undefined) throw new UsageError('to join a site, give both --join and --code-file');
-    if (kiosk !== undefined || site !== undefined) throw new UsageError('--join takes no kiosk id and no --site: the site provides both');
+    if (options.startOver)
+      return { base, join: { address: join, codeFile, name, startOver: { kiosk: kiosk ?? null, sitePath: site ?? null, data } } };
+    if (kiosk !== undefined || site !== undefined)
+      throw new UsageError('--join takes no kiosk id and no --site: the site provides both. If this machine is a kiosk, add --start-over');
     return { base, join: { address: join, codeFile, name } };
   }
   if (kiosk !== undefined) return { kiosk, sitePath: site ?? defaultSiteFile(kiosk), ...base };
@@ -74,6 +79,10 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
 export async function findJoinedKiosk({ base, join }: ArgumentsWithoutId): Promise<Result<KioskArguments> | null> {
   const result = join === null ? null : await (await import('../pairing/unattended')).joinFromCheckout(join);
   if (result?.ok === false) return result;
+  if (result !== null && join?.startOver !== undefined) {
+    const command = `${toolCommand('kiosk')} ${result.value}${base.dataPath === null ? '' : ` --data ${quotePath(base.dataPath)}`}`;
+    printError(`This machine is kiosk ${result.value} now. From now on, start it with: ${command}`);
+  }
   const kiosk = readJoinedKiosk()?.kiosk;
   return kiosk === undefined ? null : { ok: true, value: { kiosk, sitePath: defaultSiteFile(kiosk), ...base } };
 }

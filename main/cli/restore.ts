@@ -32,8 +32,8 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .description(
       "Restores a site from one backup (or one kiosk's data folder) when all kiosks with newer data are lost for good. It makes a " +
         'new data folder for one kiosk, with everything in the backup, and begins a new generation of the site. Start that kiosk, ' +
-        'then the others with empty data folders, and add them again. One that was paired after the backup may have to leave the site ' +
-        'and join anew. Keep all old kiosks switched off until then, or both sides may sell. ' +
+        'then the others with empty data folders, and add them again. One that was paired after the backup may have to start ' +
+        'over. Keep all old kiosks switched off until then, or both sides may sell. ' +
         "Don't use this to test a backup: the restored kiosk sells. Use audit for that.\n\n" +
         'If the keys are lost too, give --site a site.json that does not exist yet, --fingerprint, and a kiosk number that the site has ' +
         'never used. That kiosk gets new keys, and the others join it anew. Tickets stay valid if the backup has their sale and the ' +

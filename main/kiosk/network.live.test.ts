@@ -126,7 +126,7 @@ it('a machine with the files of another kiosk does not take its links', async ()
   const connection = await Connection.open(await findEndpoint(dataFolder));
   await expect
     .poll(() => connection.execute({ op: 'status' }))
-    .toMatchObject({ notSelling: expect.stringMatching(/^kiosk 2 runs twice.*let this one leave the site/) });
+    .toMatchObject({ notSelling: expect.stringMatching(/^kiosk 2 runs twice.*let both start over/), remedy: 'start_over' });
   connection.close();
   await site.sell(2, 10);
   const { ballot, connected } = statusBefore;

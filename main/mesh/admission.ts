@@ -37,7 +37,7 @@ export function checkKey({ keyring, onLostKioskHandshake }: KeyOptions, peer: Pe
     onLostKioskHandshake(kiosk);
     return refuse(
       'before-restore',
-      `it is kiosk ${kiosk}, or was let in by it, before the site was restored or recovered: switch it off, or let it leave the site`,
+      `it is kiosk ${kiosk}, or was let in by it, before the site was restored or recovered: switch it off, or let it start over`,
     );
   }
   return { ok: true, kiosk };

@@ -1,32 +1,46 @@
 import type { TLSSocket } from 'node:tls';
-import type { InvitationView, OpenInvitation } from '../../shared/commands/invite';
+import type { HandInSummary, InvitationView, OpenInvitation, StartedOver } from '../../shared/commands/invite';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { hostSchema } from '../../shared/domain/site';
+import { type HandIn, handInSchema } from '../handIn';
 import { peerAddress } from '../mesh/connectionLimiter';
 import type { PeerKey } from '../mesh/meteredTls';
 import type { PublicKeys } from '../site/keys';
+import { withTimeout } from '../timeout';
 import { APP_VERSION } from '../version';
 import {
   Channel,
   formatCode,
   generateCode,
+  HAND_IN_BYTES_MAX,
+  HAND_IN_TIMEOUT_MS,
+  type HandInScope,
   type JoinRefusal,
   type JoinRequest,
   joinRequestSchema,
   proofSchema,
+  STEP_TIMEOUT_MS,
   type Welcome,
 } from './protocol';
 
 /** How long a pairing code is valid. */
 export const INVITATION_TTL_MS = 10 * 60_000;
 
-type RefusalReason = JoinRefusal['refusal'];
+export type RefusalReason = JoinRefusal['refusal'];
+
+/** The kiosk that a joiner was before it started over. If it has a `key`, it has proved that it owns the signing key. */
+export interface FormerKiosk extends NonNullable<JoinRequest['old']> {
+  /** Asks for its data. Resolves with null if they do not arrive. Call it at most once. */
+  fetchHandIn(scope: HandInScope): Promise<HandIn | null>;
+  /** Asks a manager whether to accept the hand-in. Resolves with null if the machine hangs up, or the invitation or the time ends first. */
+  ask(summary: HandInSummary): Promise<boolean | null>;
+}
 
 /** A machine that wants to join and has proved that it knows the pairing code. `address` is the IP address that it connected from. */
-export type Joiner = PublicKeys & Pick<JoinRequest, 'name' | 'ports'> & { readonly address: string };
+export type Joiner = PublicKeys & Pick<JoinRequest, 'name' | 'ports'> & { readonly address: string; readonly old?: FormerKiosk };
 
 /** Enrols a joiner in the replicated log. Returns the welcome message to send to it, or the reason why it was not enrolled. */
-export type EnrolHandler = (joiner: Joiner) => Promise<Welcome | RefusalReason>;
+export type EnrolHandler = (joiner: Joiner) => Promise<(Welcome & { readonly startedOver?: StartedOver }) | RefusalReason>;
 
 export interface InviterDeps {
   /** The site's id. */
@@ -48,6 +62,8 @@ interface Invitation {
   view: InvitationView;
   isEnrolling: boolean;
   hasLoggedWrongCode: boolean;
+  /** Ends the question about a hand-in, if there is one. */
+  answer?: (isAccepted: boolean | null) => void;
 }
 
 /** The side of pairing that runs on an existing kiosk and admits new machines. It holds at most one invitation, and only in memory. */
@@ -58,6 +74,7 @@ export class Inviter {
 
   /** Opens an invitation, which replaces any previous one. `enrol` is called for the machine that proves that it has the code. */
   open(addresses: readonly string[], enrol: EnrolHandler): OpenInvitation {
+    this.cancel();
     const code = generateCode();
     const fields = { code: formatCode(code), addresses, expiresAt: Date.now() + INVITATION_TTL_MS };
     const deadline = performance.now() + INVITATION_TTL_MS;
@@ -65,9 +82,20 @@ export class Inviter {
     return fields;
   }
 
-  /** Cancels the invitation, unless `code` is given and is not its code. An enrolment that has already begun is completed. */
+  /** Cancels the invitation, unless `code` is given and is not its code. An enrolment that has begun is completed, unless it needs an answer. */
   cancel(code?: string): void {
-    if (this.find(code) !== null) this.invitation = null;
+    if (this.find(code) === null) return;
+    this.invitation?.answer?.(null);
+    this.invitation = null;
+  }
+
+  /** Accepts or declines the hand-in that a manager is asked about. Returns false if there is none. */
+  answer(isAccepted: boolean): boolean {
+    const { invitation } = this;
+    if (invitation?.view.state !== 'starting_over' || invitation.view.asking === null) return false;
+    invitation.view = { ...invitation.view, asking: null };
+    invitation.answer!(isAccepted);
+    return true;
   }
 
   private find(code: string | undefined): Invitation | null {
@@ -98,9 +126,9 @@ export class Inviter {
     const channel = new Channel(socket);
     const request = await this.authenticate(channel, invitation, address, onAuthenticated);
     if (request !== null) {
-      const outcome = await this.admit(invitation, request, link, address);
+      const outcome = await this.admit(invitation, channel, request, link, address);
       if (typeof outcome === 'string') {
-        this.deps.log(`the machine at ${address} has the code, but did not join (${outcome.replace('_', ' ')})`);
+        this.deps.log(`the machine at ${address} has the code, but did not join (${outcome.replaceAll('_', ' ')})`);
         channel.send({ refusal: outcome, site: this.deps.site, version: APP_VERSION } satisfies JoinRefusal);
       } else {
         this.deps.log(`the machine at ${address} has joined as kiosk ${outcome.kiosk}`);
@@ -111,8 +139,8 @@ export class Inviter {
   }
 
   /**
-   * Exchanges proofs of the pairing code with the peer, and then reads its join request. Returns null if the peer does not know the code or
-   * sends no request.
+   * Exchanges proofs of the pairing code with the peer, and then reads its join request. Returns null if the peer does not know the code,
+   * sends no request, or names an old key that it does not have.
    */
   private async authenticate(
     channel: Channel,
@@ -132,29 +160,72 @@ export class Inviter {
     }
     onAuthenticated();
     channel.send({ proof: channel.prove('inviter', invitation.code) });
-    return channel.read(joinRequestSchema);
+    const request = await channel.read(joinRequestSchema);
+    const key = request?.old?.key;
+    return key && !channel.verifyKey(key.signing, key.proof) ? null : request;
   }
 
   /** Enrols an authenticated joiner. After a failure, the code stays valid only if the enrolment definitely had no effect. */
-  private async admit(invitation: Invitation, request: JoinRequest, link: string, address: string): ReturnType<EnrolHandler> {
+  private async admit(
+    invitation: Invitation,
+    channel: Channel,
+    request: JoinRequest,
+    link: string,
+    address: string,
+  ): ReturnType<EnrolHandler> {
     if (!this.isOpen(invitation) || invitation.isEnrolling) return 'used';
     if (request.site !== null && request.site !== this.deps.site) return 'other_site';
     if (request.protocol !== PROTOCOL_VERSION || request.supports < this.deps.commandsVersion()) return 'other_version';
     invitation.isEnrolling = true;
     const { signing, name, ports } = request;
-    const outcome = await invitation.enrol({ link, signing, name, ports, address }).catch((error: Error): RefusalReason => {
-      this.deps.log(`the enrolment of the machine at ${address} has failed: ${error.message}`);
-      return 'unconfirmed';
-    });
+    const openView = invitation.view;
+    const old = request.old && this.beginStartOver(invitation, channel, request.old, name);
+    const progressTimer = old && setInterval(() => sendProgress(channel, invitation.view), STEP_TIMEOUT_MS);
+    const outcome = await invitation
+      .enrol({ link, signing, name, ports, address, ...(old && { old }) })
+      .catch((error: Error): RefusalReason => {
+        this.deps.log(`the enrolment of the machine at ${address} has failed: ${error.message}`);
+        return 'unconfirmed';
+      });
+    clearInterval(progressTimer);
     invitation.isEnrolling = false;
-    if (outcome === 'unconfirmed') invitation.view = { state: 'failed' };
+    invitation.view = outcome === 'unconfirmed' ? { state: 'failed' } : openView;
     if (typeof outcome === 'string') return outcome;
-    const { kiosk, site } = outcome;
-    invitation.view = { state: 'used', kiosk, name: site.kiosks.find(({ id }) => id === kiosk)!.name };
-    return outcome;
+    const { startedOver, ...welcome } = outcome;
+    const { kiosk, site } = welcome;
+    invitation.view = { state: 'used', kiosk, name: site.kiosks.find(({ id }) => id === kiosk)!.name, ...(startedOver && { startedOver }) };
+    return welcome;
+  }
+
+  private beginStartOver(invitation: Invitation, channel: Channel, old: NonNullable<JoinRequest['old']>, name: string | null): FormerKiosk {
+    const show = (asking: HandInSummary | null) => {
+      invitation.view = { state: 'starting_over', kiosk: old.kiosk, name, asking };
+    };
+    show(null);
+    return {
+      ...old,
+      fetchHandIn(scope) {
+        channel.send({ handIn: scope });
+        return channel.read(handInSchema, HAND_IN_TIMEOUT_MS, HAND_IN_BYTES_MAX);
+      },
+      ask: async (summary) => {
+        if (invitation !== this.invitation) return null;
+        const answer = new Promise<boolean | null>((resolve) => {
+          invitation.answer = resolve;
+          void channel.waitForHangUp().then(() => resolve(null));
+        });
+        show(summary);
+        sendProgress(channel, invitation.view);
+        return withTimeout(answer, INVITATION_TTL_MS, 'the answer').catch(() => null);
+      },
+    };
   }
 
   private isOpen(invitation: Invitation): boolean {
     return invitation === this.invitation && this.view().state === 'open';
   }
+}
+
+function sendProgress(channel: Channel, view: InvitationView): void {
+  channel.send({ asking: view.state === 'starting_over' ? view.asking : null });
 }

@@ -1,6 +1,6 @@
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { joinerNameSchema } from '../../shared/commands/invite';
+import { type HandInSummary, joinerNameSchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
 import { hostSchema, portSchema, siteSchema } from '../../shared/domain/site';
 import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
@@ -13,12 +13,17 @@ import type { KioskFiles } from '../site/keyFiles';
 import { derivePublicKeys, findPinnedEnrolment, generateKeys, type PrivateKeys } from '../site/keys';
 import { type Result, toFailure } from '../site/load';
 import { APP_VERSION } from '../version';
+import { type OldKiosk, readOldData } from './oldKiosk';
 import {
   Channel,
+  HAND_IN_BYTES_MAX,
+  type HandInScope,
+  handInRequestSchema,
   type JoinRefusal,
   type JoinRequest,
   PORTS_OFFERED,
   parseCode,
+  progressSchema,
   proofSchema,
   refusalSchema,
   STEP_TIMEOUT_MS,
@@ -28,7 +33,7 @@ import {
   wrongCodeSchema,
 } from './protocol';
 
-/** How long the joiner waits for its enrolment. The inviter's own timeout is shorter, so it normally sends a refusal first. */
+/** How long the joiner waits for the inviter's next message. The inviter normally sends a refusal or its progress sooner. */
 const WELCOME_TIMEOUT_MS = 30_000;
 /**
  * A kiosk that is flooded from many addresses resets all but about one in a hundred new connections. The joiner therefore dials up to
@@ -48,6 +53,10 @@ export interface JoinOptions {
   readonly name: string | null;
   /** The id of the only site that this installer may join, or null if it may join any site. */
   readonly expectedSite: string | null;
+  /** The kiosk that this machine was, if it starts over. It must be stopped. */
+  readonly old?: OldKiosk | null;
+  /** Called once if a manager at the inviting kiosk is asked to accept the hand-in. */
+  readonly onAsking?: (summary: HandInSummary) => void;
 }
 
 /** A connection to a kiosk that has proved that it knows the pairing code. */
@@ -70,7 +79,8 @@ export async function joinSite(options: JoinOptions): Promise<Result<KioskFiles>
   }
 }
 
-async function join({ code: typedCode, address: typedAddress, name: typedName, expectedSite, ports }: JoinOptions): Promise<KioskFiles> {
+async function join(options: JoinOptions): Promise<KioskFiles> {
+  const { code: typedCode, address: typedAddress, name: typedName, expectedSite, ports, old } = options;
   const code = parseCode(typedCode);
   if (code === null) throw appError('join_code_malformed');
   const name = joinerNameSchema.nullable().safeParse(typedName?.trim() || null);
@@ -90,12 +100,41 @@ async function join({ code: typedCode, address: typedAddress, name: typedName, e
   };
   const inviter = await (address === null ? findInviter(code, linkKeys) : authenticate(address, code, linkKeys));
   const { channel } = inviter;
-  channel.send(request);
-  const response = await channel.read(welcomeSchema.or(refusalSchema), WELCOME_TIMEOUT_MS, WELCOME_BYTES_MAX);
-  channel.socket.destroy();
-  if (response === null) throw appError('join_interrupted');
-  if ('refusal' in response) throw new AppError(explainRefusal(response, expectedSite));
+  channel.send({ ...request, old: old ? describeOldKiosk(old, channel) : undefined } satisfies JoinRequest);
+  const response = await awaitResponse(channel, options).finally(() => channel.socket.destroy());
+  if (response === null) throw appError(old ? 'start_over_interrupted' : 'join_interrupted');
+  if ('refusal' in response) throw new AppError(explainRefusal(response, options));
   return buildFiles(response, keys, inviter.address);
+}
+
+/** Returns nothing if the machine can't tell which site it belonged to. It then joins like a new one. */
+function describeOldKiosk({ uid, kiosk, keys, keyring }: OldKiosk, channel: Channel): JoinRequest['old'] {
+  if (uid === null) return undefined;
+  const epoch = keyring?.epochs?.at(-1);
+  const key = keys && { ...derivePublicKeys(keys), proof: channel.proveKey(keys.signing) };
+  return { uid, kiosk, key, log: epoch === undefined ? null : { recoveredAt: keyring?.recoveredAt ?? 0, epoch } };
+}
+
+/** Waits for the welcome or a refusal, and hands in the old kiosk's data if it is asked to. Returns null if the connection ends first. */
+async function awaitResponse(channel: Channel, { old, onAsking }: JoinOptions): Promise<Welcome | JoinRefusal | null> {
+  const schema = welcomeSchema.or(refusalSchema).or(handInRequestSchema).or(progressSchema);
+  for (let isAsking = false; ; ) {
+    const message = await channel.read(schema, WELCOME_TIMEOUT_MS, WELCOME_BYTES_MAX);
+    if (message === null || 'refusal' in message || 'kiosk' in message) return message;
+    if (!old) return null;
+    if ('handIn' in message) await sendHandIn(channel, old, message.handIn);
+    else if (message.asking !== null && !isAsking) {
+      isAsking = true;
+      onAsking?.(message.asking);
+    }
+  }
+}
+
+/** @throws AppError */
+async function sendHandIn(channel: Channel, old: OldKiosk, scope: HandInScope): Promise<void> {
+  const handIn = await readOldData(old, scope);
+  if (Buffer.byteLength(JSON.stringify(handIn)) > HAND_IN_BYTES_MAX) throw appError('start_over_too_large', old.data);
+  channel.send(handIn);
 }
 
 /** Parses `host`, `host:port`, an IPv6 address, or `[IPv6 address]:port`. @throws AppError */
@@ -169,7 +208,7 @@ async function dial(address: Address, keys: LinkKeys): Promise<Channel | null> {
   return null;
 }
 
-function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: string | null): LocalizedMessage {
+function explainRefusal({ refusal, site, version }: JoinRefusal, { expectedSite, old }: JoinOptions): LocalizedMessage {
   switch (refusal) {
     case 'used':
       return localized('join_code_used');
@@ -178,11 +217,19 @@ function explainRefusal({ refusal, site, version }: JoinRefusal, expectedSite: s
     case 'other_version':
       return localized('join_other_version', version, APP_VERSION);
     case 'no_majority':
-      return localized('join_no_majority');
+      return localized(old ? 'start_over_no_majority' : 'join_no_majority');
     case 'full':
       return localized('site_full', MEMBERS_MAX);
     case 'unconfirmed':
-      return localized('join_interrupted');
+      return localized(old ? 'start_over_interrupted' : 'join_interrupted');
+    case 'same_key':
+      return localized('start_over_same_key');
+    case 'needed':
+      return localized('start_over_needed');
+    case 'not_handed_in':
+      return localized('start_over_not_handed_in');
+    case 'not_retired':
+      return localized('start_over_not_retired');
   }
 }
 

@@ -1,14 +1,16 @@
-import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { createHmac, type KeyObject, randomBytes, sign, timingSafeEqual } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
-import { joinerNameSchema } from '../../shared/commands/invite';
+import { handInSummarySchema, joinerNameSchema } from '../../shared/commands/invite';
 import { formatGroupedCode } from '../../shared/domain/codes';
 import { publicKeySchema } from '../../shared/domain/enrolment';
 import { portSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
+import { epochSchema } from '../log/epochs';
 import { fromBase32, toBase32 } from '../site/base32';
 import { savedKeyringSchema } from '../site/keyring';
+import { isSignedBy } from '../site/keys';
 import { withTimeout } from '../timeout';
 
 /** The messages with which a new machine joins a site. See "Pairing" in docs/protocol.md. */
@@ -18,9 +20,14 @@ const CODE_BYTES = 10;
 /** The label and length of the TLS exporter value (RFC 9266), which is unique to a connection and binds each proof to that connection. */
 const EXPORTER_LABEL = 'EXPORTER-Channel-Binding';
 const EXPORTER_BYTES = 32;
-/** The size limit of every message except the welcome. */
+/** The size limit of every message except the welcome and the hand-in. */
 export const MESSAGE_BYTES_MAX = 2_048;
 export const WELCOME_BYTES_MAX = 1_000_000;
+export const HAND_IN_BYTES_MAX = 200_000_000;
+/** How long the inviter waits for a machine to read and send its data. */
+export const HAND_IN_TIMEOUT_MS = 300_000;
+/** The signing key also signs tickets, backups and enrolments. This prefix provides domain separation. */
+const POSSESSION_CONTEXT = 'quorum-kiosk start over 1';
 /** How long each side waits for a message that the other side should send immediately. */
 export const STEP_TIMEOUT_MS = 5_000;
 /** How many free ports a joiner offers in its request. */
@@ -30,6 +37,16 @@ const NEWLINE = 0x0a;
 /** Steps 1 and 2: each side proves that it knows the code. */
 export const proofSchema = z.strictObject({ proof: z.string().regex(/^[\w-]{43}$/) });
 export const wrongCodeSchema = z.strictObject({ refusal: z.literal('wrong_code') });
+
+/** The kiosk that a machine was before it started over. Only `key.signing` is proved. */
+const oldKioskSchema = z.object({
+  uid: z.string().max(100),
+  kiosk: kioskIdSchema,
+  /** Null if the machine has lost its keys. `proof` is from `Channel.proveKey`. */
+  key: z.object({ link: publicKeySchema, signing: publicKeySchema, proof: z.string().regex(/^[\w-]{86}$/) }).nullable(),
+  /** When its log was last recovered, and that log's last epoch. It is null if the machine never had a log. */
+  log: z.object({ recoveredAt: z.int(), epoch: epochSchema }).nullable(),
+});
 
 /**
  * Step 3: the joiner asks to be enrolled. Its link key is not included, because it is in the joiner's TLS certificate. Unknown fields are
@@ -46,12 +63,32 @@ export const joinRequestSchema = z.object({
   supports: z.int(),
   /** The id of the site that the joiner's installer was made for, or null if it may join any site. */
   site: siteIdSchema.nullable(),
+  /** Set if the joiner starts over. */
+  old: oldKioskSchema.optional(),
 });
 export type JoinRequest = z.infer<typeof joinRequestSchema>;
 
+/** Between steps 3 and 4, to a machine that starts over: the inviter asks for all of its data, or only for its ledgers. */
+export const handInRequestSchema = z.strictObject({ handIn: z.enum(['all', 'ledgers']) });
+export type HandInScope = z.infer<typeof handInRequestSchema>['handIn'];
+
+/** Between steps 3 and 4, every `STEP_TIMEOUT_MS`: the inviter is still at work. `asking` is set while it waits for a manager's answer. */
+export const progressSchema = z.strictObject({ asking: handInSummarySchema.nullable() });
+
 /** Step 4, on failure: the inviter's refusal. `unconfirmed` means that the enrolment might have succeeded, so the code can't be reused. */
 export const refusalSchema = z.object({
-  refusal: z.enum(['used', 'other_site', 'other_version', 'no_majority', 'full', 'unconfirmed']),
+  refusal: z.enum([
+    'used',
+    'other_site',
+    'other_version',
+    'no_majority',
+    'full',
+    'unconfirmed',
+    'same_key',
+    'needed',
+    'not_handed_in',
+    'not_retired',
+  ]),
   site: siteIdSchema,
   /** The inviter's app version. */
   version: z.string().regex(/^[\w.+-]{1,40}$/),
@@ -93,7 +130,7 @@ type Role = 'joiner' | 'inviter';
 export class Channel {
   private readonly chunks: AsyncIterator<Buffer>;
   private readonly keyingMaterial: Buffer;
-  private buffered = Buffer.alloc(0);
+  private buffered: Buffer = Buffer.alloc(0);
 
   /**
    * @param socket a connection that has just completed its TLS handshake
@@ -119,6 +156,20 @@ export class Channel {
     return timingSafeEqual(Buffer.from(proof), Buffer.from(this.prove(role, code)));
   }
 
+  /** Returns a signature that proves possession of a signing key. Like `prove`, it is bound to this connection. */
+  proveKey(signing: KeyObject): string {
+    return sign(null, this.possessionMessage, signing).toString('base64url');
+  }
+
+  /** Reports whether `proof` shows that the peer has the private half of the public key `signing`. */
+  verifyKey(signing: string, proof: string): boolean {
+    return isSignedBy(signing, this.possessionMessage, Buffer.from(proof, 'base64url'));
+  }
+
+  private get possessionMessage(): Buffer {
+    return Buffer.concat([Buffer.from(POSSESSION_CONTEXT), this.keyingMaterial]);
+  }
+
   send(message: object): void {
     this.socket.write(`${JSON.stringify(message)}\n`);
   }
@@ -131,16 +182,23 @@ export class Channel {
     return parsed.data ?? null;
   }
 
+  /** Resolves once the peer has hung up, or has sent something although it should wait. Nothing may be read afterwards. */
+  async waitForHangUp(): Promise<void> {
+    await this.readLine(0).catch(() => '');
+  }
+
   private async readLine(bytesMax: number): Promise<string> {
-    while (!this.buffered.includes(NEWLINE) && this.buffered.length <= bytesMax) {
+    // The chunks are joined only once, because a hand-in has thousands.
+    const chunks = [this.buffered];
+    for (let length = this.buffered.length; !chunks.at(-1)!.includes(NEWLINE) && length <= bytesMax; length += chunks.at(-1)!.length) {
       const { done, value } = await this.chunks.next();
       if (done) return '';
-      this.buffered = Buffer.concat([this.buffered, value]);
+      chunks.push(value);
     }
-    const end = this.buffered.indexOf(NEWLINE);
+    const bytes = Buffer.concat(chunks);
+    const end = bytes.indexOf(NEWLINE);
     if (end < 0 || end > bytesMax) return '';
-    const line = this.buffered.toString('utf8', 0, end);
-    this.buffered = this.buffered.subarray(end + 1);
-    return line;
+    this.buffered = bytes.subarray(end + 1);
+    return bytes.toString('utf8', 0, end);
   }
 }

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { settingsSchema } from '../../shared/api/settings';
 import type { KioskId } from '../../shared/ballot';
+import type { HandInSummary } from '../../shared/commands/invite';
 import type { MessageCode } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { writeKioskFiles } from '../site/create';
@@ -13,7 +14,9 @@ import type { KioskFiles } from '../site/keyFiles';
 import { loadSite, parseSiteText, type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
+import { writeLines } from '../terminal';
 import { type JoinOptions, joinSite } from './joiner';
+import { type StartOverOptions, startCheckoutKioskOver, startInstalledKioskOver } from './startOver';
 
 /** This module joins a site without user interaction, using either `--join` on the command line or unattended.json. */
 
@@ -46,18 +49,24 @@ const unattendedSchema = z.strictObject({
 export interface JoinArguments extends Pick<JoinOptions, 'address' | 'name'> {
   /** The file whose first line is the code. The code is not passed on the command line, where other users could read it. */
   readonly codeFile: string;
+  /** Set by `--start-over`: the old kiosk's number, `--site` and `--data`, as far as they are given. */
+  readonly startOver?: { readonly kiosk: KioskId | null; readonly sitePath: string | null; readonly data: string | null };
 }
 
-/** Joins a site from the installed app, and installs the new kiosk's files. It fails if this machine is already a kiosk. */
+/** Joins a site from the installed app, and installs the new kiosk's files. A machine that is a kiosk can only start over. */
 export async function joinFromInstalledApp(
   args: JoinArguments,
   choices: InstallationChoices,
   expectedSite: string | null,
   home: string = appHomeFolder(),
 ): Promise<Result<Installation>> {
+  if (args.startOver !== undefined) {
+    const options = await buildStartOverOptions(args, expectedSite);
+    return options.ok ? startInstalledKioskOver(options.value, choices, home) : options;
+  }
   const existing = await readInstallation(home);
   if (!existing.ok) return existing;
-  if (existing.value !== null) return refuseSecondJoin(existing.value, toolCommand('kiosk'), 'choose "Leave the site" in its window first');
+  if (existing.value !== null) return refuseSecondJoin(existing.value, toolCommand('kiosk'), 'add --start-over');
   return joinAndSave(args, expectedSite, home, async (files) => ({ ok: true, value: await install(files, choices, { home }) }));
 }
 
@@ -89,9 +98,14 @@ export async function joinFromUnattendedFile(
  * because other kiosks of the site may keep their files in that folder.
  */
 export async function joinFromCheckout(args: JoinArguments, home: string = appHomeFolder()): Promise<Result<KioskId>> {
+  if (args.startOver !== undefined) {
+    const options = await buildStartOverOptions(args, null);
+    return options.ok ? startCheckoutKioskOver(args.startOver, options.value, home) : options;
+  }
   const otherHome = 'set QUORUM_HOME to another folder';
   const joined = readJoinedKiosk(home);
-  if (joined !== null) return refuseSecondJoin(joined, `${toolCommand('kiosk')} ${joined.kiosk}`, otherHome);
+  if (joined !== null)
+    return refuseSecondJoin(joined, `${toolCommand('kiosk')} ${joined.kiosk}`, `add --start-over. For a second kiosk, ${otherHome}`);
   return joinAndSave(args, null, home, async (files) => {
     const { site: siteId, uid, kiosks } = files.site;
     const sitePath = installedSiteFile(siteId, home);
@@ -107,6 +121,20 @@ export async function joinFromCheckout(args: JoinArguments, home: string = appHo
     await writeDurably(joinedKioskFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
     return { ok: true, value: files.kiosk };
   });
+}
+
+async function buildStartOverOptions(
+  { codeFile, address, name, startOver }: JoinArguments,
+  expectedSite: string | null,
+): Promise<Result<StartOverOptions>> {
+  const text = await readText(codeFile);
+  if (!text.ok) return text;
+  const onAsking = ({ sales }: HandInSummary) =>
+    writeLines(
+      process.stderr,
+      `The site lacks data of this machine (sales: ${sales}). Answer at the kiosk that gave the code: in "Add kiosk", or with invite show.`,
+    );
+  return { ok: true, value: { code: text.value.split('\n')[0]!, address, name, expectedSite, data: startOver?.data ?? null, onAsking } };
 }
 
 function refuseSecondJoin({ site, kiosk }: Pick<Installation, 'site' | 'kiosk'>, startCommand: string, remedy: string): Result<never> {

@@ -245,7 +245,7 @@ export class Requests implements KioskService {
       case 'verify':
         return handleVerify(request, deps);
       case 'invite':
-        return handleInvite(request, approver, this.inviter, deps);
+        return handleInvite(request, approver, this.inviter, this.submitter, deps);
       case 'recover':
         return handleRecover(request, deps);
       case 'show':

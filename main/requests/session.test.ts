@@ -357,6 +357,7 @@ describe('the guided flows', () => {
     ...(
       [
         { op: 'invite' },
+        { op: 'invite', action: 'accept' },
         { op: 'add_kiosk', kiosk: 4, id: 'a1' },
         { op: 'change', change: 'add', kiosk: 4, id: 'a2' },
         { op: 'change', change: 'readmit', kiosk: 2, id: 'a3' },
@@ -372,8 +373,7 @@ describe('the guided flows', () => {
     ).map((request) => ['approve', { request }] as const),
     ['rejoin', { undoRecovery: false }],
     ['rejoin', { undoRecovery: true }],
-    ['leaveSite', { erase: false }],
-    ['leaveSite', { erase: true }],
+    ['startOver', { language: 'en' }],
     ['chooseBackupTarget', { target: '/media/stick' }],
     ['recoverySheet', {}],
     ['printRecoverySheet', { resetCode: null }],
@@ -395,7 +395,7 @@ describe('the guided flows', () => {
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
     const getPrintDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
-    const deps = { kiosk, queue, getPrintDeps, lifecycle: { restart() {}, leaveSite: takeEffect } };
+    const deps = { kiosk, queue, getPrintDeps, lifecycle: { restart() {}, startOver: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),
       () => session.view(),
@@ -416,7 +416,7 @@ describe('the guided flows', () => {
     expect(await countEffects(kiosk, { clerk: 'mia', pin: '9999' })).toBe(0);
   });
 
-  it('let a kiosk without a log rejoin, or leave and keep its data, without a PIN, and nothing else', async () => {
+  it('let a kiosk without a log rejoin or start over without a PIN, and nothing else', async () => {
     const kiosk = createKiosk({ hasLog: false });
     kiosk.fake.offline = true;
     expect(await countEffects(kiosk, null)).toBe(2);

@@ -25,7 +25,7 @@ import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../shared/dom
 import { type ShiftView, toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { pageChoicesSchema } from '../../shared/domain/updates';
-import { LANGUAGES } from '../../shared/i18n/languages';
+import { LANGUAGES, LANGUAGES, type Language } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isMember, isOnlyMember } from '../../shared/readiness/members';
 import { isKioskRunning } from '../client/connection';
@@ -65,14 +65,14 @@ export interface Desktop {
   openPath(file: string): Promise<string>;
 }
 
-/** What the routes need in order to restart this kiosk, or to take it out of its site. */
+/** What the routes need in order to restart this kiosk, or to let it start over. */
 export interface KioskLifecycle {
-  /** False if the kiosk was chosen on the command line. Such a kiosk has no setup assistant to return to, so it can't leave its site. */
+  /** False if the kiosk was chosen on the command line. Such a kiosk has no setup assistant, and starts over from there too. */
   readonly isInstalled: boolean;
   /** Stops the kiosk, and starts the program again. */
   restart(): Promise<void>;
-  /** Deletes the keys of an installed kiosk, and restarts the program, which then shows the setup assistant. */
-  leaveSite(options: { readonly erase: boolean }): Promise<void>;
+  /** Stops an installed kiosk and restarts the program, which then shows the *Start over* screen in this language. */
+  startOver(language: Language): Promise<void>;
 }
 
 export interface RouteDeps {
@@ -371,8 +371,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     rejoin: managerRoute('clerk', approvalArgumentSchema.extend({ undoRecovery: z.boolean() }), rejoin, {
       isRepair: ({ undoRecovery }) => !undoRecovery,
     }),
-    leaveSite: managerRoute('clerk', approvalArgumentSchema.extend({ erase: z.boolean() }), ({ erase }) => lifecycle.leaveSite({ erase }), {
-      isRepair: ({ erase }) => !erase,
+    startOver: managerRoute('clerk', approvalArgumentSchema.extend({ language: z.enum(LANGUAGES) }), ({ language }) => lifecycle.startOver(language), {
+      isRepair: () => true,
     }),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),

@@ -52,6 +52,11 @@ export function installationFile(home: string = appHomeFolder()): string {
   return path.join(home, 'installed.json');
 }
 
+/** Returns the path of the file that makes the installed app show the *Start over* screen, instead of starting its kiosk. */
+export function startOverFile(home: string = appHomeFolder()): string {
+  return path.join(home, 'start-over');
+}
+
 /**
  * Returns the path of the file in which `npm run kiosk -- --join` records the site and kiosk number. It is separate from installed.json, so
  * that commands run in a source checkout can't mistake an installed kiosk for the demo kiosk with the same number.
@@ -71,9 +76,9 @@ export function readJoinedKiosk(home: string = appHomeFolder()): { readonly site
 }
 
 /** Returns the default for `--site`: the site that this kiosk has joined with `--join`, if any, and otherwise the demo site. */
-export function defaultSiteFile(kiosk: KioskId): string {
-  const joined = readJoinedKiosk();
-  return joined?.kiosk === kiosk ? installedSiteFile(joined.site) : demoSiteFile();
+export function defaultSiteFile(kiosk: KioskId, home: string = appHomeFolder()): string {
+  const joined = readJoinedKiosk(home);
+  return installedSiteFile(joined?.kiosk === kiosk ? joined.site : DEMO_SITE, home);
 }
 
 /** Returns the path of a site's site.json in the home folder. `site` is the site's id. */
@@ -82,14 +87,14 @@ export function installedSiteFile(site: string, home: string = appHomeFolder()):
 }
 
 /**
- * Returns the parent folder for former sites. A site's folder is moved there when this machine leaves the site or is set up again.
+ * Returns the parent folder for former sites. A site's folder is moved there when this machine starts over.
  * `_former` is not a valid site id, so it can't clash with a site's folder.
  */
 export function formerSitesFolder(home: string = appHomeFolder()): string {
   return path.join(home, '_former');
 }
 
-/** Returns the folder into which a backup is restored. `install` then renames it to the kiosk's data folder. */
+/** Returns the folder for a restored backup, or for the settings that a machine keeps. `install` makes it the kiosk's data folder. */
 export function restoredDataFolder(home: string = appHomeFolder()): string {
   return path.join(home, '_restored');
 }

@@ -6,7 +6,15 @@ import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { pinKeys, writeKioskFiles } from './create';
 import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
-import { finishLeaving, install, leaveSite, readInstallation, writeInstallation } from './installation';
+import {
+  findLastInstallation,
+  install,
+  readInstallation,
+  readStartOverRequest,
+  removeUnfinishedInstall,
+  requestStartOver,
+  writeInstallation,
+} from './installation';
 import { type KioskFiles, readKeys } from './keyFiles';
 import { EMPTY_KEYRING } from './keyring';
 import { enrolRoot, generateKeys } from './keys';
@@ -56,7 +64,7 @@ describe('install', () => {
 
   it('leaves a machine that is not set up, and no keys, if it is interrupted', async () => {
     await expect(install(makeFiles(1), CHOICES, { home, data: path.join(home, 'missing') })).rejects.toThrow('ENOENT');
-    await finishLeaving(home);
+    await removeUnfinishedInstall(home);
     expect(await readdir(home)).toEqual([]);
   });
 
@@ -64,11 +72,10 @@ describe('install', () => {
     [DATA_FORMAT - 1, 'data_older'],
     [DATA_FORMAT + 1, 'data_newer'],
   ])('refuses an installation of format %i, and leaves it alone', async (version, code) => {
-    const text = JSON.stringify({ ...(await installWithSales()), version, left: 'erase' });
+    const text = JSON.stringify({ ...(await installWithSales()), version });
     await writeFile(installationFile(home), text);
-    await finishLeaving(home);
     expect(await readInstallation(home)).toMatchObject({ ok: false, said: { code }, isUnreadable: true });
-    await expect(leaveSite({ erase: true }, home)).rejects.toThrow('version of this program');
+    expect(await findLastInstallation(home)).toMatchObject({ ok: false, said: { code } });
     expect(await readFile(installationFile(home), 'utf8')).toBe(text);
     expect(await listKeyFiles()).toHaveLength(1);
   });
@@ -76,7 +83,6 @@ describe('install', () => {
   it('deletes the private keys of a folder that it sets aside, and keeps what a restore needs', async () => {
     await installWithSales();
     await writeFile(installationFile(home), '{');
-    await leaveSite({ erase: false }, home);
     await install(makeFiles(2), CHOICES, { home });
     const former = path.join(formerSitesFolder(home), 'gate-1');
     await expect(stat(path.join(former, 'keys/kiosk-1/keys.json'))).rejects.toThrow('ENOENT');
@@ -98,60 +104,24 @@ describe('install', () => {
   });
 });
 
-describe('leaving a site', () => {
-  it('deletes the keys at once and keeps the data, and the machine can join the same site again', async () => {
-    await installWithSales();
-    await leaveSite({ erase: false }, home);
-    expect(await listKeyFiles()).toEqual([]);
-    expect(await readInstallation(home)).toEqual(NOT_SET_UP);
+describe('a machine that is to start over', () => {
+  it('keeps its kiosk until another is installed', async () => {
+    const installation = await installWithSales();
+    await requestStartOver('de', home);
+    expect(await readStartOverRequest(home)).toEqual({ language: 'de' });
+    expect(await readInstallation(home)).toEqual({ ok: true, value: installation });
+    expect(await listKeyFiles()).toHaveLength(1);
     await install(makeFiles(2), CHOICES, { home });
-    await finishLeaving(home);
-    expect(await readInstallation(home)).toMatchObject({ value: { kiosk: 2 } });
-    expect(await readdir(path.join(home, 'gate'))).not.toContain('kiosk-1');
+    expect(await readStartOverRequest(home)).toBeNull();
     expect(await readFormerSales()).toBe('sales');
   });
 
-  it('erases everything if asked to', async () => {
-    await installWithSales();
-    await leaveSite({ erase: true }, home);
-    await finishLeaving(home);
-    expect(await readdir(home)).toEqual([]);
-  });
-
-  it("also erases the site's former folders, but not those of other sites", async () => {
-    await installWithSales();
+  it('is found by its keys if installed.json is outdated or damaged', async () => {
+    const first = await installWithSales();
     await install(makeFiles(2), CHOICES, { home });
-    const otherSites = ['gate-1-1', 'gate-north-1', 'hall-1'];
-    for (const name of ['gate-12', ...otherSites]) await mkdir(path.join(formerSitesFolder(home), name));
-    await leaveSite({ erase: true }, home);
-    await finishLeaving(home);
-    expect((await readdir(formerSitesFolder(home))).sort()).toEqual(otherSites);
-  });
-
-  it('is finished at the next start after a crash at its first or its last step', async () => {
-    const installation = await installWithSales();
-    for (let crash = 0; crash < 2; crash += 1) {
-      await writeInstallation({ ...installation, left: 'keep' }, home);
-      await finishLeaving(home);
-      expect(await readdir(home)).toEqual(['_former']);
-      expect(await listKeyFiles()).toEqual([]);
-      expect(await readFormerSales()).toBe('sales');
-    }
-  });
-
-  it.each([false, true])('deletes the keys even if installed.json is damaged (erase: %s)', async (erase) => {
-    await installWithSales();
+    await writeInstallation(first, home);
+    expect(await findLastInstallation(home)).toMatchObject({ value: { kiosk: 2 } });
     await writeFile(installationFile(home), '{');
-    await leaveSite({ erase }, home);
-    expect(await listKeyFiles()).toEqual([]);
-    await finishLeaving(home);
-    expect(await readdir(home)).toEqual(erase ? [] : ['_former']);
-  });
-
-  it('works if installed.json is damaged, and no site is left', async () => {
-    await writeFile(installationFile(home), '{');
-    expect(await readInstallation(home)).toMatchObject({ ok: false, said: { code: 'setup_damaged' } });
-    await leaveSite({ erase: false }, home);
-    expect(await readInstallation(home)).toEqual(NOT_SET_UP);
+    expect(await findLastInstallation(home)).toMatchObject({ value: { kiosk: 2 } });
   });
 });

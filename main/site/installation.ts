@@ -5,13 +5,13 @@ import { settingsSchema } from '../../shared/api/settings';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { DATA_FORMAT } from '../../shared/constants';
 import { portSchema, siteIdSchema } from '../../shared/domain/site';
-import { AppError, localized } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { tryParseJson } from '../json';
 import { checkFormat } from '../storage/errors';
 import { exists, FOLDER_MODE, makeFolder, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { writeKioskFiles } from './create';
-import { appHomeFolder, formerSitesFolder, installationFile, installedSiteFile } from './folders';
-import { deleteAllKeys, deleteKeys, type KioskFiles } from './keyFiles';
+import { appHomeFolder, formerSitesFolder, installationFile, installedSiteFile, startOverFile } from './folders';
+import { deleteAllKeys, type KioskFiles } from './keyFiles';
 import { type Result, toFailure, unreadableFileFailure } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
@@ -26,15 +26,11 @@ const installationSchema = z.object({
   /** Whether tickets are printed without a preview. */
   printsAtOnce: z.boolean(),
   metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
-  /**
-   * Set once the kiosk has left its site. It tells the next start what to do with the site's folder: `keep` moves it to `_former`, and
-   * `erase` deletes it.
-   */
-  left: z.enum(['keep', 'erase']).optional(),
 });
 export type Installation = z.infer<typeof installationSchema>;
 
-export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin' | 'language' | 'printsAtOnce'>;
+export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin' | 'language' | 'printsAtOnce'> &
+  Partial<Pick<Installation, 'metrics'>>;
 
 /** The folder in which `install` assembles a site's files before moving them into place. No site can have this name. */
 const STAGING_FOLDER = '_unfinished';
@@ -45,10 +41,21 @@ const STAGING_FOLDER = '_unfinished';
  */
 const INSTALLATION_COPY_FILE = 'installation-copy.json';
 
-/** Reads installed.json. The value is null if this machine has not been set up, or has left its site. */
-export async function readInstallation(home: string = appHomeFolder()): Promise<Result<Installation | null>> {
-  const saved = await readInstallationFile(home);
-  return saved.ok && saved.value?.left !== undefined ? { ok: true, value: null } : saved;
+/** Reads installed.json. The value is null if this machine has not been set up. */
+export function readInstallation(home: string = appHomeFolder()): Promise<Result<Installation | null>> {
+  return readInstallationFrom(installationFile(home));
+}
+
+/**
+ * Returns the installation whose keys this machine has, even if installed.json is damaged, or was not yet replaced when `install` was
+ * interrupted. The value is null if there is none. It fails only if installed.json can't be read, or is from another version.
+ */
+export async function findLastInstallation(home: string = appHomeFolder()): Promise<Result<Installation | null>> {
+  const saved = await readInstallation(home);
+  if (!saved.ok && saved.isUnreadable) return saved;
+  const copy = await findInstallationCopy(home);
+  const installation = (saved.ok ? saved.value : null) ?? copy;
+  return { ok: true, value: copy === null ? installation : { ...installation!, site: copy.site, kiosk: copy.kiosk } };
 }
 
 export interface InstallOptions {
@@ -71,17 +78,19 @@ export async function install(
 ): Promise<Installation> {
   const { site } = files.site;
   const staging = path.join(home, STAGING_FOLDER);
-  const installation: Installation = { version: DATA_FORMAT, site, kiosk: files.kiosk, ...choices, metrics: null };
-  await finishLeaving(home);
+  const installation: Installation = { metrics: null, ...choices, version: DATA_FORMAT, site, kiosk: files.kiosk };
+  await removeUnfinishedInstall(home);
   await makeFolder(home, FOLDER_MODE);
   await writeKioskFiles(staging, files);
   await writeDurably(path.join(staging, INSTALLATION_COPY_FILE), JSON.stringify(installation));
   if (data !== undefined) await retryWhileBusy(() => rename(data, path.join(staging, `kiosk-${files.kiosk}`)));
   await syncFolder(staging);
-  for (const earlier of [await findInstallationCopy(home), installation]) if (earlier !== null) await moveToFormerSites(earlier.site, home);
+  const last = await findLastInstallation(home);
+  for (const earlier of [last.ok ? last.value : null, installation]) if (earlier !== null) await moveToFormerSites(earlier.site, home);
   await retryWhileBusy(() => rename(staging, path.join(home, site)));
   await syncFolder(home);
   await writeInstallation(installation, home);
+  await cancelStartOver(home);
   return installation;
 }
 
@@ -90,51 +99,30 @@ export async function writeInstallation(installation: Installation, home: string
   await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`);
 }
 
-/**
- * Records that this machine has left its site, and deletes its private keys. The kiosk may still be running, so the site's folder stays
- * until `finishLeaving` moves or erases it at the next start. This works even if installed.json is damaged.
- * @throws AppError if installed.json can't be read, or the system's error
- */
-export async function leaveSite({ erase }: { readonly erase: boolean }, home: string = appHomeFolder()): Promise<void> {
-  const saved = await readInstallationFile(home);
-  if (!saved.ok && saved.isUnreadable) throw new AppError(saved.said);
-  const installation = (saved.ok ? saved.value : null) ?? (await findInstallationCopy(home));
-  if (installation === null) return rm(installationFile(home), { force: true });
-  await writeInstallation({ ...installation, left: erase ? 'erase' : 'keep' }, home);
-  await deleteKeys(path.join(home, installation.site), installation.kiosk);
+/** Makes the program start with the *Start over* screen, in this language. The kiosk's files stay as they are. @throws the system's error */
+export function requestStartOver(language: Installation['language'], home: string = appHomeFolder()): Promise<void> {
+  return writeDurably(startOverFile(home), language ?? '');
 }
 
-/**
- * Moves or erases the folder of a site that this machine has left, and deletes the leftovers of an interrupted `install`. Call it while no
- * kiosk is running. It is safe to repeat after a crash.
- * @throws the system's error
- */
-export async function finishLeaving(home: string = appHomeFolder()): Promise<void> {
-  await rm(path.join(home, STAGING_FOLDER), { recursive: true, force: true });
-  const saved = await readInstallationFile(home);
-  if (!saved.ok || saved.value?.left === undefined) return;
-  const { site, kiosk, left } = saved.value;
-  await deleteKeys(path.join(home, site), kiosk);
-  if (left === 'erase') await eraseSite(site, home);
-  else await moveToFormerSites(site, home);
-  await syncFolder(home);
-  await rm(installationFile(home));
-  await syncFolder(home);
+/** Returns what `requestStartOver` has saved, or null if the kiosk is to start as usual. */
+export async function readStartOverRequest(home: string = appHomeFolder()): Promise<Pick<Installation, 'language'> | null> {
+  const text = await readFile(startOverFile(home), 'utf8').catch(() => null);
+  return text === null ? null : { language: installationSchema.shape.language.safeParse(text).data ?? null };
+}
+
+/** @throws the system's error */
+export function cancelStartOver(home: string = appHomeFolder()): Promise<void> {
+  return rm(startOverFile(home), { force: true });
+}
+
+/** Deletes the leftovers of an interrupted `install`, which may include keys. @throws the system's error */
+export function removeUnfinishedInstall(home: string = appHomeFolder()): Promise<void> {
+  return rm(path.join(home, STAGING_FOLDER), { recursive: true, force: true });
 }
 
 /** Returns the installed kiosk's number and the path of its site file. */
 export function locateInstalledKiosk({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
   return { kiosk, sitePath: installedSiteFile(site, home) };
-}
-
-/** Deletes a site's folder, and any older folders of the same site in `_former`. */
-async function eraseSite(site: string, home: string): Promise<void> {
-  const erase = (folder: string) => retryWhileBusy(() => rm(folder, { recursive: true, force: true }));
-  await erase(path.join(home, site));
-  const formerSites = formerSitesFolder(home);
-  if (!(await exists(formerSites))) return;
-  for (const name of await readdir(formerSites)) if (/^(.+)-\d+$/.exec(name)?.[1] === site) await erase(path.join(formerSites, name));
-  await syncFolder(formerSites);
 }
 
 /** Deletes the private keys in a site's folder, and moves the folder to `_former`. It does nothing if the folder does not exist. */
@@ -158,10 +146,6 @@ async function findInstallationCopy(home: string): Promise<Installation | null> 
     if (copy.ok && copy.value?.site === name) return copy.value;
   }
   return null;
-}
-
-function readInstallationFile(home: string): Promise<Result<Installation | null>> {
-  return readInstallationFrom(installationFile(home));
 }
 
 async function readInstallationFrom(file: string): Promise<Result<Installation | null>> {

@@ -16,13 +16,13 @@ export function toolCommand(program: string): string {
 }
 
 /**
- * Returns advice on how to replace a missing or damaged file. An installed kiosk has to be set up again.
+ * Returns advice on how to replace a missing or damaged file. An installed kiosk has to start over.
  * @param file the missing or damaged file
  * @param manualAdvice the advice for a kiosk whose files are copied by hand
  */
 export function replacementRemedy(file: string, manualAdvice: string): string {
   const isOwnFile = isInstalled() && path.resolve(file).startsWith(appHomeFolder() + path.sep);
-  return isOwnFile ? 'set this kiosk up again' : manualAdvice;
+  return isOwnFile ? 'let this kiosk start over' : manualAdvice;
 }
 
 /** Quotes a path for a command that the user is to type, if it has a space. Double quotes work in every shell. */

@@ -4,6 +4,7 @@ import { MINUTE_MS, SECOND_MS } from '../../shared/constants';
 import type { Fault } from '../../shared/domain/faults';
 import type { KioskSpec } from '../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
+import { findRemedy } from '../../shared/readiness/remedies';
 import type { KioskReports } from '../driver/kioskReports';
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
@@ -47,7 +48,7 @@ export function buildClusterView(sources: ViewSources) {
   const connection = classifyConnection({ ...sources, isStarting: sources.isStarting || isPatient }, reached);
   const cause = connection === 'selling' ? null : explainNotSelling(sources, reached);
   const notSellingCause: NotSelling | null = connection === 'starting' && cause?.kind === 'no_sales' ? { kind: 'connecting' } : cause;
-  return {
+  const view = {
     kiosk: { id: self.id, name: self.name },
     connection,
     reason: notSellingCause === null ? null : formatNotSelling(notSellingCause, self.id),
@@ -74,6 +75,7 @@ export function buildClusterView(sources: ViewSources) {
     generation: replica.generation,
     problem: problem === null ? null : toEnglish(problem),
   } satisfies Partial<KioskView>;
+  return { ...view, remedy: findRemedy(view) };
 }
 
 type ExclusionSources = Pick<ViewSources, 'replica' | 'reportedRemovedFrom' | 'isReportedStolen'>;

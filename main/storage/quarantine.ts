@@ -7,8 +7,10 @@ import { GITIGNORE } from './gitignore';
 /** A marker file that records why the data in its folder must not be used again. */
 export const RETIRED_FILE = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
+/** The folder with the data that the machine had before it started over. */
+export const FORMER_FOLDER = 'former';
 /** The files and folders that are never quarantined, because they have nothing to do with the replicated log. */
-const NEVER_QUARANTINED = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs', 'pins.json', 'incidents.json']);
+const NEVER_QUARANTINED = new Set([QUARANTINE_FOLDER, FORMER_FOLDER, GITIGNORE, 'endpoint', 'logs', 'pins.json', 'incidents.json']);
 
 /** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
 export async function retire(folder: string, reason: string): Promise<void> {

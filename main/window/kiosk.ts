@@ -53,7 +53,9 @@ export async function resolveKiosk(argv: readonly string[]): Promise<KioskLaunch
   if (!parsed.ok) return fail(parsed.message);
   const args = parsed.value;
   if ('kiosk' in args) return { args, installation: null };
-  if (isInstalled()) return (await import('./setup/machineSetup')).resolveInstalledKiosk(argv, args);
+  // A kiosk that is named on the command line is not the installed one.
+  const isNamed = (args.join?.startOver?.kiosk ?? args.join?.startOver?.sitePath ?? null) !== null;
+  if (isInstalled() && !isNamed) return (await import('./setup/machineSetup')).resolveInstalledKiosk(argv, args);
   const joined = await findJoinedKiosk(args);
   if (joined === null) return fail(withUsage("give the kiosk's number"));
   return joined.ok ? { args: joined.value, installation: null } : fail(joined.message);
@@ -95,10 +97,10 @@ export async function startKioskInWorker(
   const functions: MainThread = {
     ...createDesktopFunctions(kioskWindow),
     log,
-    async leaveSite(options) {
+    async startOver(language) {
       if (installation === null) throw appError('not_installed');
-      const { leaveSite } = await import('../site/installation');
-      await leaveSite(options);
+      const { requestStartOver } = await import('../site/installation');
+      await requestStartOver(language);
       await functions.restart();
     },
     async restart() {

@@ -5,6 +5,7 @@ import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
 import { parseKioskArguments } from '../cli/kioskArguments';
 import { resolveUserPath } from '../site/folders';
+import { cancelStartOver, requestStartOver } from '../site/installation';
 import { peekWindowSpec } from './windowSpec';
 
 let sitePath: string;
@@ -52,11 +53,12 @@ describe('the kiosk to open a window for', () => {
     expect(peekWindowSpec([], false)).toBeNull();
     // This option changes the installation, so `peekWindowSpec` gives up and leaves it to the full startup code.
     expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();
-    // Another version's kiosk must show an error, and a kiosk that has left its site the setup assistant.
-    for (const fields of [{ version: DATA_FORMAT - 1 }, { version: DATA_FORMAT, left: 'keep' }]) {
-      await writeJson(tempPath('installed.json'), { ...fields, site: 'match', kiosk: 1 });
-      expect(peekWindowSpec([], true)).toBeNull();
-    }
+    // A kiosk that is to start over must show the setup assistant, and another version's kiosk an error.
+    await requestStartOver(null);
+    expect(peekWindowSpec([], true)).toBeNull();
+    await cancelStartOver();
+    await writeJson(tempPath('installed.json'), { version: DATA_FORMAT - 1, site: 'match', kiosk: 1 });
+    expect(peekWindowSpec([], true)).toBeNull();
   });
 
   it.each([

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { KioskId } from '../../shared/ballot';
 import { DATA_FORMAT, isKioskId, NAME_ID_PATTERN } from '../../shared/constants';
-import { dataFolder, defaultSiteFile, installationFile, installedSiteFile, resolveUserPath } from '../site/folders';
+import { dataFolder, defaultSiteFile, installationFile, installedSiteFile, resolveUserPath, startOverFile } from '../site/folders';
 
 const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--join', '--code-file', '--name'];
 
@@ -33,8 +33,8 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   // Give up if `--metrics` is given, because that option changes the saved installation, which only the full startup code can do.
   if (!mayBeInstalled || args.has('--metrics')) return null;
   const installation = readJson(installationFile());
-  const { version, left, site, kiosk, kioskMode } = installation ?? {};
-  if (version !== DATA_FORMAT || left !== undefined) return null;
+  const { version, site, kiosk, kioskMode } = installation ?? {};
+  if (version !== DATA_FORMAT || existsSync(startOverFile())) return null;
   if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !isKioskId(kiosk)) return null;
   return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
 }

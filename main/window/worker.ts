@@ -210,7 +210,7 @@ function setupServices(
       preloadPrintPage: main.preloadPrintPage,
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
-    lifecycle: { isInstalled: installation !== null, restart: main.restart, leaveSite: main.leaveSite },
+    lifecycle: { isInstalled: installation !== null, restart: main.restart, startOver: main.startOver },
     getPrintDeps: () => createPageDeps(printingDeps),
     drivers,
     openDrawer,

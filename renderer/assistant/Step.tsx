@@ -6,7 +6,7 @@ import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { type DisplayError, ErrorLine } from '../ui/errors';
 
-/** The props of the setup assistant's three flows: creating, joining and restoring a site. */
+/** The props of the setup assistant's flows: creating, joining and restoring a site, and starting over. */
 export interface FlowProps {
   readonly template: SiteTemplate | null;
   /** Goes back to the menu of flows. */

@@ -38,7 +38,7 @@ export function StartFailure({ error }: { error: DisplayError }) {
   return (
     <FullPageNotice kind="waiting" title={messages.state.cantStart} text={error.format()}>
       {error.code !== null && <ErrorCode code={error.code} />}
-      <SetUpAgainButton />
+      <StartOverButton />
       <Button kind="primary" onClick={() => window.close()}>
         {messages.common.close}
       </Button>
@@ -46,19 +46,19 @@ export function StartFailure({ error }: { error: DisplayError }) {
   );
 }
 
-/** A button for setting up the machine again. It is shown only if the kiosk's keys or site file are missing or damaged. */
-function SetUpAgainButton() {
-  const isOffered = useQuery({ ...routeQuery('maySetUpAgain'), refetchInterval: SET_UP_POLL_MS }).data === true;
+/** A button for starting over. It is shown only if the kiosk's keys or site file are missing or damaged. */
+function StartOverButton() {
+  const isOffered = useQuery({ ...routeQuery('mayStartOver'), refetchInterval: SET_UP_POLL_MS }).data === true;
   const [isAsking, setAsking] = useState(false);
-  const { mutate, isPending, error } = useCall('setUpAgain');
-  const texts = messages.assistant.setUpAgain;
+  const { mutate, isPending, error } = useCall('startOverAfterFailure');
+  const texts = messages.assistant.startOver;
   if (!isOffered) return null;
   return (
     <>
       <Button onClick={() => setAsking(true)}>{texts.title}</Button>
       {isAsking && (
         <Dialog title={texts.title} onClose={() => setAsking(false)}>
-          <p>{texts.text}</p>
+          <p>{texts.damaged}</p>
           <ErrorLine error={error} />
           <DialogActions confirm={texts.title} danger disabled={isPending} onConfirm={() => mutate()} />
         </Dialog>

@@ -4,6 +4,7 @@ import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
 import { PAPER_TYPES } from '../domain/paper';
 import { eventSchema, siteIdSchema, venueSettingsSchema } from '../domain/site';
 import { isTrivialPin } from '../domain/trivialPin';
+import type { Language } from '../i18n/languages';
 import type { RecoverySheet } from './backups';
 import { settingsSchema } from './settings';
 
@@ -54,6 +55,8 @@ export type SiteTemplate = z.infer<typeof siteTemplateSchema>;
 export interface AssistantState {
   /** The defaults from a site-specific installer, or null if this is the general package. */
   readonly template: SiteTemplate | null;
+  /** Set if this machine is a kiosk that was stopped to start over. `language` is the one that its window had. */
+  readonly startOver: { readonly language: Language | null } | null;
   /** Set once the site is created or restored, so that the page shows the recovery sheet again after a reload. */
   readonly finished: { readonly sheet: RecoverySheet; readonly choices: MachineChoices } | null;
 }

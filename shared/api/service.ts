@@ -12,6 +12,7 @@ import type { NamedSale, ReplacementView, SoldItem } from '../domain/sales';
 import type { PaymentCorrection } from '../domain/shifts';
 import type { UpdateView } from '../domain/updates';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
+import type { Remedy } from '../readiness/remedies';
 import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
 import type { Request } from './requests';
@@ -96,6 +97,8 @@ export interface KioskView {
   readonly reason: string | null;
   /** `reason` in structured form, so that a screen can translate it. */
   readonly notSellingCause: NotSelling | null;
+  /** What a manager can do about `reason`, if a guided flow can help. */
+  readonly remedy: Remedy | null;
   readonly role: Role;
   readonly leader: KioskId | null;
   readonly ballot: string;

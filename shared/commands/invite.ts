@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import type { KioskId } from '../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
+import { formatMoney } from '../domain/money';
+import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { requestFields } from './fields';
 import { rejectExtraWords, splitFreeText } from './parsing';
@@ -13,12 +15,16 @@ export const joinerNameSchema = z
   .max(KIOSK_NAME_LENGTH_MAX)
   .regex(/^\P{Cc}*$/u, 'must be on one line');
 
+const INVITATION_ACTIONS = ['show', 'accept', 'decline'] as const;
+
 const requestSchema = z.strictObject({
   op: z.literal('invite'),
   /** The name of the new kiosk. If set, it overrides the name that is typed in on the new machine. */
   name: joinerNameSchema.optional(),
   /** Cancels the current invitation instead of creating a new one. */
   cancel: z.literal(true).optional(),
+  /** Instead of creating an invitation, shows the current one, or answers its question about a hand-in. */
+  action: z.enum(INVITATION_ACTIONS).optional(),
   clerk: requestFields.clerk,
 });
 export type InviteRequest = z.infer<typeof requestSchema>;
@@ -33,13 +39,44 @@ export interface OpenInvitation {
   readonly expiresAt: number;
 }
 
-/** The state of a kiosk's latest invitation. `failed` means that a machine used the code, but its enrolment could not be confirmed. */
+/** What a machine that starts over has, and the site lacks. */
+export const handInSummarySchema = z.object({
+  sales: z.int().min(0),
+  /** The sum of those sales. */
+  cents: z.int(),
+  /** How many tickets were refunded, and how many used, without the site knowing. */
+  refunded: z.int().min(0),
+  used: z.int().min(0),
+});
+export type HandInSummary = z.infer<typeof handInSummarySchema>;
+
+/** What became of the kiosk that a machine was before it started over. */
+export interface StartedOver {
+  readonly kiosk: KioskId;
+  /** `none` means that the site lacked nothing. A stolen kiosk is not asked for its data. */
+  readonly handIn: 'accepted' | 'declined' | 'none' | 'stolen';
+  /** The file at the inviting kiosk that lists what else differed, and was not entered. */
+  readonly differences?: string;
+  /** The last numbers that it has handed in from its reserves, for a write-off. It is absent if its data may be incomplete. */
+  readonly lastSold?: readonly { readonly reserve: string; readonly event: string; readonly upTo: number }[];
+}
+
+/**
+ * The state of a kiosk's latest invitation.
+ * - `starting_over`: the machine that was `kiosk` has used the code. While `asking` is set, a manager has to accept or decline its data.
+ * - `failed`: a machine used the code, but its enrolment could not be confirmed.
+ */
 export type InvitationView =
   | ({ readonly state: 'open' } & OpenInvitation)
-  | { readonly state: 'used'; readonly kiosk: KioskId; readonly name: string }
+  | { readonly state: 'starting_over'; readonly kiosk: KioskId; readonly name: string | null; readonly asking: HandInSummary | null }
+  | { readonly state: 'used'; readonly kiosk: KioskId; readonly name: string; readonly startedOver?: StartedOver }
   | { readonly state: 'none' | 'expired' | 'failed' };
 
-export type InviteResponse = { readonly ok: true; readonly op: 'invite' } & (OpenInvitation | { readonly cancelled: true });
+export type InviteResponse = { readonly ok: true; readonly op: 'invite' } & (
+  | OpenInvitation
+  | { readonly cancelled: true }
+  | { readonly invitation: InvitationView }
+);
 
 /** Creates a single-use code that lets a new machine join the site. Nothing is written to the log until the code is used. */
 export const invite = {
@@ -49,15 +86,57 @@ export const invite = {
   help: [
     { usage: 'invite [--name NAME]', description: 'show a code with which one new machine can join the site within ten minutes' },
     { usage: 'invite cancel', description: 'make that code invalid' },
+    { usage: 'invite show', description: 'what became of that code, and what a machine that starts over hands in' },
+    { usage: 'invite accept', description: 'enter the sales that it hands in' },
+    { usage: 'invite decline', description: 'let it start over without them' },
   ],
   parse(words): InviteRequest {
     if (words.join() === 'cancel') return { op: 'invite', cancel: true };
+    const action = INVITATION_ACTIONS.find((other) => other === words.join());
+    if (action !== undefined) return { op: 'invite', action };
     const { before, text: name } = splitFreeText(words, 'name', KIOSK_NAME_LENGTH_MAX);
-    rejectExtraWords(before, 'use invite [--name NAME] or invite cancel');
+    rejectExtraWords(before, 'use invite [--name NAME], or invite cancel, show, accept or decline');
     return { op: 'invite', name };
   },
-  formatResponse: (response: InviteResponse) =>
-    'cancelled' in response
-      ? 'no code of this kiosk is valid now'
-      : `code ${response.code}, address ${response.addresses.join(' or ')}; it works once, within ten minutes`,
+  formatResponse(response: InviteResponse, currency: string): string {
+    if ('invitation' in response) return formatInvitation(response.invitation, currency);
+    return formatInvitation('cancelled' in response ? { state: 'none' } : { state: 'open', ...response }, currency);
+  },
 } as const satisfies CommandDefinition;
+
+const HAND_IN_OUTCOMES: Record<StartedOver['handIn'], string> = {
+  accepted: 'its data are entered',
+  declined: 'its data were declined',
+  none: 'it had nothing to hand in',
+  stolen: 'it was marked as stolen, and has handed in nothing',
+};
+
+function formatInvitation(view: InvitationView, currency: string): string {
+  switch (view.state) {
+    case 'open':
+      return `code ${view.code}, address ${view.addresses.join(' or ')}; it works once, within ten minutes`;
+    case 'starting_over': {
+      const { kiosk, asking } = view;
+      if (asking === null) return `kiosk ${kiosk} is starting over`;
+      return [
+        `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
+        `sales: ${asking.sales}, for ${formatMoney(asking.cents, currency)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}`,
+        'invite accept enters them; invite decline lets it start over without them, and its tickets stay unknown here',
+      ].join('\n');
+    }
+    case 'used': {
+      const { kiosk, name, startedOver } = view;
+      if (startedOver === undefined) return `a machine has joined as kiosk ${kiosk} (${name})`;
+      const { handIn, differences, lastSold = [] } = startedOver;
+      return [
+        `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${HAND_IN_OUTCOMES[handIn]}`,
+        ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
+        ...lastSold.map(({ reserve, event, upTo }) => `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}`),
+      ].join('\n');
+    }
+    case 'failed':
+      return 'a machine has used the code, but may not have joined; give it a new one';
+    default:
+      return 'no code of this kiosk is valid now';
+  }
+}

@@ -4,6 +4,7 @@ import type { Check } from '../domain/findings';
 import type { IncidentView } from '../domain/incidents';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import { formatReserve } from '../i18n/reserveText';
+import type { Remedy } from '../readiness/remedies';
 import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 
@@ -45,6 +46,8 @@ export interface StatusResponse {
   readonly problem: string | null;
   /** A sentence that explains why the kiosk can't sell, or null if it can. */
   readonly notSelling: string | null;
+  /** What a manager can do about `notSelling`. It is null if the kiosk sells, or if none of the procedures can help. */
+  readonly remedy: Remedy | null;
   /** Members that have lost their data. They have no vote until they are readmitted with `change readmit`. */
   readonly lost: readonly KioskId[];
   /** Descriptions of problems that the operator should correct, including each member that is dead or half broken. */

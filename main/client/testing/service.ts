@@ -118,6 +118,7 @@ export const STATUS: StatusResponse = {
   version: '1.2.3',
   problem: null,
   notSelling: null,
+  remedy: null,
   lost: [],
   warnings: [],
 };

@@ -44,7 +44,7 @@ export function checkRuntime(version: string): Check {
 export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyring): Promise<Check> {
   const trust = keyring.trustLevel(kiosk);
   if (trust === 'stolen' || trust === 'lost')
-    return badCheck('keys', `they were marked as ${trust}, so no kiosk links with this one`, 'let it leave the site, and join again');
+    return badCheck('keys', `they were marked as ${trust}, so no kiosk links with this one`, 'let it start over');
   const file = keysFile(siteFolder, kiosk);
   if (isAccessibleToOthers(await stat(file))) return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
   return goodCheck(

@@ -9,8 +9,10 @@ import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } fro
 import type { PeerAddress } from '../../mesh/options';
 import { type EnrolHandler, Inviter, type Joiner } from '../../pairing/inviter';
 import type { Welcome } from '../../pairing/protocol';
+import type { Submitter } from '../outbox';
 import { explainNotSent, type HandlerDeps } from './handler';
 import { enrolKiosk, type JoiningKiosk } from './roster';
+import { closeFormerKiosk } from './startOver';
 
 /** Creates the inviter of a running kiosk, and hands it the pairing connections that arrive at the kiosk's port. */
 export function createInviter({ files, engine, links, log }: HandlerDeps): Inviter {
@@ -29,11 +31,12 @@ export function createInviter({ files, engine, links, log }: HandlerDeps): Invit
   return inviter;
 }
 
-/** Opens or cancels an invitation. Opening is refused if this kiosk has no majority or is not a member, or if the site is full. */
+/** Opens, shows or cancels an invitation, or answers its question. Opening is refused if this kiosk has no majority or is not a member, or if the site is full. */
 export async function handleInvite(
   request: InviteRequest,
   approver: string | undefined,
   inviter: Inviter,
+  submitter: Submitter,
   deps: HandlerDeps,
 ): Promise<Response> {
   const refuse = (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op: 'invite', reason, ...explanation });
@@ -41,14 +44,18 @@ export async function handleInvite(
     inviter.cancel();
     return { ok: true, op: 'invite', cancelled: true };
   }
+  if (request.action !== undefined) {
+    if (request.action !== 'show' && !inviter.answer(request.action === 'accept'))
+      return refuse('not_allowed', messageFields('nothing_handed_in'));
+    return { ok: true, op: 'invite', invitation: inviter.view() };
+  }
   const { self, engine, driver } = deps;
   if (!(await driver.confirm())) return refuse('no_majority', explainNotSent('changed', deps));
   const { members } = engine.tickets;
   if (!members.some(({ node: kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
   if (members.length >= MEMBERS_MAX) return refuse('not_allowed', messageFields('site_full', MEMBERS_MAX));
   const authorization = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
-  const enrol: EnrolHandler = (joiner) =>
-    enrolJoiner({ ...joiner, name: request.name ?? chooseName(joiner.name, engine.tickets.members) }, authorization, deps);
+  const enrol: EnrolHandler = (joiner) => enrolJoiner(joiner, request.name, authorization, submitter, deps);
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
@@ -77,15 +84,21 @@ function chooseName(wanted: string | null, members: readonly { readonly name: st
 
 async function enrolJoiner(
   joiner: Joiner,
+  givenName: string | undefined,
   authorization: Pick<JoiningKiosk, 'clerk' | 'approver'>,
+  submitter: Submitter,
   deps: HandlerDeps,
 ): ReturnType<EnrolHandler> {
-  const { link, signing, name, address, ports } = joiner;
+  const { link, signing, address, ports, old } = joiner;
   const { self, engine, driver, links } = deps;
   // A code becomes invalid when the kiosk that issued it is removed from the site.
   if (deps.feed.view.role === 'removed') return 'used';
   // Check for a majority first, because a failed enrolment invalidates the code.
   if (!(await driver.confirm())) return 'no_majority';
+  const startedOver = old === undefined ? null : await closeFormerKiosk(old, authorization, submitter, deps);
+  if (typeof startedOver === 'string') return startedOver;
+  // The name of a kiosk that starts over is free only now.
+  const name = givenName ?? chooseName(joiner.name, engine.tickets.members);
   // A joiner on this machine gets the same host as this kiosk, and a port that is not assigned to another local kiosk. The joiner can't
   // pick the port itself, because the port of a stopped kiosk looks free.
   const host = isLoopback(address) ? self.host : address;
@@ -97,7 +110,8 @@ async function enrolJoiner(
     return result.why.code === 'site_full' ? 'full' : 'unconfirmed';
   }
   const { kiosk } = result.enrolment;
-  return buildWelcome({ kiosk, name: engine.tickets.roster.get(kiosk)!.name, host, port }, deps);
+  const welcome = buildWelcome({ kiosk, name: engine.tickets.roster.get(kiosk)!.name, host, port }, deps);
+  return startedOver === null ? welcome : { ...welcome, startedOver };
 }
 
 /** Builds the welcome message for a kiosk that was just enrolled. */

@@ -38,6 +38,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     version: view.appVersion,
     problem,
     notSelling: reason,
+    remedy: view.remedy,
     lost: kiosks.filter(({ membership }) => membership === 'lost').map(({ id }) => id),
     warnings: [...warnings, ...faults.map(describeFault)].map(toEnglish),
     ...(incidents.length === 0 ? {} : { incidents }),

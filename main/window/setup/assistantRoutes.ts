@@ -9,13 +9,14 @@ import { Discovery, findOtherMachine } from '../../mesh/discovery';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
 import { joinSite } from '../../pairing/joiner';
+import { startInstalledKioskOver } from '../../pairing/startOver';
 import { type Drivers, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
 import { getPrintFolder, PrintQueueStore } from '../../printing/store';
 import { writeToFolder } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../routes/routes';
 import { generateResetCode } from '../../site/backupCode';
 import { appHomeFolder, dataFolder, restoredDataFolder } from '../../site/folders';
-import { type Installation, install } from '../../site/installation';
+import { cancelStartOver, type Installation, install } from '../../site/installation';
 import type { KioskFiles } from '../../site/keyFiles';
 import { Keyring } from '../../site/keyring';
 import type { Result } from '../../site/load';
@@ -29,8 +30,10 @@ export interface AssistantDeps {
   readonly documentsFolder: () => string;
   /** Asks the user for a folder. Resolves with undefined if none is chosen. */
   readonly chooseFolder: () => Promise<string | undefined>;
-  /** Called when the setup is complete and the kiosk should start. */
-  readonly onFinish: (installation: Installation) => void;
+  /** Set if this machine is a kiosk that was stopped to start over. `data` is its `--data`. */
+  readonly startOver?: { readonly language: Installation['language']; readonly data: string | null } | undefined;
+  /** Called when the kiosk should start: the new one, or the old one after *Back*. */
+  readonly onFinish: () => void;
   readonly log: (line: string) => void;
 }
 
@@ -41,7 +44,7 @@ const typedTextSchema = z.string().max(300);
 const noArgumentSchema = z.void();
 
 /** Creates the routes of the setup assistant. They need no sign-in, because there are no clerks until a site is set up. */
-export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, onFinish, log }: AssistantDeps) {
+export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, startOver, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
   let isSettingUp = false;
   /** Announces a new site until its kiosk runs, which may be long after, so that a second machine does not create another. */
@@ -96,6 +99,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       noArgumentSchema,
       async (): Promise<AssistantState> => ({
         template: await loadPackagedTemplate(),
+        startOver: startOver === undefined ? null : { language: startOver.language },
         finished: finished && { sheet: finished.sheet, choices: finished.choices },
       }),
     ),
@@ -132,9 +136,30 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       z.strictObject({ code: typedTextSchema, name: typedTextSchema, address: typedTextSchema.nullable(), choices }),
       async ({ choices, ...options }) => {
         const expectedSite = await findExpectedSite();
-        onFinish((await setUp(choices, async () => unwrap(await joinSite({ ...options, expectedSite })))).installation);
+        await setUp(choices, async () => unwrap(await joinSite({ ...options, expectedSite })));
+        onFinish();
       },
     ),
+    /** Does what `--start-over` does, and starts the kiosk. It may wait for minutes, until a manager answers at the inviting kiosk. */
+    startOverWithCode: route('anyone', z.strictObject({ code: typedTextSchema, address: typedTextSchema.nullable() }), async (typed) => {
+      if (startOver === undefined || isSettingUp) throw appError('setup_out_of_order');
+      isSettingUp = true;
+      try {
+        const { data, language } = startOver;
+        const options = { ...typed, name: null, expectedSite: await findExpectedSite(), data };
+        unwrap(await startInstalledKioskOver(options, { kioskMode: false, startAtLogin: false, printsAtOnce: false, language }));
+      } catch (error) {
+        isSettingUp = false;
+        throw error;
+      }
+      onFinish();
+    }),
+    /** Starts the kiosk again as it was. */
+    cancelStartOver: route('anyone', noArgumentSchema, async () => {
+      if (startOver === undefined || isSettingUp) throw appError('setup_out_of_order');
+      await cancelStartOver();
+      onFinish();
+    }),
 
     /** Lists the backups and old data folders, except the partial folder of an interrupted restore. */
     findBackups: route('anyone', noArgumentSchema, async () =>
@@ -185,9 +210,9 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       return writeToFolder(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
     }),
     startSelling: route('anyone', noArgumentSchema, () => {
-      const { installation } = requireFinished();
+      requireFinished();
       stopAnnouncing();
-      onFinish(installation);
+      onFinish();
     }),
   };
 }

@@ -22,10 +22,10 @@ beforeEach(async () => {
 it
   .skipIf(process.platform === 'win32')
   .each(['installed.json', 'one/site.json', 'one/keys/kiosk-1/keys.json', 'one/keys/kiosk-1/keyring.json'])(
-  "offers to set up again if %s is damaged, but not if it can't be read",
+  "offers to start over if %s is damaged, but not if it can't be read",
   async (name) => {
     const file = path.join(home, name);
-    const isOffered = () => createFailureRouter(localized('foreign_page'), () => {})('maySetUpAgain', undefined);
+    const isOffered = () => createFailureRouter(localized('foreign_page'), () => {})('mayStartOver', undefined);
     const readFiles = async () => {
       const installation = await readInstallation();
       return installation.ok ? readSiteFiles(path.join(home, 'one', 'site.json'), 1) : installation;

@@ -4,7 +4,7 @@ import type { Settings } from '../../../shared/api/settings';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { log } from '../../kiosk/failStop';
 import { createRouter, type Router, route } from '../../routes/routes';
-import { leaveSite, locateInstalledKiosk, readInstallation } from '../../site/installation';
+import { locateInstalledKiosk, readInstallation, requestStartOver } from '../../site/installation';
 import { readSiteFiles } from '../../site/siteFiles';
 
 export type FailureRoutes = ReturnType<typeof createFailureRoutes>;
@@ -22,11 +22,12 @@ function createFailureRoutes(relaunch: () => void) {
       const installation = await readInstallation();
       return { ...DEFAULT_SETTINGS, language: installation.ok ? (installation.value?.language ?? null) : null };
     }),
-    maySetUpAgain: route('anyone', z.void(), isInstallationDamaged),
-    /** Leaves the site without erasing the data, and restarts the program, which then shows the setup assistant. */
-    setUpAgain: route('anyone', z.void(), async () => {
+    mayStartOver: route('anyone', z.void(), isInstallationDamaged),
+    /** Restarts the program, which then shows the *Start over* screen. */
+    startOverAfterFailure: route('anyone', z.void(), async () => {
       if (!(await isInstallationDamaged())) return;
-      await leaveSite({ erase: false });
+      const installation = await readInstallation();
+      await requestStartOver((installation.ok && installation.value?.language) || null);
       setImmediate(relaunch);
     }),
   };

@@ -2,7 +2,6 @@ import path from 'node:path';
 import { ReceiptSpooler } from '../../printing';
 import { createRouter } from '../../routes/routes';
 import { appHomeFolder } from '../../site/folders';
-import type { Installation } from '../../site/installation';
 import { app, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';
@@ -15,13 +14,13 @@ import { SystemSpooler } from '../print/systemSpooler';
 import { lockProfile } from '../profile';
 import { setupSession } from '../protocol';
 import { createAppWindow, fitToScreen } from '../window';
-import { createAssistantRoutes } from './assistantRoutes';
+import { type AssistantDeps, createAssistantRoutes } from './assistantRoutes';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
 
-/** Shows the setup assistant in its own window. Resolves with null if the user closes the window before finishing. */
-export async function runAssistant(log: (line: string) => void): Promise<Installation | null> {
-  if (!lockProfile(path.join(appHomeFolder(), 'assistant'))) return null;
+/** Shows the setup assistant in its own window. Resolves with false if the user closes the window before finishing. */
+export async function runAssistant(log: (line: string) => void, startOver?: AssistantDeps['startOver']): Promise<boolean> {
+  if (!lockProfile(path.join(appHomeFolder(), 'assistant'))) return false;
   await app.whenReady();
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.
@@ -41,10 +40,11 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
       },
       documentsFolder: () => app.getPath('documents'),
       chooseFolder: async () => (await dialog.showOpenDialog(window, { properties: ['openDirectory'] })).filePaths[0],
-      onFinish(installation) {
+      startOver,
+      onFinish() {
         // Disconnect from the receipt printers. Each accepts only one connection at a time, and the kiosk is about to open its own.
         spooler.stop();
-        resolve(installation);
+        resolve(true);
         // Close the window only after the response has been sent to the page.
         setImmediate(() => window.destroy());
       },
@@ -52,7 +52,7 @@ export async function runAssistant(log: (line: string) => void): Promise<Install
     });
     new IpcServer(window).serve(createRouter(routes, () => ({ state: 'signed_out', clerk: null }), log));
     // If the assistant has finished, the promise is already resolved and this has no effect.
-    window.on('closed', () => resolve(null));
+    window.on('closed', () => resolve(false));
     keepPageLoaded(window, ASSISTANT_URL, log);
   });
 }

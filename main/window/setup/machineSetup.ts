@@ -5,12 +5,19 @@ import type { KioskArguments } from '../../kiosk';
 import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
 import { appHomeFolder, dataFolder } from '../../site/folders';
-import { finishLeaving, type Installation, locateInstalledKiosk, readInstallation, writeInstallation } from '../../site/installation';
+import {
+  type Installation,
+  locateInstalledKiosk,
+  readInstallation,
+  readStartOverRequest,
+  removeUnfinishedInstall,
+  writeInstallation,
+} from '../../site/installation';
 import { loadSite, type Result, toFailure } from '../../site/load';
 import { findExpectedSite } from '../../site/template';
 import { exitApp, exitWithError } from '../exit';
 import { relaunchAfterFailure, showStartFailure } from '../startFailure';
-import { openWindow } from '../window';
+import { openWindow, relaunch } from '../window';
 import { formatWindowTitle, type WindowSpec } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
 
@@ -21,7 +28,7 @@ export async function resolveInstalledKiosk(
   argv: readonly string[],
   { base: baseArguments, join }: ArgumentsWithoutId,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
-  let installation = await (join === null ? setUpMachine() : joinFromArguments(join, argv));
+  let installation = await (join === null ? setUpMachine(baseArguments.dataPath) : joinFromArguments(join, argv));
   if (installation === null) return null;
   if (argv.some((argument) => /^--metrics\b/.test(argument))) {
     installation = { ...installation, metrics: baseArguments.metrics };
@@ -34,13 +41,26 @@ export async function resolveInstalledKiosk(
 }
 
 /**
- * Returns this machine's installation. If there is none, creates one from unattended.json or, failing that, runs the setup assistant. On
- * failure, ends the process and returns null.
+ * Returns this machine's installation. If there is none, creates one from unattended.json or, failing that, runs the setup assistant. So
+ * does a request to start over. On failure, ends the process and returns null.
  */
-async function setUpMachine(): Promise<Installation | null> {
+async function setUpMachine(data: string | null): Promise<Installation | null> {
+  const request = await readStartOverRequest();
+  if (request === null) {
+    const result = await findInstallation();
+    if (!result.ok) return waitForRepair(result).then(() => null);
+    const installation = result.value ?? (await joinUnattended());
+    if (installation !== null) return installation;
+  }
+  const { runAssistant } = await import('./firstStart');
+  if (!(await runAssistant(log, request === null ? undefined : { ...request, data }))) {
+    exitApp(0);
+    return null;
+  }
   const result = await findInstallation();
-  if (result.ok) return result.value ?? (await joinUnattended()) ?? askForInstallation();
-  await waitForRepair(result);
+  if (result.ok && result.value !== null) return result.value;
+  // *Back* has led to a damaged installation. The screen that says so needs a process of its own.
+  relaunch();
   return null;
 }
 
@@ -71,13 +91,6 @@ async function joinUnattended(): Promise<Installation | null> {
   return null;
 }
 
-async function askForInstallation(): Promise<Installation | null> {
-  const { runAssistant } = await import('./firstStart');
-  const installation = await runAssistant(log);
-  if (installation === null) exitApp(0);
-  return installation;
-}
-
 /** Shows why the installation can't be read and keeps retrying. Restarts the program once the files have been repaired. */
 async function waitForRepair(firstResult: Result<Installation | null>): Promise<void> {
   const folder = path.join(appHomeFolder(), 'assistant');
@@ -89,7 +102,7 @@ async function waitForRepair(firstResult: Result<Installation | null>): Promise<
 
 /** Reads this machine's installation. The result's value is null if the machine has to be set up first. */
 function findInstallation(): Promise<Result<Installation | null>> {
-  return finishLeaving().then(
+  return removeUnfinishedInstall().then(
     () => readInstallation(),
     (error: unknown) => toFailure(describeError(error)),
   );

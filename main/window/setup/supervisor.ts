@@ -19,7 +19,7 @@ const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** The options that set up the machine. Their effect is saved, so they are omitted when the program restarts. */
 const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
-const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
+const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once', '--start-over'];
 /** These flags are passed to the unit's first run only, not to restarts. */
 const FIRST_RUN_FLAGS = ['--rejoin', '--undo-recovery'];
 
@@ -60,10 +60,13 @@ OOMPolicy=continue
 
 function withoutSetupArguments(argv: readonly string[]): readonly string[] {
   // An installed app saves its metrics address. A kiosk that runs from a source checkout does not, and needs `--metrics` at every start.
-  const options = isInstalled() ? [...SETUP_OPTIONS, '--metrics'] : SETUP_OPTIONS;
+  // A kiosk that has started over no longer has the number and the site file that it was started with.
+  const startedOver = argv.includes('--start-over');
+  const options = [...SETUP_OPTIONS, ...(isInstalled() ? ['--metrics'] : []), ...(startedOver ? ['--site'] : [])];
   return argv.filter(
     (argument, index) =>
       !SETUP_FLAGS.includes(argument) &&
+      !(startedOver && /^\d+$/.test(argument) && !['--data', '--metrics'].includes(argv[index - 1]!)) &&
       !options.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
   );
 }

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
-import type { OpenInvitation } from '../../../shared/commands/invite';
+import type { InvitationView, OpenInvitation, StartedOver } from '../../../shared/commands/invite';
 import { SECOND_MS } from '../../../shared/constants';
 import { isMember } from '../../../shared/readiness/members';
 import { call, send } from '../../api/call';
@@ -11,6 +11,7 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, refusalError } from '../../ui/errors';
+import { formatMoney } from '../../ui/format';
 import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
@@ -64,7 +65,11 @@ function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCo
   const query = { ...routeQuery('invitation'), queryKey: ['invitation', opened?.expiresAt] };
   const invitation = useQuery({ ...query, enabled: opened !== null, refetchInterval: POLL_MS, refetchIntervalInBackground: true }).data;
   const { add } = messages.flows;
-  if (invitation?.state === 'used') return <JoiningKiosk id={invitation.kiosk} name={invitation.name} old={old} onNewCode={onNewCode} />;
+  if (invitation?.state === 'starting_over') return <StartingOver invitation={invitation} />;
+  if (invitation?.state === 'used')
+    return (
+      <JoiningKiosk id={invitation.kiosk} name={invitation.name} old={old} startedOver={invitation.startedOver} onNewCode={onNewCode} />
+    );
   if (error !== null || (invitation !== undefined && invitation.state !== 'open'))
     return (
       <FlowDialog action={{ label: add.newCode, run: onNewCode }} error={error}>
@@ -120,12 +125,64 @@ function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { 
   );
 }
 
+/** Shows that a machine starts over with the code, and asks whether to accept what it hands in. */
+function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Extract<InvitationView, { state: 'starting_over' }> }) {
+  const { view, approval } = useFlow();
+  const texts = messages.flows.handIn;
+  const [error, setError] = useState<DisplayError | null>(null);
+  const [answered, setAnswered] = useState(false);
+  const title = texts.startsOver(describeKiosk({ id: kiosk, name: name ?? `Kiosk ${kiosk}` }));
+  if (asking === null || answered)
+    return (
+      <FlowDialog>
+        <StatusLine>
+          <strong>{title}</strong>
+        </StatusLine>
+        <p>{texts.keepOpen}</p>
+      </FlowDialog>
+    );
+  const answer = async (action: 'accept' | 'decline') => {
+    setAnswered(true);
+    const response = await send({ op: 'invite', action }, approval);
+    setError(response.ok ? null : refusalError(response));
+    setAnswered(response.ok);
+  };
+  return (
+    <FlowDialog action={{ label: texts.accept, run: () => answer('accept') }} error={error}>
+      <StatusLine data-testid="hand-in">
+        <strong>{title}</strong>
+      </StatusLine>
+      <p>{texts.lacks}</p>
+      <ul className="flow-list">
+        {asking.sales > 0 && <li>{texts.sales(asking.sales, formatMoney(asking.cents, view.site.currency))}</li>}
+        {asking.refunded > 0 && <li>{texts.refunded(asking.refunded)}</li>}
+        {asking.used > 0 && <li>{texts.used(asking.used)}</li>}
+      </ul>
+      <p>{texts.acceptText}</p>
+      <p>{texts.declineText}</p>
+      <div className="flow-buttons cluster">
+        <Button onClick={() => answer('decline')}>{texts.decline}</Button>
+      </div>
+    </FlowDialog>
+  );
+}
+
+interface JoiningKioskProps {
+  readonly id: number;
+  readonly name: string;
+  readonly old: KioskSummary | undefined;
+  readonly startedOver?: StartedOver | undefined;
+  readonly onNewCode: () => void;
+}
+
 /** Shows which machine has used the invitation code, and its progress towards becoming a voting member. */
-function JoiningKiosk({ id, name, old, onNewCode }: { id: number; name: string; old: KioskSummary | undefined; onNewCode: () => void }) {
+function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskProps) {
   const { view, onFlowChange } = useFlow();
-  const { add } = messages.flows;
+  const { add, handIn, writeOff } = messages.flows;
   const kiosk = describeKiosk({ id, name });
   const progress = findJoinProgress(view, id);
+  const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === startedOver?.kiosk && state === 'lost');
+  const lastSold = startedOver?.lastSold?.filter((last) => last.reserve === reserve?.id);
   return (
     <FlowDialog isDone focusClose action={progress === null ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
@@ -141,8 +198,16 @@ function JoiningKiosk({ id, name, old, onNewCode }: { id: number; name: string; 
           </p>
         </>
       )}
+      {startedOver && (
+        <p>
+          {handIn.wasKiosk(startedOver.kiosk)} {handIn.outcomes[startedOver.handIn]}
+        </p>
+      )}
+      {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
+      {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />
       <div className="flow-buttons cluster">
+        {reserve && <Button onClick={() => onFlowChange({ kind: 'writeOff', reserve: reserve.id, lastSold })}>{writeOff.open}</Button>}
         {progress !== null && <Button onClick={onNewCode}>{add.newCode}</Button>}
         <Button onClick={() => onFlowChange({ kind: 'stolen', kiosk: id })}>{add.unknownMachine}</Button>
       </div>

@@ -5,6 +5,7 @@ import { createContext, type ReactNode, useContext, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
 import { MAX_CAPACITY } from '../../../shared/constants';
+import { lacksMajority } from '../../../shared/readiness/remedies';
 import type { Action } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
@@ -12,7 +13,7 @@ import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { type DisplayError, ErrorLine } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
 import { StatusLine } from '../../ui/layout';
-import { type Flow, lacksMajority } from './flow';
+import type { Flow } from './flow';
 
 /** The screens that a guided flow can open. */
 export type FlowScreen = 'clerks' | 'shift';

@@ -12,7 +12,7 @@ import { AddressFlow } from './AddressFlow';
 import { FlowContext, FlowDialog, type FlowScreen, useFlow } from './FlowDialog';
 import { describeKiosk, type Flow, findSuccessor } from './flow';
 import { RecoverFlow } from './RecoverFlow';
-import { LeaveFlow, RejoinFlow } from './RestartFlows';
+import { RejoinFlow, StartOverFlow } from './RestartFlows';
 import { RetireFlow, WriteOffFlow } from './RetireFlow';
 import { StolenFlow } from './StolenFlow';
 import { FinishUpdateFlow, RestartFlow } from './UpdateFlows';
@@ -57,8 +57,8 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
       return <RecoverFlow />;
     case 'rejoin':
       return <RejoinFlow />;
-    case 'leave':
-      return <LeaveFlow />;
+    case 'startOver':
+      return <StartOverFlow />;
     case 'venue':
       return <VenueFlow />;
     case 'restart':
@@ -66,7 +66,7 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
     case 'finishUpdate':
       return <FinishUpdateFlow />;
     case 'writeOff':
-      return <WriteOffFlow id={flow.reserve} />;
+      return <WriteOffFlow id={flow.reserve} lastSold={flow.lastSold} />;
     case 'stolen':
       return <StolenFlow id={flow.kiosk} />;
     case 'address':
@@ -93,7 +93,7 @@ function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
     ['stolen', !isSelf],
     ['address', !isSelf && isMember(kiosk) && !stolen],
     ['rejoin', isSelf && view.applied > 0 && !stolen],
-    ['leave', isSelf && isInstalled],
+    ['startOver', isSelf && isInstalled],
   ] as const;
   return (
     <FlowDialog isDone>
@@ -115,7 +115,7 @@ function getFlowTitle(flow: PinProtectedFlow, view: KioskView): string {
     case 'rejoin':
     case 'venue':
       return messages.flows[flow.kind].title;
-    case 'leave':
+    case 'startOver':
     case 'restart':
     case 'finishUpdate':
       return messages.flows[flow.kind].open;

@@ -1,17 +1,14 @@
-// The guided flows for rejoining and leaving the site. Both apply to this machine, and end with a restart.
+// The guided flows for rejoining and starting over. Both apply to this machine, and end with a restart.
 
 import { useState } from 'react';
-import type { KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
-import { findRival, isMember, isOnlyMember, isSuperseded } from '../../../shared/readiness/members';
-import { useCall } from '../../api/queries';
-import { messages } from '../../messages';
+import { findRival, isOnlyMember, isSuperseded } from '../../../shared/readiness/members';
+import { useCall, useRoute } from '../../api/queries';
+import { messages, useLanguage } from '../../messages';
 import { messageError } from '../../ui/errors';
-import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
+import { Checkbox } from '../../ui/fields';
 import { BlockedStep, FlowDialog, useFlow, Warning } from './FlowDialog';
-import { findRemedyFlow, isMajorityDependentOn } from './flow';
-
-const DATA_CHOICES = ['keep', 'erase'] as const;
+import { isMajorityDependentOn } from './flow';
 
 export function RejoinFlow() {
   const { view, approval = null } = useFlow();
@@ -37,34 +34,31 @@ export function RejoinFlow() {
         <li>{texts.readmit(view.kiosk.id)}</li>
       </ol>
       {isSuperseded(view) && <Warning text={texts.ownSales} />}
-      <Warning text={describeUnreportedSales(view, texts.unreported)} />
+      <Warning text={view.reserve?.unreported.length ? texts.unreported(view.reserve.unreported.length) : null} />
       <Checkbox label={question} checked={isConfirmed} onChecked={(isChecked) => setConfirmed(isChecked ? question : null)} />
     </FlowDialog>
   );
 }
 
-export function LeaveFlow() {
+/** Stops the kiosk, and shows the assistant's *Start over* screen. Nothing else changes, and *Back* there starts the kiosk again. */
+export function StartOverFlow() {
   const { view, approval = null } = useFlow();
-  const texts = messages.flows.leave;
-  const { mutate, isPending, isSuccess, error } = useCall('leaveSite');
-  const [data, setData] = useState<(typeof DATA_CHOICES)[number]>('keep');
-  const [isConfirmed, setIsConfirmed] = useState(false);
+  const texts = messages.flows.startOver;
+  const language = useLanguage();
+  const isInstalled = useRoute('machine').data?.isInstalled;
+  const { mutate, isPending, isSuccess, error } = useCall('startOver');
   if (isPending || isSuccess) return <RestartingDialog />;
-  const isStillMember =
-    view.memberCount > 0 && findRemedyFlow(view)?.kind !== 'leave' && view.kiosks.some((kiosk) => kiosk.isSelf && isMember(kiosk));
-  const membershipWarning = view.memberCount === 1 ? texts.onlyKiosk : texts.member;
-  const warnings = [isStillMember ? membershipWarning : null, describeUnreportedSales(view, messages.flows.unreported)].filter(
-    (text) => text !== null,
-  );
-  const run = () => mutate({ erase: data === 'erase', approval });
+  if (isInstalled === false) return <FlowDialog isDone error={messageError(localized('not_installed'))} />;
+  if (view.memberCount > 1 && isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.majorityAtRisk} />;
   return (
-    <FlowDialog action={{ label: texts.confirm[data], run, disabled: warnings.length > 0 && !isConfirmed, danger: true }} error={error}>
-      <p>{texts.text}</p>
-      <SegmentedControl label={texts.data} value={data} options={toOptions(DATA_CHOICES, texts.dataChoices)} onChange={setData} />
-      {warnings.map((text) => (
-        <Warning key={text} text={text} />
-      ))}
-      {warnings.length > 0 && <Checkbox label={texts.anyway} checked={isConfirmed} onChecked={setIsConfirmed} />}
+    <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
+      <ol className="flow-list">
+        <li>{texts.stop}</li>
+        <li>{texts.handIn}</li>
+        <li>{texts.join}</li>
+      </ol>
+      <p className="quiet">{texts.restore}</p>
+      {view.memberCount === 1 && view.connection === 'selling' && <Warning text={texts.onlyKiosk} />}
     </FlowDialog>
   );
 }
@@ -75,8 +69,4 @@ function RestartingDialog() {
       <p role="status">{messages.flows.restarting}</p>
     </FlowDialog>
   );
-}
-
-function describeUnreportedSales({ reserve }: KioskView, describe: (n: number) => string): string | null {
-  return reserve?.unreported.length ? describe(reserve.unreported.length) : null;
 }

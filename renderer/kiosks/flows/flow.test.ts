@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
+import { findRemedy } from '../../../shared/readiness/remedies';
 import {
   canWriteOff,
   findInheritedName,
@@ -36,7 +37,8 @@ function view(fields: Partial<KioskView>): KioskView {
     memberCount: 3,
     applied: 10,
   };
-  return { ...defaults, warnings: [], ...fields } as KioskView;
+  const result = { ...defaults, warnings: [], ...fields } as KioskView;
+  return { ...result, remedy: findRemedy(result) };
 }
 
 it('offers a recovery only to a healthy member without a majority', () => {
@@ -52,6 +54,12 @@ it('offers a recovery only to a healthy member without a majority', () => {
     expect(findRemedyFlow(view({ ...cutOff, ...fields })), JSON.stringify(fields)).toBeNull();
   const notSellingCause = { kind: 'problem', said: localized('older_generation', 2, 2, 1) } as const;
   expect(findRemedyFlow(view({ ...cutOff, notSellingCause }))).toEqual({ kind: 'rejoin' });
+});
+
+it('offers to start over at a kiosk that is retired, stolen or cloned', () => {
+  const clone = { kind: 'problem', said: localized('runs_twice', 1) } as const;
+  for (const notSellingCause of [{ kind: 'removed' }, { kind: 'stolen' }, clone] as const)
+    expect(findRemedyFlow(view({ connection: 'cut_off', reachableMemberCount: 1, notSellingCause }))).toEqual({ kind: 'startOver' });
 });
 
 it('sends a recovery to the member with the longest log', () => {

@@ -1,8 +1,10 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
+import type { StartedOver } from '../../../shared/commands/invite';
 import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { isMember, isOnline } from '../../../shared/readiness/members';
+import { REMEDIES, type Remedy } from '../../../shared/readiness/remedies';
 import { messages } from '../../messages';
 import type { JoinProgress } from '../useMembershipChange';
 
@@ -11,41 +13,35 @@ import type { JoinProgress } from '../useMembershipChange';
  * possible, a flow derives its current step from the `KioskView`, so that it can be closed and resumed, even at another kiosk.
  */
 export type Flow =
-  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'leave' | 'venue' | 'restart' | 'finishUpdate' }
+  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'startOver' | 'venue' | 'restart' | 'finishUpdate' }
   | { readonly kind: 'menu' | 'replace' | 'stolen' | 'address'; readonly kiosk: KioskId }
   | { readonly kind: 'retire'; readonly kiosk: KioskId; readonly isStolen?: true }
-  | { readonly kind: 'writeOff'; readonly reserve: string }
+  | { readonly kind: 'writeOff'; readonly reserve: string; readonly lastSold?: StartedOver['lastSold'] }
   | { readonly kind: 'backups' };
 
 /** Returns the guided flow that fixes the problem described by a message, or null if there is none. */
 export function findFlowForMessage({ code, values }: LocalizedMessage): Flow | null {
-  switch (code) {
-    case 'snapshot_damaged':
-    case 'history_contradicts':
-    case 'start_again':
-    case 'older_generation':
-    case 'recovery_was_needless':
-    case 'recovered_twice':
-    case 'states_differ':
-      return { kind: 'rejoin' };
-    case 'own_certificate_revoked':
-    case 'runs_twice':
-      return { kind: 'leave' };
-    case 'lost_kiosk_runs':
-      return { kind: 'stolen', kiosk: values[0] as KioskId };
-    case 'reserve_lost':
-    case 'own_reserve_lost':
-      return { kind: 'writeOff', reserve: values[0] as string };
-    default:
-      return null;
-  }
+  return toFlow(REMEDIES[code] ?? null, values);
 }
 
 /** Returns a flow that could get this kiosk selling again, or null if there is none. */
-export function findRemedyFlow(view: KioskView): Flow | null {
-  if (view.notSellingCause?.kind === 'no_sales' || view.notSellingCause?.kind === 'stolen') return { kind: 'leave' };
-  const flow = view.notSellingCause !== null && 'said' in view.notSellingCause ? findFlowForMessage(view.notSellingCause.said) : null;
-  return flow ?? (lacksMajority(view) ? { kind: 'recover' } : null);
+export function findRemedyFlow({ remedy, notSellingCause }: KioskView): Flow | null {
+  return toFlow(remedy, notSellingCause !== null && 'said' in notSellingCause ? notSellingCause.said.values : []);
+}
+
+function toFlow(remedy: Remedy | null, [subject]: LocalizedMessage['values']): Flow | null {
+  switch (remedy) {
+    case null:
+      return null;
+    case 'start_over':
+      return { kind: 'startOver' };
+    case 'stolen':
+      return { kind: 'stolen', kiosk: subject as KioskId };
+    case 'write_off':
+      return { kind: 'writeOff', reserve: subject as string };
+    default:
+      return { kind: remedy };
+  }
 }
 
 /** Returns the label of the button that opens a flow from a notice. */
@@ -53,12 +49,6 @@ export function getFlowButtonLabel({ kind }: Flow): string {
   if (kind === 'recover') return messages.flows.recover.offer;
   if (kind === 'backups') return messages.backups.title;
   return kind === 'add' || kind === 'menu' || kind === 'venue' ? messages.common.open : messages.flows[kind].open;
-}
-
-/** Reports whether this kiosk is a healthy member that can't reach a majority. Only such a kiosk can recover the site. */
-export function lacksMajority({ connection, problem, role, reachableMemberCount, memberCount }: KioskView): boolean {
-  if (connection === 'selling' || connection === 'starting' || problem !== null || role === 'removed') return false;
-  return memberCount > 0 && !isMajority(reachableMemberCount, memberCount);
 }
 
 /** Reports whether the site is selling now, but would lose its majority without the kiosks in `ids`. */

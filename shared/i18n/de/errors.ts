@@ -95,7 +95,7 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'connecting':
       return 'wartet, bis sich ein Kiosk des Standorts meldet';
     case 'no_sales':
-      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, unter „Kioske“ den Standort verlassen und eine Sicherung zurückspielen';
+      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, „Neu anfangen“ und dann „Wiederherstellen“ wählen';
     case 'founding':
       return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
@@ -280,7 +280,7 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} ist kein Mitglied dieses Standorts, daher wurde nichts geändert; bitte an einem Mitglied wiederholen`,
   no_such_kiosk: (kiosk) => `dieser Standort hat keinen Kiosk ${kiosk}, daher wurde nichts geändert; bitte die Nummer prüfen`,
   kiosk_stolen: (kiosk) =>
-    `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er den Standort verlassen und als neuer Kiosk beitreten`,
+    `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er neu anfangen`,
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
     `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
@@ -402,9 +402,9 @@ export const errors: Catalogue['errors'] = {
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
   needs_pin: () => 'dafür ist die PIN der Leitung nötig; erneut versuchen und sie bei der Abfrage eingeben',
   only_member_rejoins: () =>
-    'dieser Kiosk ist das einzige Mitglied, das seine Daten hat und nicht gestohlen ist, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, den Standort verlassen, die Daten behalten und auf dem ersten Bildschirm wiederherstellen',
+    'dieser Kiosk ist das einzige Mitglied, das seine Daten hat und nicht gestohlen ist, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, „Neu anfangen“ und dann „Wiederherstellen“ wählen',
   no_pin_to_check: () =>
-    'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu beitreten oder den Standort verlassen und seine Daten behalten',
+    'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu beitreten oder neu anfangen',
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
   clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',
@@ -525,14 +525,13 @@ export const errors: Catalogue['errors'] = {
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
-  own_certificate_revoked: (kiosk) =>
-    `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, den Standort verlassen und als neuer Kiosk beitreten`,
+  own_certificate_revoked: (kiosk) => `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, neu anfangen`,
   lost_kiosk_runs: (kiosk) =>
-    `Kiosk ${kiosk} aus der Zeit vor der Wiederherstellung oder ein von ihm aufgenommener Kiosk läuft noch und könnte dieselben Tickets verkaufen: jenen Rechner ausschalten oder dort den Standort verlassen. Ist er in fremden Händen, Kiosk ${kiosk} als gestohlen eintragen`,
+    `Kiosk ${kiosk} aus der Zeit vor der Wiederherstellung oder ein von ihm aufgenommener Kiosk läuft noch und könnte dieselben Tickets verkaufen: jenen Rechner ausschalten oder dort neu anfangen. Ist er in fremden Händen, Kiosk ${kiosk} als gestohlen eintragen`,
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>
-    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: hier den Standort verlassen oder den anderen ausschalten`,
+    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: den anderen ausschalten oder mit beiden neu anfangen`,
   name_unknown: (kiosk, host) =>
     `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, die Adresse dieses Kiosks ändern`,
   not_valid_now: (kiosk, time) =>
@@ -564,6 +563,22 @@ export const errors: Catalogue['errors'] = {
     'der Standort kann gerade keinen Kiosk aufnehmen, weil zu wenige seiner Kioske verbunden sind: die anderen starten und es erneut versuchen',
   join_interrupted: () =>
     'der Beitritt wurde unterbrochen, darum ist dieses Gerät noch kein Kiosk: mit „Kiosk hinzufügen“ einen neuen Code holen und es erneut versuchen',
+  start_over_running: (kiosk) => `Kiosk ${kiosk} läuft noch: ihn beenden und dann neu anfangen`,
+  start_over_no_majority: () =>
+    'zu wenige Kioske des Standorts sind verbunden: die anderen starten. Braucht der Standort diesen Kiosk für seine Mehrheit, ihn wieder starten und zuerst stilllegen',
+  start_over_needed: () =>
+    'ohne diesen Kiosk verlöre der Standort seine Mehrheit: die anderen Kioske starten oder einen hinzufügen und es erneut versuchen',
+  start_over_same_key: () =>
+    'der Kiosk, der diesen Code zeigt, hat dieselben Schlüssel wie dieses Gerät: an einem anderen Kiosk einen Code holen',
+  start_over_too_large: (folder) =>
+    `die Daten in ${folder} sind zu groß für die Übergabe: den Ordner zu einem Kiosk des Standorts verschieben, dort importieren und dann neu anfangen`,
+  start_over_not_handed_in: () =>
+    'der Standort hat nicht alle Daten dieses Geräts übernommen, oder niemand hat geantwortet, darum ist das Gerät unverändert: noch einmal neu anfangen',
+  start_over_not_retired: () =>
+    'der Standort kann diesen Kiosk gerade nicht stilllegen, darum ist das Gerät unverändert: es gleich noch einmal versuchen',
+  start_over_interrupted: () =>
+    'der Neuanfang wurde unterbrochen. Dieses Gerät ist unverändert, aber vielleicht schon stillgelegt: mit „Kiosk hinzufügen“ einen neuen Code holen und noch einmal neu anfangen',
+  nothing_handed_in: () => 'kein Gerät wartet auf eine Antwort zu seinen Daten',
 
   founder_of_other_site: (kiosk) => `Kiosk ${kiosk} gehört zu einem anderen Standort desselben Namens; allen dieselbe Standortdatei geben`,
   founder_of_earlier_data: (kiosk) =>
@@ -575,12 +590,13 @@ export const errors: Catalogue['errors'] = {
   founder_with_other_list: (kiosk) =>
     `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
 
-  not_installed: () => 'dieser Kiosk wurde mit seiner Nummer gestartet und ist nicht installiert; er lässt sich nicht neu einrichten',
+  not_installed: () =>
+    'dieser Kiosk wurde von der Befehlszeile gestartet: an einem Kiosk, der verkauft, mit „Kiosk hinzufügen“ einen Code holen, diesen beenden und mit --join HOST --code-file FILE --start-over starten',
   site_exists: (host) => `das Gerät unter ${host} ist schon ein Kiosk oder wird gerade eingerichtet: seinem Standort beitreten`,
   setup_out_of_order: () => 'dieser Schritt ist gerade nicht möglich: einen Moment warten oder das Programm schließen und neu öffnen',
   setup_unwritable: (folder, code) =>
     `dieses Gerät wurde nicht eingerichtet, weil sich in ${folder} nichts speichern lässt (${code}): Speicherplatz freigeben und noch einmal versuchen`,
-  setup_damaged: (file) => `die Datei ${file} fehlt oder ist beschädigt: diesen Kiosk neu einrichten`,
+  setup_damaged: (file) => `die Datei ${file} fehlt oder ist beschädigt: mit diesem Kiosk neu anfangen`,
   page_not_taken: (printer, detail) =>
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? systemMessage(detail) : formatMessage(detail)}`}`,
 };

@@ -13,8 +13,6 @@ export const flows: Catalogue['flows'] = {
   needsMajority:
     'Dafür ist eine Mehrheit der Kioske nötig, und dieser Kiosk hat gerade keine. Die anderen einschalten oder das Netz prüfen.',
   restarting: 'Der Kiosk startet neu …',
-  unreported: (n) =>
-    `Verkäufe ohne Netz, die nur dieser Kiosk kennt: ${n}. Verbinden Sie ihn zuerst mit den anderen, bis er sie gemeldet hat.`,
 
   restart: {
     installed: 'Update installiert',
@@ -53,7 +51,7 @@ export const flows: Catalogue['flows'] = {
 
   add: {
     title: 'Einen Kiosk aufnehmen',
-    enter: 'Am neuen Rechner „Standort beitreten“ wählen und diesen Code eingeben.',
+    enter: 'Am neuen Rechner „Standort beitreten“ oder „Neu anfangen“ wählen und diesen Code eingeben.',
     address: 'Er muss in diesem Netz sein. Falls er nach einer Adresse fragt:',
     timeLeft: (time) => `Gilt einmal, noch ${time} Min. Lassen Sie diesen Dialog offen.`,
     deadMember: (kiosk) =>
@@ -97,7 +95,7 @@ export const flows: Catalogue['flows'] = {
     done: (kiosk) => `${kiosk} ist stillgelegt.`,
     reserveLeft: (n) => `Er konnte seinen Vorrat nicht zurückgeben. Tickets, die bis zum Abschreiben nicht im Verkauf sind: ${n}.`,
     disposalHint:
-      'Der Rechner hat noch seine Schlüssel. Bevor Sie ihn weggeben, wählen Sie dort „Standort verlassen“. Startet er nicht mehr, löschen oder zerstören Sie seine Festplatte.',
+      'Der Rechner hat noch seine Schlüssel. Bevor Sie ihn weggeben, löschen oder zerstören Sie seine Festplatte. Um ihn wieder zu benutzen, wählen Sie dort „Neu anfangen“.',
   },
 
   writeOff: {
@@ -105,7 +103,9 @@ export const flows: Catalogue['flows'] = {
     correct: 'Abschreibung berichtigen',
     title: (reserve) => `Vorrat ${formatId(reserve)} abschreiben`,
     text: (id) =>
-      `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, nehmen Sie ihn lieber wieder auf: Er meldet dann seine Verkäufe.`,
+      `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, lassen Sie ihn zuerst neu anfangen: Er übergibt dann seine Verkäufe.`,
+    handedIn: (id) =>
+      `Das sind die letzten Nummern, die Kiosk ${id} übergeben hat. Waren seine Daten eine alte Kopie, hat er vielleicht mehr verkauft.`,
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
     ledger:
       'Ist er neu beigetreten, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie die Datei ledger.db aus seinem Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
@@ -124,8 +124,7 @@ export const flows: Catalogue['flows'] = {
     title: (id) => `Kiosk ${id} als gestohlen eintragen`,
     text: (kiosk) =>
       `${kiosk} wird ausgesperrt und entfernt. Sein Vorrat bleibt aus dem Verkauf, und der Einlass weist Tickets ab, die er nicht gemeldet hat. Seine anderen Tickets bleiben gültig.`,
-    irreversible:
-      'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er den Standort verlassen und als neuer Kiosk beitreten.',
+    irreversible: 'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er neu anfangen.',
     enrolled:
       'Diese Kioske sind über ihn beigetreten oder treten gerade bei, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
     retired: (kiosk) => `${kiosk} (stillgelegt)`,
@@ -209,17 +208,41 @@ export const flows: Catalogue['flows'] = {
     confirm: 'Beiseitelegen und neu starten',
   },
 
-  leave: {
-    open: 'Standort verlassen',
-    hint: 'Die Schlüssel dieses Rechners löschen und zum ersten Bildschirm zurückkehren.',
-    text: 'Dieser Rechner löscht seine Schlüssel, ist kein Kiosk mehr und zeigt den ersten Bildschirm. Er kann dann einem Standort als neuer Kiosk beitreten, einen anlegen oder eine Sicherung zurückspielen.',
-    member:
-      'Dieser Kiosk ist noch Mitglied. Legen Sie ihn zuerst still, sonst gilt er bei den anderen als ausgefallen, und sie verlieren vielleicht ihre Mehrheit.',
-    onlyKiosk:
-      'Dies ist der einzige Kiosk, der Standort endet also hier. Er lässt sich nur aus einer Sicherung oder aus den behaltenen Daten zurückholen.',
-    anyway: 'Trotzdem verlassen',
-    data: 'Seine Verkaufsdaten',
-    dataChoices: { keep: 'Auf dem Rechner behalten', erase: 'Endgültig löschen' },
-    confirm: { keep: 'Verlassen', erase: 'Löschen und verlassen' },
+  startOver: {
+    open: 'Neu anfangen',
+    hint: 'Die Verkäufe dieses Rechners übergeben und als neuer Kiosk weitermachen. Oder den Standort wiederherstellen.',
+    stop: 'Dieser Kiosk hält an und fragt nach einem Code aus „Kiosk hinzufügen“ an einem Kiosk, der verkauft.',
+    handIn: 'Er übergibt die Verkäufe, die dem Standort fehlen. Seine alten Daten bleiben auf diesem Rechner.',
+    join: 'Er bekommt eine neue Nummer und behält Namen und Einstellungen.',
+    restore:
+      'Sind alle anderen Kioske verloren, wählen Sie auf dem nächsten Bildschirm „Wiederherstellen“. Bis zur Wahl können Sie zurück.',
+    onlyKiosk: 'Dies ist der einzige Kiosk. Solange er angehalten ist, verkauft der Standort nichts.',
+    majorityAtRisk:
+      'Ohne diesen Kiosk könnten die anderen nicht verkaufen. Starten Sie die ausgeschalteten, oder legen Sie diesen Kiosk zuerst still.',
+    confirm: 'Kiosk anhalten',
+  },
+
+  handIn: {
+    startsOver: (kiosk) => `${kiosk} fängt neu an`,
+    keepOpen: 'Lassen Sie diesen Dialog offen.',
+    lacks: 'Er übergibt, was diesem Standort fehlt:',
+    sales: (n, total) => `${n === 1 ? '1 Verkauf' : `${n} Verkäufe`} über ${total}`,
+    refunded: (n) => (n === 1 ? '1 erstattetes Ticket' : `${n} erstattete Tickets`),
+    used: (n) => (n === 1 ? '1 benutztes Ticket' : `${n} benutzte Tickets`),
+    differences: (file) => `Was sich nicht eintragen ließ, etwa Schichten und Veranstaltungen, steht in ${file}`,
+    acceptText:
+      'Wenn Sie annehmen, gilt das am Einlass, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',
+    declineText:
+      'Wenn Sie ablehnen, fängt er ohne diese Daten neu an, und seine Tickets bleiben hier unbekannt. Die Daten bleiben auf seiner Festplatte.',
+    accept: 'Annehmen',
+    decline: 'Ablehnen',
+    wasKiosk: (id) => `Er war Kiosk ${id}.`,
+    outcomes: {
+      accepted: 'Was er übergeben hat, ist eingetragen.',
+      declined: 'Seine Daten wurden abgelehnt und bleiben auf seiner Festplatte.',
+      none: 'Er hatte nichts zu übergeben.',
+      stolen: 'Jener Kiosk ist als gestohlen eingetragen, darum hat er nichts übergeben.',
+    },
+    reserveLeft: 'Der Rest seines Vorrats bleibt gesperrt, bis Sie ihn abschreiben.',
   },
 };

@@ -31,7 +31,7 @@ export const incidents: Catalogue['incidents'] = {
     'wrong-code': 'Der Rechner wollte mit einem falschen Code beitreten. War das kein Tippfehler, klären Sie, wem er gehört.',
     'before-restore': 'Dieser Kiosk stammt aus der Zeit vor der Wiederherstellung. Bitte ausschalten.',
     stolen: 'Er ist als gestohlen markiert und befindet sich in Ihrem Netz.',
-    retired: 'Er ist stillgelegt, läuft aber noch. Dort den Standort verlassen.',
+    retired: 'Er ist stillgelegt, läuft aber noch. Dort neu anfangen.',
     unlisted: 'Er wurde diesem Standort nicht hinzugefügt.',
     'other-version': 'Er hat eine andere Version. Die ältere aktualisieren.',
     'bad-hello': 'Seine Angaben passen nicht zu seinem Schlüssel oder zu diesem Standort.',

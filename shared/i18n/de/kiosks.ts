@@ -13,6 +13,7 @@ export const assistant: Catalogue['assistant'] = {
       hint: 'Das ist Ihr erster Kiosk.',
     },
     join: { title: 'Standort beitreten', hint: 'Sie haben schon einen Kiosk.' },
+    startOver: { title: 'Mit einem Code neu anfangen', hint: 'Ein anderer Kiosk verkauft. Verkäufe übergeben und beitreten.' },
     restore: {
       title: 'Wiederherstellen',
       hint: 'Alle Kioske sind verloren. Verwenden Sie eine Sicherung.',
@@ -82,9 +83,17 @@ export const assistant: Catalogue['assistant'] = {
   restUnsold: 'Wo ich keine Nummer angebe, wurde seit der Sicherung nichts verkauft',
   restore: 'Standort wiederherstellen',
 
-  setUpAgain: {
-    title: 'Neu einrichten',
-    text: 'Die Dateien, die dieses Gerät zu einem Kiosk machen, fehlen oder sind beschädigt. Es kann den Standort verlassen und den ersten Bildschirm zeigen; seine Daten bleiben erhalten. Treten Sie dann mit einem Code von einem anderen Kiosk wieder bei. War dies der einzige Kiosk, wählen Sie „Wiederherstellen“.',
+  startOver: {
+    title: 'Neu anfangen',
+    damaged:
+      'Die Dateien, die dieses Gerät zu einem Kiosk machen, fehlen oder sind beschädigt. Mit einem Code von einem anderen Kiosk übergibt es seine Verkäufe und macht als neuer Kiosk weiter. War dies der einzige Kiosk, wählen Sie auf dem nächsten Bildschirm „Wiederherstellen“. Seine Daten bleiben erhalten.',
+    unchanged: 'Dieser Kiosk ist angehalten. Noch ist nichts geändert, und seine Daten bleiben in jedem Fall erhalten.',
+    createHint: 'Ein neuer Standort, ohne die alten Verkäufe.',
+    back: 'Zurück zum Kiosk',
+    handsIn:
+      'Dieses Gerät übergibt die Verkäufe, die dem Standort fehlen, und bekommt eine neue Nummer. Es behält Namen und Einstellungen.',
+    waiting:
+      'Gehen Sie jetzt zu dem Kiosk, der den Code zeigt. Fehlen dem Standort Verkäufe dieses Geräts, müssen sie dort angenommen oder abgelehnt werden.',
   },
 
   machineTitle: 'Drucker und Schalter',

@@ -293,7 +293,7 @@ export const errors = {
   members_only: (kiosk: number) => `kiosk ${kiosk} is not a member of this site, so nothing was changed; do this at a kiosk that is`,
   no_such_kiosk: (kiosk: number) => `this site has no kiosk ${kiosk}, so nothing was changed; check the number`,
   kiosk_stolen: (kiosk: number) =>
-    `kiosk ${kiosk} is marked as stolen and stays locked out; if you have the machine back, let it leave the site and join as a new kiosk`,
+    `kiosk ${kiosk} is marked as stolen and stays locked out; if you have the machine back, let it start over`,
   stolen_self: (kiosk: number) => `kiosk ${kiosk} can't mark itself as stolen; do this at another kiosk`,
   stolen_only_here: (kiosks: string) =>
     `kiosk ${kiosks} is locked out at this kiosk, and the others will follow once there is a majority; switch them on or, if they are lost too, recover the site`,
@@ -420,9 +420,9 @@ export const errors = {
     `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
   needs_pin: () => "this needs a manager's PIN; try again, and enter it when you are asked",
   only_member_rejoins: () =>
-    "this kiosk is the site's only member that has its data and is not stolen, so no other could give it the sales back; if its data is damaged, leave the site, keep the data, and choose Restore on the first screen",
+    "this kiosk is the site's only member that has its data and is not stolen, so no other could give it the sales back; if its data is damaged, choose Start over, then Restore",
   no_pin_to_check: () =>
-    "this kiosk has not loaded the site's clerks, so it can't check a manager's PIN; try again once it is selling. Until then it can only rejoin, or leave the site and keep its data",
+    "this kiosk has not loaded the site's clerks, so it can't check a manager's PIN; try again once it is selling. Until then it can only rejoin or start over",
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
@@ -542,14 +542,13 @@ export const errors = {
 
   // Conditions that make a kiosk wait. It resumes automatically once they are resolved.
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
-  own_certificate_revoked: (kiosk: number) =>
-    `kiosk ${kiosk} was marked as stolen; to use this machine again, let it leave the site and join as a new kiosk`,
+  own_certificate_revoked: (kiosk: number) => `kiosk ${kiosk} was marked as stolen; to use this machine again, let it start over`,
   lost_kiosk_runs: (kiosk: number) =>
-    `kiosk ${kiosk} from before the restore or recovery, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it leave the site. If it isn't yours, mark kiosk ${kiosk} as stolen`,
+    `kiosk ${kiosk} from before the restore or recovery, or a kiosk that it let in, is still running and may sell the same tickets; switch that machine off or let it start over. If it isn't yours, mark kiosk ${kiosk} as stolen`,
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>
-    `kiosk ${kiosk} runs twice, and the site uses the other machine; let this one leave the site, or switch the other off`,
+    `kiosk ${kiosk} runs twice, and the site uses the other machine; switch the other off, or let both start over`,
   name_unknown: (kiosk: number, host: string) =>
     `waiting for the network: the address of ${host} (kiosk ${kiosk}) can't be found; if this does not change, change that kiosk's address`,
   not_valid_now: (kiosk: number, time: string) =>
@@ -577,6 +576,19 @@ export const errors = {
     `the site runs version ${siteVersion}, which does not work with this machine's version ${ownVersion}; install the same version on both, then close this window and start the kiosk again`,
   join_no_majority: () => "the site can't add a kiosk now, because too few of its kiosks are connected; start the others, then try again",
   join_interrupted: () => 'joining was interrupted, so this machine is not a kiosk yet; get a new code with "Add kiosk", and try again',
+  start_over_running: (kiosk: number) => `kiosk ${kiosk} is still running; stop it, then start over`,
+  start_over_no_majority: () =>
+    'too few kiosks of the site are connected; start the others. If the site needs this kiosk for its majority, start it again and retire it first',
+  start_over_needed: () => 'the site would lose its majority without this kiosk; start its other kiosks, or add one, then try again',
+  start_over_same_key: () => 'the kiosk that shows this code has the same keys as this machine; get a code at another kiosk',
+  start_over_too_large: (folder: string) =>
+    `the data in ${folder} are too large to hand in; move that folder to a kiosk of the site and import it there, then start over`,
+  start_over_not_handed_in: () =>
+    "the site has not taken all of this machine's data, or no manager has answered, so this machine is unchanged; start over again",
+  start_over_not_retired: () => "the site can't retire this kiosk just now, so this machine is unchanged; try again in a moment",
+  start_over_interrupted: () =>
+    'starting over was interrupted. This machine is unchanged, but the site may have retired it; get a new code with "Add kiosk", and start over again',
+  nothing_handed_in: () => 'no machine is waiting for an answer about its data',
 
   // Conflicts between the kiosks that bootstrap a site.
   founder_of_other_site: (kiosk: number) => `kiosk ${kiosk} belongs to another site with the same name; give all kiosks the same site file`,
@@ -590,12 +602,13 @@ export const errors = {
     `kiosk ${kiosk} has signed another list of founders: give all the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
 
   // Errors during the first-time setup of a machine.
-  not_installed: () => 'this kiosk was started by its number, so it has no first screen to go back to: stop it instead',
+  not_installed: () =>
+    'this kiosk was started from the command line: get a code with "Add kiosk" at a kiosk that sells, stop this one, and start it with --join HOST --code-file FILE --start-over',
   site_exists: (host: string) => `the machine at ${host} is already a kiosk, or is being set up as one: join its site`,
   setup_out_of_order: () => 'this step is not possible now: wait a moment, or close the program and open it again',
   setup_unwritable: (folder: string, code: string) =>
     `this machine was not set up, because nothing can be saved in ${folder} (${code}): make room on its disk, and try again`,
-  setup_damaged: (file: string) => `the file ${file} is missing or damaged: set this kiosk up again`,
+  setup_damaged: (file: string) => `the file ${file} is missing or damaged: let this kiosk start over`,
   page_not_taken: (printer: string, detail: LocalizedMessage | string): string =>
     `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : formatMessage(detail)}`}`,
 } as const;

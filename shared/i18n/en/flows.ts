@@ -13,8 +13,6 @@ export const flows = {
   },
   needsMajority: 'This needs a majority of the kiosks, and this kiosk has none now. Switch the others on, or check the network.',
   restarting: 'The kiosk is restarting …',
-  unreported: (n: number) =>
-    `Offline sales that only this kiosk knows: ${n}. Connect it to the others first, and wait until it has reported them.`,
 
   restart: {
     installed: 'Update installed',
@@ -52,7 +50,7 @@ export const flows = {
 
   add: {
     title: 'Add a kiosk',
-    enter: 'On the new machine, choose “Join a site” and enter this code.',
+    enter: 'On the new machine, choose “Join a site” or “Start over”, and enter this code.',
     address: 'It must be on this network. If it asks for an address:',
     timeLeft: (time: string) => `Works once, for ${time} min. Keep this dialog open.`,
     deadMember: (kiosk: string) => `${kiosk} is out of service. Repair or retire it first, or sales may stop if the new machine fails.`,
@@ -94,7 +92,7 @@ export const flows = {
     done: (kiosk: string) => `${kiosk} is retired.`,
     reserveLeft: (n: number) => `It could not return its reserve. Tickets that stay out of sale until you write it off: ${n}.`,
     disposalHint:
-      'The machine still has its keys. Before you give it away, choose “Leave the site” on it. If it no longer starts, wipe or destroy its disk.',
+      'The machine still has its keys. Before you give it away, wipe or destroy its disk. To use it again, choose “Start over” on it.',
   },
 
   writeOff: {
@@ -102,7 +100,9 @@ export const flows = {
     correct: 'Correct the write-off',
     title: (reserve: string) => `Write off reserve ${formatId(reserve)}`,
     text: (id: number) =>
-      `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, do that instead and add it again: it then reports its sales.`,
+      `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, let it start over first: it then hands in its sales.`,
+    handedIn: (id: number) =>
+      `These are the last numbers that kiosk ${id} has handed in. If its data were an old copy, it may have sold more.`,
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
     ledger:
       'If it has rejoined, it reports its sales by itself. Otherwise, if its disk can be read, copy the file ledger.db from its data folder to a USB stick and plug that in here, to import its sales first.',
@@ -120,7 +120,7 @@ export const flows = {
     title: (id: number) => `Mark kiosk ${id} as stolen`,
     text: (kiosk: string) =>
       `${kiosk} will be locked out and removed. Its reserve will stay out of sale, and the gates will refuse tickets that it has not reported. Its other tickets stay valid.`,
-    irreversible: 'This can’t be undone. If the machine turns up, it has to leave the site and join as a new kiosk.',
+    irreversible: 'This can’t be undone. If the machine turns up, it has to start over.',
     enrolled:
       'These kiosks joined through it or are still joining, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
     retired: (kiosk: string) => `${kiosk} (retired)`,
@@ -198,15 +198,37 @@ export const flows = {
     confirm: 'Set aside and restart',
   },
 
-  leave: {
-    open: 'Leave the site',
-    hint: 'Delete this machine’s keys, and go back to the first screen.',
-    text: 'This machine deletes its keys, stops being a kiosk and shows the first screen. It can then join a site as a new kiosk, create one or restore one.',
-    member: 'This kiosk is still a member. Retire it first, or the others will count it as failed and may lose their majority.',
-    onlyKiosk: 'This is the only kiosk, so the site ends here. It can only be restored from a backup or from the data that you keep.',
-    anyway: 'Leave all the same',
-    data: 'Its sales data',
-    dataChoices: { keep: 'Keep on this machine', erase: 'Erase for good' },
-    confirm: { keep: 'Leave', erase: 'Erase and leave' },
+  startOver: {
+    open: 'Start over',
+    hint: 'Hand in this machine’s sales, and go on as a new kiosk. Or restore the site.',
+    stop: 'This kiosk stops, and asks for a code from “Add kiosk” at a kiosk that sells.',
+    handIn: 'It hands in the sales that the site lacks. Its old data stay on this machine.',
+    join: 'It gets a new number, and keeps its name and its settings.',
+    restore: 'If all other kiosks are lost, choose Restore on the next screen. Until you choose, you can go back.',
+    onlyKiosk: 'This is the only kiosk, so the site sells nothing while it is stopped.',
+    majorityAtRisk: 'The other kiosks could not sell without this one. Start those that are off, or retire this kiosk first.',
+    confirm: 'Stop this kiosk',
+  },
+
+  handIn: {
+    startsOver: (kiosk: string) => `${kiosk} is starting over`,
+    keepOpen: 'Keep this dialog open.',
+    lacks: 'It hands in what this site lacks:',
+    sales: (n: number, total: string) => `${n === 1 ? '1 sale' : `${n} sales`} for ${total}`,
+    refunded: (n: number) => (n === 1 ? '1 refunded ticket' : `${n} refunded tickets`),
+    used: (n: number) => (n === 1 ? '1 used ticket' : `${n} used tickets`),
+    differences: (file: string) => `What could not be entered, such as shifts and events, is listed in ${file}`,
+    acceptText: 'If you accept, these count at the gate, for refunds and in the reports. Accept only if you trust the machine.',
+    declineText: 'If you decline, it starts over without them, and its tickets stay unknown here. Its data stay on its disk.',
+    accept: 'Accept',
+    decline: 'Decline',
+    wasKiosk: (id: number) => `It was kiosk ${id}.`,
+    outcomes: {
+      accepted: 'What it has handed in is entered.',
+      declined: 'Its data were declined, and stay on its disk.',
+      none: 'It had nothing to hand in.',
+      stolen: 'That kiosk is marked as stolen, so it has handed in nothing.',
+    },
+    reserveLeft: 'The rest of its reserve stays blocked until you write it off.',
   },
 };

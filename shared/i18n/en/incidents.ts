@@ -31,7 +31,7 @@ export const incidents = {
     'wrong-code': 'It tried to join with a wrong code. If that was no typo, find out whose machine it is.',
     'before-restore': 'It is a kiosk from before the site was restored or recovered. Switch it off.',
     stolen: 'It was marked as stolen, and is on your network.',
-    retired: 'It was retired, but is still running. Let it leave the site.',
+    retired: 'It was retired, but is still running. Let it start over.',
     unlisted: 'It has not been added to this site.',
     'other-version': 'It runs another version. Update the older one.',
     'bad-hello': 'What it says about itself does not match its key or this site.',

@@ -9,6 +9,7 @@ export const assistant = {
   flows: {
     create: { title: 'Create a site', hint: 'This is your first kiosk.' },
     join: { title: 'Join a site', hint: 'You already have a kiosk.' },
+    startOver: { title: 'Start over with a code', hint: 'Another kiosk sells. Hand in the sales, and join it.' },
     restore: { title: 'Restore', hint: 'All kiosks are lost. Use a backup.' },
   },
   progress: (flow: string, step: number, steps: number) => `${flow} · Step ${step} of ${steps}`,
@@ -72,9 +73,16 @@ export const assistant = {
   restUnsold: 'Where I gave no number, nothing was sold since the backup',
   restore: 'Restore the site',
 
-  setUpAgain: {
-    title: 'Set up again',
-    text: 'The files that make this machine a kiosk are missing or damaged. It can leave its site and show the first screen, and its data are kept. Then join the site again with a code from another kiosk. If this was the only kiosk, choose Restore.',
+  startOver: {
+    title: 'Start over',
+    damaged:
+      'The files that make this machine a kiosk are missing or damaged. With a code from another kiosk, it hands in its sales and goes on as a new kiosk. If this was the only kiosk, choose Restore on the next screen. Its data are kept.',
+    unchanged: 'This kiosk is stopped. Nothing has changed yet, and its data are kept in any case.',
+    createHint: 'A new site, without any of the old sales.',
+    back: 'Back to the kiosk',
+    handsIn: 'This machine hands in the sales that the site lacks, and gets a new number. It keeps its name and its settings.',
+    waiting:
+      'Now go to the kiosk that shows the code. If the site lacks sales of this machine, a manager has to accept or decline them there.',
   },
 
   machineTitle: 'Printer and counter',

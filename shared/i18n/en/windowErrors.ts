@@ -71,7 +71,7 @@ export function formatMessage({ code, values }: LocalizedMessage): string {
 /** Explains why a kiosk can't sell. The text begins with a lower-case letter. */
 export function notSelling(why: NotSelling, kiosk: number): string {
   if (why.kind === 'no_sales')
-    return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, leave the site under Kiosks, and restore a backup';
+    return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, choose Start over, then Restore';
   if (why.kind === 'no_majority')
     return `check the network cable, and switch the other kiosks on (${why.reached} of ${why.members} connected)`;
   if (why.kind === 'electing') return 'the kiosks are reconnecting; try again in a moment';

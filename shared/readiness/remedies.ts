@@ -1,0 +1,42 @@
+import type { KioskView } from '../api/service';
+import type { MessageCode, NotSelling } from '../i18n/messages';
+
+/** What a manager can do about a stop or a warning. Each is a guided flow in the window. */
+export type Remedy = 'start_over' | 'rejoin' | 'recover' | 'stolen' | 'write_off';
+
+/**
+ * The one remedy for each message, and for each reason not to sell that has no message code. `status` and the window's buttons both use it.
+ * For `stolen` the message's first value must be the kiosk, and for `write_off` the reserve.
+ */
+export const REMEDIES: Partial<Record<MessageCode | NotSelling['kind'], Remedy>> = {
+  no_sales: 'start_over',
+  removed: 'start_over',
+  stolen: 'start_over',
+  own_certificate_revoked: 'start_over',
+  runs_twice: 'start_over',
+  older_generation: 'rejoin',
+  recovery_was_needless: 'rejoin',
+  recovered_twice: 'rejoin',
+  snapshot_damaged: 'rejoin',
+  history_contradicts: 'rejoin',
+  start_again: 'rejoin',
+  states_differ: 'rejoin',
+  lost_kiosk_runs: 'stolen',
+  reserve_lost: 'write_off',
+  own_reserve_lost: 'write_off',
+};
+
+type Standing = Pick<KioskView, 'connection' | 'problem' | 'role' | 'reachableMemberCount' | 'memberCount'>;
+
+/** Returns what could get a kiosk selling again. It is null if the kiosk sells, or if no guided flow can help. */
+export function findRemedy(view: Standing & Pick<KioskView, 'notSellingCause'>): Remedy | null {
+  const cause = view.notSellingCause;
+  const remedy = cause === null ? undefined : REMEDIES['said' in cause ? cause.said.code : cause.kind];
+  return remedy ?? (lacksMajority(view) ? 'recover' : null);
+}
+
+/** Reports whether this kiosk is a healthy member that can't reach a majority. Only such a kiosk can recover the site. */
+export function lacksMajority({ connection, problem, role, reachableMemberCount, memberCount }: Standing): boolean {
+  if (connection === 'selling' || connection === 'starting' || problem !== null || role === 'removed') return false;
+  return memberCount > 0 && 2 * reachableMemberCount <= memberCount;
+}
