@@ -431,7 +431,7 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
 });
 
 test(
-  'a kiosk that can’t start says why, can be stopped, starts once it can, and can be set up again',
+  'a kiosk that can’t start says why, can be stopped, starts once it can, and can start over',
   onlyInElectron('it ends the program'),
   async ({ machine }) => {
     await machine.install();
@@ -448,7 +448,7 @@ test(
     await rename(keyFile, `${keyFile}.away`);
     const { app, page } = await machine.start();
     await expectFailure({ app, page }, 'keys.json');
-    await expect(page.getByRole('button', { name: 'Set up again' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible();
     await auditScreen(page, 'failure');
     await expect.poll(() => readLog('e2e/kiosk-1')).toContain(`the kiosk can't start; trying again`);
     await rename(`${keyFile}.away`, keyFile);
@@ -468,10 +468,10 @@ test(
     const terminatedRun = await startWithDamaged(keyFile, 'are damaged', 'e2e/kiosk-1');
     terminatedRun.app.process().kill('SIGTERM');
     expect(await terminatedRun.ended).toEqual([0, null]);
-    const leavingRun = await startWithDamaged(keyFile, 'are damaged', 'e2e/kiosk-1');
-    await tapButtons(leavingRun.page, 'Set up again');
-    await tapButtons(leavingRun.page.getByRole('dialog'), 'Set up again');
-    expect(await leavingRun.ended).toEqual([1, null]);
+    const damagedRun = await startWithDamaged(keyFile, 'are damaged', 'e2e/kiosk-1');
+    await tapButtons(damagedRun.page, 'Start over');
+    await tapButtons(damagedRun.page.getByRole('dialog'), 'Start over');
+    expect(await damagedRun.ended).toEqual([1, null]);
     const restoringRun = await machine.start();
     await restoreSite(restoringRun.page, { backup: /Earlier data on this machine/, sheet: {} });
     expect((await call(await waitForKiosk(restoringRun.app), 'view')).events).toMatchObject([{ sold: 2 }]);
@@ -482,8 +482,8 @@ test(
     const closeButton = closedRun.page.getByRole('button', { name: 'Close' });
     await closeButton.click().catch(() => undefined);
     expect(await closedRun.ended).toEqual([0, null]);
-    const unconfiguredRun = await startWithDamaged(installedFile, 'damaged: set this kiosk up again', 'assistant');
-    await expect(unconfiguredRun.page.getByRole('button', { name: 'Set up again' })).toBeVisible();
+    const unconfiguredRun = await startWithDamaged(installedFile, 'damaged: let this kiosk start over', 'assistant');
+    await expect(unconfiguredRun.page.getByRole('button', { name: 'Start over' })).toBeVisible();
     unconfiguredRun.app.process().kill('SIGTERM');
     expect(await unconfiguredRun.ended).toEqual([0, null]);
   },

@@ -3,10 +3,12 @@ import { once } from 'node:events';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { joinSite } from '../main/pairing/joiner';
+import { readOldKiosk } from '../main/pairing/oldKiosk';
 import { install } from '../main/site/installation';
 import { writeKeyring } from '../main/site/keyFiles';
 import { EMPTY_KEYRING } from '../main/site/keyring';
 import { findFreePorts } from '../scripts/ports.mjs';
+import type { BuyResponse } from '../shared/commands/buy';
 import type { OpenInvitation } from '../shared/commands/invite';
 import { resolveTestPage } from './harness/chromium';
 import { type Cluster, expect, killApp, test } from './harness/cluster';
@@ -27,7 +29,6 @@ import {
   flowDialog,
   type Invitation,
   invite,
-  leaveSite,
   openFlow,
   openFlowFromNotice,
   readInvitation,
@@ -35,6 +36,7 @@ import {
   tapInFlow,
   tick,
 } from './helpers/flows';
+import { auditScreen } from './helpers/looks';
 import { tapButtons, typeByTouch } from './helpers/touch';
 
 const PIN = '4711';
@@ -85,7 +87,7 @@ class Newcomers {
       };
     });
     if (signsIn) await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
-    return { page, restarted: once(child, 'exit').then(([status]) => status === 42) };
+    return { app, page, restarted: once(child, 'exit').then(([status]) => status === 42) };
   }
 
   async close(): Promise<void> {
@@ -207,7 +209,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(card(4)).toHaveAttribute('data-membership', 'none');
     });
 
-    await test.step('an address is changed without a majority; the kiosk is retired and leaves', async () => {
+    await test.step('an address is changed without a majority; the kiosk is retired and starts over', async () => {
       await site.kill(2);
       const [port] = await findFreePorts(1);
       const siteFile = JSON.parse(await readFile(newcomers.siteFile(2), 'utf8'));
@@ -219,20 +221,58 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       const north = await newcomers.open(2);
       await finishFlow(page, 'Kiosk 2 is connected');
 
-      const leaveDialog = await openFlow(north.page, 2, 'Leave the site', PIN);
-      await expect(leaveDialog).toContainText('This kiosk is still a member');
-      await expect(button(leaveDialog, 'Leave')).toBeDisabled();
-      await tapButtons(leaveDialog, 'Cancel');
+      await expect(await openFlow(north.page, 2, 'Start over', PIN)).toContainText('retire this kiosk first');
+      await tapInFlow(north.page, 'Close');
       await retireKiosk(page, 2, PIN);
       await expect(page.getByText('Kiosk 2 holds')).toBeHidden();
-      await leaveSite(north.page, 2, PIN, { erase: true });
+      await openFlowFromNotice(north.page, 'Start over', PIN);
+      await auditScreen(north.page, 'start-over-dialog');
+      await tapInFlow(north.page, 'Stop this kiosk');
       expect(await north.restarted).toBe(true);
-      expect(await readdir(path.join(newcomers.home(2), 'e2e', 'keys', 'kiosk-2'))).not.toContain('keys.json');
-      expect(JSON.parse(await readFile(path.join(newcomers.home(2), 'installed.json'), 'utf8'))).toMatchObject({ left: 'erase' });
+
+      const { app, page: assistant } = await newcomers.open(2, false);
+      await expect(button(assistant, 'Back to the kiosk')).toBeVisible();
+      await auditScreen(assistant, 'start-over-choices');
+      await tapButtons(assistant, /^Start over with a code/);
+      const { code } = await invite(page, PIN);
+      await typeByTouch(assistant.getByLabel('Code for joining'), code.replaceAll(' ', '-'));
+      await auditScreen(assistant, 'start-over-code');
+      // A kiosk announces itself by mDNS, so no address is needed.
+      await tapButtons(assistant, 'Start over');
+      await expect(dialog).toContainText('It was kiosk 2. It had nothing to hand in.');
+      await finishFlow(page, 'Kiosk 6 (North) is a member');
+      expect(app.windows().map((window) => path.basename(window.url()))).toContain('index.html');
+      expect(await readdir(path.join(newcomers.home(2), '_former', 'e2e-1'))).toContain('kiosk-2');
     });
   } finally {
     await newcomers.close();
   }
+});
+
+test('a manager accepts what a kiosk hands in, and writes off the rest of its reserve', async ({ cluster }) => {
+  await cluster.startAll([1, 2, 3]);
+  await cluster.waitForConvergence([1, 2, 3]);
+  await cluster.runClient(1, ['event', 'change', 'match', '--keep', '5']);
+  await expect.poll(async () => (await cluster.status(3)).reserve?.left).toEqual([{ event: 'match', n: 5 }]);
+  await cluster.killKiosks([1, 2]);
+  const { tickets } = await cluster.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'offline' });
+  await cluster.kill(3);
+  await cluster.start(2);
+  const { page } = await cluster.open(1);
+  await cluster.waitUntilSelling(1);
+  await createManager(page, 'Maria', PIN);
+  const old = await readOldKiosk(3, cluster.siteFile, cluster.dataFolder(3), cluster.folder);
+  const joined = joinSite({ ...(await invite(page, PIN)), name: 'Gate', expectedSite: null, old });
+  const dialog = flowDialog(page);
+  await expect(dialog).toContainText(/Kiosk 3 \(Gate\) is starting over.*1 sale for \$24.00/);
+  await auditScreen(page, 'hand-in');
+  await tapInFlow(page, 'Accept');
+  expect(await joined).toMatchObject({ ok: true });
+  await expect(dialog).toContainText('What it has handed in is entered');
+  await auditScreen(page, 'handed-in');
+  await tapInFlow(page, 'Write off');
+  await expect(dialog).toContainText(`up to these numbers: Match: ${tickets[1]}.`);
+  expect((await call(page, 'view')).events).toMatchObject([{ sold: 2 }]);
 });
 
 test('a dead kiosk with a default name and an open shift is replaced, and the site sells on when the new one dies too', async ({

@@ -1,11 +1,15 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onTestFinished, type TestContext } from 'vitest';
+import { startCheckoutKioskOver } from '../../main/pairing/startOver';
+import { installedSiteFile } from '../../main/site/folders';
+import { findFreePorts } from '../../scripts/ports.mjs';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
+import type { OpenInvitation } from '../../shared/commands/invite';
 import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
 import { Hosts } from './hosts';
@@ -37,6 +41,8 @@ export class LiveSite extends Site {
   /** The ids of the requests whose outcome is unknown. */
   readonly unknown = new Set<string>();
   private readonly connections = new Connections(this);
+  /** The files of the kiosks that have come from `startOver`. */
+  private readonly startedOver = new Map<number, { readonly sitePath: string; readonly data: string }>();
   private idCounter = 0;
 
   protected constructor() {
@@ -85,6 +91,34 @@ export class LiveSite extends Site {
   /** Asks the kiosk `at` to add, remove or readmit `kiosk`, or to make it the leader. */
   changeMembership(at: number, change: 'add' | 'remove' | 'readmit' | 'leader', kiosk: number): Promise<Response> {
     return this.ask(at, { op: 'change', change, kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
+  }
+
+  /**
+   * Starts a stopped kiosk over with a code from the running kiosk `at`, where its hand-in is accepted or declined. Returns the new number,
+   * under which the machine is then running; it becomes a member soon after. It does not work for kiosks on other hosts.
+   */
+  async startOver(kiosk: number, at: number, action: 'accept' | 'decline' = 'accept'): Promise<number> {
+    const { code, addresses } = (await this.askUntilOk(at, { op: 'invite' })) as unknown as OpenInvitation;
+    const args = this.kioskArgs(kiosk);
+    const data = this.dataFolder(kiosk);
+    const sitePath = args.includes('--site') ? args[args.indexOf('--site') + 1]! : path.join(data, '..', 'site.json');
+    const home = await mkdtemp(path.join(this.folder, 'home-'));
+    const onAsking = () => void this.ask(at, { op: 'invite', action });
+    const options = { code, address: addresses[0]!, name: null, expectedSite: null, data, ports: await findFreePorts(1), onAsking };
+    const result = await startCheckoutKioskOver({ kiosk, sitePath }, options, home);
+    if (!result.ok) throw new Error(`kiosk ${kiosk} has not started over: ${result.message}`);
+    this.startedOver.set(result.value, { sitePath: installedSiteFile((await this.readSite()).site, home), data });
+    await this.start(result.value);
+    return result.value;
+  }
+
+  override dataFolder(kiosk: number): string {
+    return this.startedOver.get(kiosk)?.data ?? super.dataFolder(kiosk);
+  }
+
+  override kioskArgs(kiosk: number, data = this.dataFolder(kiosk)): readonly string[] {
+    const own = this.startedOver.get(kiosk);
+    return own === undefined ? super.kioskArgs(kiosk, data) : [String(kiosk), '--site', own.sitePath, '--data', data];
   }
 
   newId(): string {

@@ -59,7 +59,7 @@ async function enterNumbers(page: Page, numbers: TicketNumbers): Promise<void> {
 export async function openFlow(
   page: Page,
   kiosk: number,
-  name: 'Replace' | 'Retire' | 'Stolen' | 'Change address' | 'Rejoin' | 'Leave the site',
+  name: 'Replace' | 'Retire' | 'Stolen' | 'Change address' | 'Rejoin' | 'Start over',
   pin: Pin,
 ): Promise<Locator> {
   await goToScreen(page, 'Kiosks', tap);
@@ -164,12 +164,4 @@ export async function confirmRecovery(page: Page, off: readonly number[], lastSe
 export async function confirmRejoin(page: Page): Promise<void> {
   await tick(page, 'Another kiosk of this site is running');
   await tapInFlow(page, 'Set aside and restart');
-}
-
-/** Makes a kiosk leave its site. The program then restarts and shows the setup assistant. */
-export async function leaveSite(page: Page, kiosk: number, pin: Pin, { erase = false, isMember = false } = {}): Promise<void> {
-  await openFlow(page, kiosk, 'Leave the site', pin);
-  if (erase) await tick(page, 'Erase for good');
-  if (isMember) await tick(page, 'Leave all the same');
-  await tapInFlow(page, erase ? 'Erase and leave' : 'Leave');
 }

@@ -12,12 +12,14 @@ import { unwrap } from '../cli/command';
 import { PAIRING_PROTOCOL, tlsOptions } from '../mesh/tls';
 import { pinKeys, writeSite } from '../site/create';
 import { readJoinedKiosk } from '../site/folders';
-import { readInstallation } from '../site/installation';
+import { install, readInstallation } from '../site/installation';
+import { EMPTY_KEYRING } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, hashLinkKey, signEnrolment } from '../site/keys';
 import { readSiteFiles } from '../site/siteFiles';
 import { type EnrolHandler, INVITATION_TTL_MS, Inviter, type Joiner } from './inviter';
 import { findFreePorts, type JoinOptions, joinSite } from './joiner';
 import { Channel, joinRequestSchema, MESSAGE_BYTES_MAX, parseCode, proofSchema, type Welcome } from './protocol';
+import { startInstalledKioskOver } from './startOver';
 import { Stranger } from './testing/stranger';
 import { joinFromCheckout, joinFromInstalledApp, joinFromUnattendedFile } from './unattended';
 
@@ -353,6 +355,44 @@ describe('what is typed', () => {
       const address = `127.0.0.1:${await listen(server)}`;
       expect(await joinSite({ code: WRONG_CODE, address, name: null, expectedSite: null })).toMatchObject(failure('join_unreachable'));
     }
+  });
+});
+
+describe('a machine that starts over', () => {
+  const CHOICES = { kioskMode: true, startAtLogin: false, printsAtOnce: false, language: 'de' } as const;
+  const SUMMARY = { sales: 1, cents: 100, refunded: 0, used: 0 };
+
+  it('can name only an old key that it has, and not with the proof from another connection', async () => {
+    const { code, port, enrol } = await openInvitation();
+    const earlier = await stranger.prove(code, port);
+    const channel = await stranger.prove(code, port);
+    const key = { ...derivePublicKeys(rootKeys), proof: earlier.proveKey(rootKeys.signing) };
+    channel.send({ ...stranger.request, old: { uid: UID, kiosk: 1, key, log: null } });
+    await channel.waitForHangUp();
+    expect(enrol).not.toHaveBeenCalled();
+  });
+
+  it('stays as it is if the dialog is closed, and otherwise keeps its name and its settings', async () => {
+    const { code, address, enrol, inviter } = await openInvitation();
+    const home = tempPath('home');
+    const keys = { ...rootKeys, backupCode: 'BACKUP' };
+    const before = await install({ site: SITE, kiosk: 1, keys, keyring: EMPTY_KEYRING }, CHOICES, { home });
+    const printers = (kiosk: number) => path.join(home, 'stadium', `kiosk-${kiosk}`, 'printing', 'printers.db');
+    await mkdir(path.dirname(printers(1)), { recursive: true });
+    await writeFile(printers(1), 'printers');
+    enrol.mockImplementation(async (joiner) => {
+      expect(await joiner.old!.fetchHandIn('all')).toMatchObject({ keys: [ROOT] });
+      return (await joiner.old!.ask(SUMMARY)) === null ? 'not_handed_in' : welcome(joiner);
+    });
+    const startOver = (typedCode: string, onAsking: () => void) => {
+      const options = { code: typedCode, address, name: null, expectedSite: null, data: null, onAsking };
+      return startInstalledKioskOver(options, { ...CHOICES, kioskMode: false }, home);
+    };
+    expect(await startOver(code, () => inviter.cancel())).toMatchObject(failure('start_over_not_handed_in'));
+    expect(await readInstallation(home)).toEqual({ ok: true, value: before });
+    expect(await startOver(inviter.open([], enrol).code, () => inviter.answer(true))).toEqual({ ok: true, value: { ...before, kiosk: 2 } });
+    expect(await readSiteFiles(path.join(home, 'stadium', 'site.json'), 2)).toMatchObject({ value: { self: { name: 'Office' } } });
+    expect(await readFile(printers(2), 'utf8')).toBe('printers');
   });
 });
 

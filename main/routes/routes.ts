@@ -25,7 +25,7 @@ import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../shared/dom
 import { type ShiftView, toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { pageChoicesSchema } from '../../shared/domain/updates';
-import { LANGUAGES, LANGUAGES, type Language } from '../../shared/i18n/languages';
+import { LANGUAGES, type Language } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { isMember, isOnlyMember } from '../../shared/readiness/members';
 import { isKioskRunning } from '../client/connection';
@@ -371,9 +371,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     rejoin: managerRoute('clerk', approvalArgumentSchema.extend({ undoRecovery: z.boolean() }), rejoin, {
       isRepair: ({ undoRecovery }) => !undoRecovery,
     }),
-    startOver: managerRoute('clerk', approvalArgumentSchema.extend({ language: z.enum(LANGUAGES) }), ({ language }) => lifecycle.startOver(language), {
-      isRepair: () => true,
-    }),
+    startOver: managerRoute(
+      'clerk',
+      approvalArgumentSchema.extend({ language: z.enum(LANGUAGES) }),
+      ({ language }) => lifecycle.startOver(language),
+      {
+        isRepair: () => true,
+      },
+    ),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     gateTickets: route(['admit'], gateQuerySchema, (query) => service.gateTickets(query)),

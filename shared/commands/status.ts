@@ -2,9 +2,9 @@ import { z } from 'zod';
 import type { Incarnation, KioskId, Slot } from '../ballot';
 import type { Check } from '../domain/findings';
 import type { IncidentView } from '../domain/incidents';
+import type { Remedy } from '../domain/remedy';
 import type { LocalReserveView, ReserveView } from '../domain/reserves';
 import { formatReserve } from '../i18n/reserveText';
-import type { Remedy } from '../readiness/remedies';
 import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 

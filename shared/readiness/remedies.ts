@@ -1,8 +1,6 @@
 import type { KioskView } from '../api/service';
+import type { Remedy } from '../domain/remedy';
 import type { MessageCode, NotSelling } from '../i18n/messages';
-
-/** What a manager can do about a stop or a warning. Each is a guided flow in the window. */
-export type Remedy = 'start_over' | 'rejoin' | 'recover' | 'stolen' | 'write_off';
 
 /**
  * The one remedy for each message, and for each reason not to sell that has no message code. `status` and the window's buttons both use it.

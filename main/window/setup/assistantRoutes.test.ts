@@ -9,7 +9,7 @@ import { isLoopback } from '../../mesh/addresses';
 import { verifyPin } from '../../requests/pins';
 import { ASSISTANT_CASES } from '../../routes/testing/routeCases';
 import { hashResetCode } from '../../site/backupCode';
-import { readInstallation } from '../../site/installation';
+import { readInstallation, readStartOverRequest, requestStartOver } from '../../site/installation';
 import { loadSite } from '../../site/load';
 import { Tickets } from '../../tickets';
 import { bootstrap } from '../../tickets/fixtures';
@@ -44,6 +44,16 @@ beforeEach(() => {
     onFinish() {},
     log() {},
   } as unknown as AssistantDeps);
+});
+
+it('*Back* ends a request to start over, and changes nothing else', async () => {
+  await routes.createSite.handle(NEW_SITE);
+  const installation = await readInstallation();
+  await requestStartOver('de');
+  const onFinish = vi.fn();
+  const deps = { drivers: { receipt: {} }, startOver: { language: 'de', data: null }, onFinish } as unknown as AssistantDeps;
+  await createAssistantRoutes(deps).cancelStartOver.handle();
+  expect([await readStartOverRequest(), await readInstallation(), onFinish.mock.calls.length]).toEqual([null, installation, 1]);
 });
 
 it('a new site has its manager from the first entry of its log, and neither the PIN nor the reset code is in a file', async () => {

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
+import type { StartedOver } from '../../../shared/commands/invite';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
 import { localized } from '../../../shared/i18n/messages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
@@ -98,7 +99,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
 /**
  * Frees the unsold tickets of a lost reserve. If the lost kiosk's ledger of offline sales is on a drive, the manager can import it first.
  */
-export function WriteOffFlow({ id }: { id: string }) {
+export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: StartedOver['lastSold'] }) {
   const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;
   const [isConfirmed, setIsConfirmed] = useState(false);
@@ -130,12 +131,13 @@ export function WriteOffFlow({ id }: { id: string }) {
       setOutcome(writeOff.done(countTickets(response.freed), countTickets(response.heldBack)));
   };
   const isOwn = reserve.kiosk === view.kiosk.id;
+  const handedIn = lastSold.map(({ event, upTo }) => `${findName(view.events, event)}: ${upTo}`).join(', ');
   const disabled = numbers === null || !(isOwn || isConfirmed) || action.busy;
   return (
     <>
       <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error}>
-        <p>{isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
-        {!isOwn && <p className="quiet">{writeOff.ledger}</p>}
+        <p>{handedIn !== '' ? writeOff.handedIn(reserve.kiosk, handedIn) : isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
+        {!isOwn && handedIn === '' && <p className="quiet">{writeOff.ledger}</p>}
         {ledgers.map((file) => (
           <Button key={file} disabled={action.busy} onClick={() => importLedger(file)}>
             {writeOff.import(file)}

@@ -1,10 +1,11 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
 import type { StartedOver } from '../../../shared/commands/invite';
+import type { Remedy } from '../../../shared/domain/remedy';
 import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { isMember, isOnline } from '../../../shared/readiness/members';
-import { REMEDIES, type Remedy } from '../../../shared/readiness/remedies';
+import { REMEDIES } from '../../../shared/readiness/remedies';
 import { messages } from '../../messages';
 import type { JoinProgress } from '../useMembershipChange';
 

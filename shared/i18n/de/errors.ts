@@ -99,7 +99,7 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'founding':
       return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
-      return `Kiosk ${kiosk} wurde vom Standort entfernt; zum Verkaufen an einem verkaufenden Kiosk wieder aufnehmen`;
+      return `Kiosk ${kiosk} wurde vom Standort entfernt; zum Verkaufen an einem verkaufenden Kiosk wieder aufnehmen oder neu anfangen`;
     case 'stolen':
       return errors.own_certificate_revoked(kiosk);
     case 'fetching':

@@ -104,8 +104,8 @@ export const flows: Catalogue['flows'] = {
     title: (reserve) => `Vorrat ${formatId(reserve)} abschreiben`,
     text: (id) =>
       `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, lassen Sie ihn zuerst neu anfangen: Er übergibt dann seine Verkäufe.`,
-    handedIn: (id) =>
-      `Das sind die letzten Nummern, die Kiosk ${id} übergeben hat. Waren seine Daten eine alte Kopie, hat er vielleicht mehr verkauft.`,
+    handedIn: (id, numbers) =>
+      `Kiosk ${id} hat seine Verkäufe bis zu diesen Nummern übergeben: ${numbers}. Waren seine Daten eine alte Kopie, hat er vielleicht mehr verkauft.`,
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
     ledger:
       'Ist er neu beigetreten, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie die Datei ledger.db aus seinem Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',

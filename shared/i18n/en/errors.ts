@@ -634,7 +634,7 @@ export function notSelling(why: NotSelling, kiosk: number): string {
     case 'founding':
       return `waiting for kiosk ${why.awaited.join(' and ')} to open the site`;
     case 'removed':
-      return `kiosk ${kiosk} was removed from the site; to sell here, add it again at a kiosk that sells`;
+      return `kiosk ${kiosk} was removed from the site; to sell here, add it again at a kiosk that sells, or start over`;
     case 'stolen':
       return errors.own_certificate_revoked(kiosk);
     case 'fetching':

@@ -101,8 +101,8 @@ export const flows = {
     title: (reserve: string) => `Write off reserve ${formatId(reserve)}`,
     text: (id: number) =>
       `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, let it start over first: it then hands in its sales.`,
-    handedIn: (id: number) =>
-      `These are the last numbers that kiosk ${id} has handed in. If its data were an old copy, it may have sold more.`,
+    handedIn: (id: number, numbers: string) =>
+      `Kiosk ${id} has handed in its sales up to these numbers: ${numbers}. If its data were an old copy, it may have sold more.`,
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
     ledger:
       'If it has rejoined, it reports its sales by itself. Otherwise, if its disk can be read, copy the file ledger.db from its data folder to a USB stick and plug that in here, to import its sales first.',
