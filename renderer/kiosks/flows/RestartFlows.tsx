@@ -48,7 +48,7 @@ export function StartOverFlow() {
   const isInstalled = useRoute('machine').data?.isInstalled;
   const { mutate, isPending, isSuccess, error } = useCall('startOver');
   if (isPending || isSuccess) return <RestartingDialog />;
-  if (isInstalled === false) return <FlowDialog isDone error={messageError(localized('not_installed'))} />;
+  if (isInstalled === false) return <BlockedStep reason={texts.notInstalled} />;
   if (view.memberCount > 1 && isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.majorityAtRisk} />;
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>

@@ -580,7 +580,7 @@ export const errors: Catalogue['errors'] = {
     'der Standort kann diesen Kiosk gerade nicht stilllegen, darum ist das Gerät unverändert: es gleich noch einmal versuchen',
   start_over_interrupted: () =>
     'der Neuanfang wurde unterbrochen. Dieses Gerät ist unverändert, aber vielleicht schon stillgelegt: mit „Kiosk hinzufügen“ einen neuen Code holen und noch einmal neu anfangen',
-  nothing_handed_in: () => 'kein Gerät wartet auf eine Antwort zu seinen Daten',
+  nothing_handed_in: () => 'kein Gerät wartet auf eine Antwort zu seinen Daten: warten, bis eines mit dem Code dieses Kiosks neu anfängt',
 
   founder_of_other_site: (kiosk) => `Kiosk ${kiosk} gehört zu einem anderen Standort desselben Namens; allen dieselbe Standortdatei geben`,
   founder_of_earlier_data: (kiosk) =>
@@ -592,8 +592,7 @@ export const errors: Catalogue['errors'] = {
   founder_with_other_list: (kiosk) =>
     `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
 
-  not_installed: () =>
-    'dieser Kiosk wurde von der Befehlszeile gestartet: an einem Kiosk, der verkauft, mit „Kiosk hinzufügen“ einen Code holen, diesen beenden und mit --join HOST --code-file FILE --start-over starten',
+  not_installed: () => 'dieser Kiosk wurde mit seiner Nummer gestartet und ist nicht installiert; er lässt sich nicht neu einrichten',
   site_exists: (host) => `das Gerät unter ${host} ist schon ein Kiosk oder wird gerade eingerichtet: seinem Standort beitreten`,
   setup_out_of_order: () => 'dieser Schritt ist gerade nicht möglich: einen Moment warten oder das Programm schließen und neu öffnen',
   setup_unwritable: (folder, code) =>

@@ -590,7 +590,7 @@ export const errors = {
   start_over_not_retired: () => "the site can't retire this kiosk just now, so this machine is unchanged; try again in a moment",
   start_over_interrupted: () =>
     'starting over was interrupted. This machine is unchanged, but the site may have retired it; get a new code with "Add kiosk", and start over again',
-  nothing_handed_in: () => 'no machine is waiting for an answer about its data',
+  nothing_handed_in: () => 'no machine is waiting for an answer about its data; wait until one starts over with this kiosk’s code',
 
   // Conflicts between the kiosks that bootstrap a site.
   founder_of_other_site: (kiosk: number) => `kiosk ${kiosk} belongs to another site with the same name; give all kiosks the same site file`,
@@ -604,8 +604,7 @@ export const errors = {
     `kiosk ${kiosk} has signed another list of founders: give all the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
 
   // Errors during the first-time setup of a machine.
-  not_installed: () =>
-    'this kiosk was started from the command line: get a code with "Add kiosk" at a kiosk that sells, stop this one, and start it with --join HOST --code-file FILE --start-over',
+  not_installed: () => 'this kiosk was started by its number, so it has no first screen to go back to: stop it instead',
   site_exists: (host: string) => `the machine at ${host} is already a kiosk, or is being set up as one: join its site`,
   setup_out_of_order: () => 'this step is not possible now: wait a moment, or close the program and open it again',
   setup_unwritable: (folder: string, code: string) =>
