@@ -271,7 +271,7 @@ test('a manager accepts what a kiosk hands in, and writes off the rest of its re
   await expect(dialog).toContainText('What it has handed in is entered');
   await auditScreen(page, 'handed-in');
   await tapInFlow(page, 'Write off');
-  await expect(dialog).toContainText(`up to these numbers: Match: ${tickets[1]}.`);
+  await expect(dialog).toContainText(`up to these numbers: match: ${tickets[1]}.`);
   expect((await call(page, 'view')).events).toMatchObject([{ sold: 2 }]);
 });
 
