@@ -226,6 +226,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await retireKiosk(page, 2, PIN);
       await expect(page.getByText('Kiosk 2 holds')).toBeHidden();
       await openFlowFromNotice(north.page, 'Start over', PIN);
+      await expect(button(north.page, 'Stop this kiosk')).toBeVisible();
       await auditScreen(north.page, 'start-over-dialog');
       await tapInFlow(north.page, 'Stop this kiosk');
       expect(await north.restarted).toBe(true);

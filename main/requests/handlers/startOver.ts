@@ -30,7 +30,9 @@ export async function closeFormerKiosk(
   const kiosk = deps.files.keyring.listPinned().find(({ signing }) => signing === old.key?.signing)?.kiosk;
   if (kiosk === deps.self.id) return 'same_key';
   if (kiosk !== undefined && isNeeded(kiosk, deps)) return 'needed';
-  const outcome = isStolen(old, kiosk, deps) ? ({ handIn: 'stolen' } as const) : await takeHandIn(old, authorization, submitter, deps);
+  const outcome = isStolen(old, kiosk, deps)
+    ? ({ handIn: 'stolen' } as const)
+    : await takeHandIn(old, kiosk, authorization, submitter, deps);
   if (outcome === null) return 'not_handed_in';
   if (kiosk !== undefined) {
     // A manager may have taken minutes to answer.
@@ -61,9 +63,13 @@ function chooseScope({ log }: FormerKiosk, { files, engine }: HandlerDeps): Hand
   return engine.tickets.epochs.some(({ slot, hash }) => slot === log.epoch.slot && hash === log.epoch.hash) ? 'all' : 'ledgers';
 }
 
-/** Returns null if the data have not arrived, no manager has answered, or the log has taken only some of them. */
+/**
+ * Returns null if the data have not arrived, no manager has answered, or the log has taken only some of them.
+ * @param kiosk the number that the machine's key has at this site, if any
+ */
 async function takeHandIn(
   old: FormerKiosk,
+  kiosk: KioskId | undefined,
   authorization: Authorization,
   submitter: Submitter,
   deps: HandlerDeps,
@@ -88,7 +94,7 @@ async function takeHandIn(
   return {
     handIn: isNew ? 'accepted' : 'none',
     ...(report.differences !== null && { differences: report.differences }),
-    ...(isWhole && { lastSold: listLastSold(handIn, old.kiosk, deps.engine.tickets) }),
+    ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
   };
 }
 

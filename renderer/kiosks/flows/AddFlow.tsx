@@ -141,6 +141,11 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
         <p>{texts.keepOpen}</p>
       </FlowDialog>
     );
+  const counts = [
+    asking.sales > 0 && texts.sales(asking.sales, formatMoney(asking.cents, view.site.currency)),
+    asking.refunded > 0 && texts.refunded(asking.refunded),
+    asking.used > 0 && texts.used(asking.used),
+  ];
   const answer = async (action: 'accept' | 'decline') => {
     setAnswered(true);
     const response = await send({ op: 'invite', action }, approval);
@@ -149,15 +154,12 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
   };
   return (
     <FlowDialog action={{ label: texts.accept, run: () => answer('accept') }} error={error}>
-      <StatusLine data-testid="hand-in">
+      <StatusLine>
         <strong>{title}</strong>
       </StatusLine>
-      <p>{texts.lacks}</p>
-      <ul className="flow-list">
-        {asking.sales > 0 && <li>{texts.sales(asking.sales, formatMoney(asking.cents, view.site.currency))}</li>}
-        {asking.refunded > 0 && <li>{texts.refunded(asking.refunded)}</li>}
-        {asking.used > 0 && <li>{texts.used(asking.used)}</li>}
-      </ul>
+      <p>
+        {texts.lacks} <strong>{counts.filter(Boolean).join(', ')}</strong>
+      </p>
       <p>{texts.acceptText}</p>
       <p>{texts.declineText}</p>
       <div className="flow-buttons cluster">

@@ -220,7 +220,8 @@ export const flows: Catalogue['flows'] = {
     onlyKiosk: 'Dies ist der einzige Kiosk. Solange er angehalten ist, verkauft der Standort nichts.',
     majorityAtRisk:
       'Ohne diesen Kiosk könnten die anderen nicht verkaufen. Starten Sie die ausgeschalteten, oder legen Sie diesen Kiosk zuerst still.',
-    notInstalled: 'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk, der verkauft, mit „Kiosk hinzufügen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
+    notInstalled:
+      'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk, der verkauft, mit „Kiosk hinzufügen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
     confirm: 'Kiosk anhalten',
   },
 

@@ -208,7 +208,8 @@ export const flows = {
     restore: 'If all other kiosks are lost, choose Restore on the next screen. Until you choose, you can go back.',
     onlyKiosk: 'This is the only kiosk, so the site sells nothing while it is stopped.',
     majorityAtRisk: 'The other kiosks could not sell without this one. Start those that are off, or retire this kiosk first.',
-    notInstalled: 'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk that sells, stop this one, and start it with --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',
+    notInstalled:
+      'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk that sells, stop this one, and start it with --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',
     confirm: 'Stop this kiosk',
   },
 
