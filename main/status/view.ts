@@ -4,6 +4,7 @@ import { MINUTE_MS, SECOND_MS } from '../../shared/constants';
 import type { Fault } from '../../shared/domain/faults';
 import type { KioskSpec } from '../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
+import { findRemedy } from '../../shared/readiness/remedies';
 import type { KioskReports } from '../driver/kioskReports';
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
@@ -51,7 +52,7 @@ export function buildClusterView(sources: ViewSources) {
   const cause: NotSelling | null =
     stop !== null ? { kind: 'problem', said: stop } : connection === 'selling' ? null : explainNotSelling(sources, reached);
   const notSellingCause: NotSelling | null = connection === 'starting' && cause?.kind === 'no_sales' ? { kind: 'connecting' } : cause;
-  return {
+  const view = {
     kiosk: { id: self.id, name: self.name },
     connection,
     reason: notSellingCause === null ? null : formatNotSelling(notSellingCause, self.id),
@@ -78,6 +79,7 @@ export function buildClusterView(sources: ViewSources) {
     generation: replica.generation,
     problem: stop === null ? null : toEnglish(stop),
   } satisfies Partial<KioskView>;
+  return { ...view, remedy: findRemedy(view) };
 }
 
 type ExclusionSources = Pick<ViewSources, 'replica' | 'reportedRemovedFrom' | 'isReportedStolen'>;

@@ -7,6 +7,7 @@ import type { EventState } from '../domain/events';
 import type { FaultKind } from '../domain/faults';
 import type { IncidentView } from '../domain/incidents';
 import type { PaymentDetails } from '../domain/payment';
+import type { Remedy } from '../domain/remedy';
 import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
 import type { NamedSale, ReplacementView, SoldItem } from '../domain/sales';
 import type { PaymentCorrection } from '../domain/shifts';
@@ -98,6 +99,8 @@ export interface KioskView {
   readonly reason: string | null;
   /** `reason` in structured form, so that a screen can translate it. */
   readonly notSellingCause: NotSelling | null;
+  /** What a manager can do about `reason`, if a guided flow can help. */
+  readonly remedy: Remedy | null;
   readonly role: Role;
   readonly leader: KioskId | null;
   readonly ballot: string;

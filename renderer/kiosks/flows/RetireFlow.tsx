@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
+import type { StartedOver } from '../../../shared/commands/invite';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
 import { localized } from '../../../shared/i18n/messages';
 import { formatSpan } from '../../../shared/i18n/reserveText';
@@ -101,7 +102,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
  * Frees the unsold tickets of a lost reserve, or of those that a recovery has held back.
  * If the lost kiosk's data are on a drive, the manager can import them first.
  */
-export function WriteOffFlow({ id }: { id: string }) {
+export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: StartedOver['lastSold'] }) {
   const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;
   const [isConfirmed, setIsConfirmed] = useState(false);
@@ -135,12 +136,14 @@ export function WriteOffFlow({ id }: { id: string }) {
     setOutcome(writeOff.done(counts.freed, counts.heldBack));
   };
   const isOwn = reserve?.kiosk === view.kiosk.id;
+  const handedIn = lastSold.map(({ event, upTo }) => `${findName(view.events, event)}: ${upTo}`).join(', ');
+  const describe = (kiosk: number) => (handedIn !== '' ? writeOff.handedIn(kiosk, handedIn) : isOwn ? writeOff.ownText : writeOff.text(kiosk));
   const disabled = numbers === null || !(isOwn || isConfirmed) || action.busy;
   return (
     <>
       <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error}>
-        <p>{reserve === undefined ? writeOff.heldBackText : isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
-        {reserve && !isOwn && <p className="quiet">{writeOff.ledger}</p>}
+        <p>{reserve === undefined ? writeOff.heldBackText : describe(reserve.kiosk)}</p>
+        {reserve && !isOwn && handedIn === '' && <p className="quiet">{writeOff.ledger}</p>}
         <ImportButtons onImported={setImported} />
         {imported !== null && <Success text={imported} />}
         <Warning text={reserve ? writeOff.numbers : writeOff.heldBackNumbers} />

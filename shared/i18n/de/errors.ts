@@ -95,11 +95,11 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'connecting':
       return 'wartet, bis sich ein Kiosk des Standorts meldet';
     case 'no_sales':
-      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, unter „Kioske“ den Standort verlassen und eine Sicherung zurückspielen';
+      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, „Neu anfangen“ und dann „Wiederherstellen“ wählen';
     case 'founding':
       return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
-      return `Kiosk ${kiosk} wurde vom Standort entfernt; zum Verkaufen an einem verkaufenden Kiosk wieder aufnehmen`;
+      return `Kiosk ${kiosk} wurde vom Standort entfernt; zum Verkaufen an einem verkaufenden Kiosk wieder aufnehmen oder neu anfangen`;
     case 'stolen':
       return errors.own_certificate_revoked(kiosk);
     case 'fetching':
@@ -224,13 +224,13 @@ export const errors: Catalogue['errors'] = {
   no_update: () => 'es ist kein Update installiert, oder die Installation läuft noch; danach erneut versuchen',
   not_updated: (kiosk) => `Kiosk ${kiosk} fehlt, hat eine andere Version oder muss noch neu starten: ihn zuerst starten oder aktualisieren`,
   update_needs_backup: () => 'zuerst ist eine Sicherung nötig: einen Ort für die Sicherungen dieses Kiosks wählen',
-  expired: (refusalPhrase) => `die Anfrage ist abgelaufen; ${REFUSAL_PHRASES[refusalPhrase]}, bitte neu beginnen`,
+  expired: (refusalPhrase) => `die Anfrage ist abgelaufen; ${REFUSAL_PHRASES[refusalPhrase]}, bitte neu anfangen`,
   unknown_hold: (hold) => `Reservierung ${hold} gilt nicht mehr oder ist schon verkauft; ohne sie verkaufen`,
   hold_past: () => 'dieser Zeitpunkt liegt in der Vergangenheit; einen späteren wählen',
   hold_after_sales: (name) => `der Verkauf für ${name} endet schon vorher; einen früheren Zeitpunkt wählen`,
   ends_first: () => 'das Ende muss nach dem Beginn liegen; beide Zeiten ändern',
   holds_full: (name, max) => `für ${name} gibt es schon ${max} Reservierungen; eine davon freigeben`,
-  id_reused: (id) => `die Kennung ${id} wurde schon für etwas anderes benutzt; bitte neu beginnen`,
+  id_reused: (id) => `die Kennung ${id} wurde schon für etwas anderes benutzt; bitte neu anfangen`,
   cancelled: (id) => `die Anfrage ${id} wurde abgebrochen; es wurde nichts verkauft`,
   withdrawn: () => 'diese Änderung wurde zurückgenommen; es wurde nichts geändert',
   unknown_sale: (sale) => `den Verkauf ${sale} gibt es nicht; nach der Ticketnummer suchen`,
@@ -270,7 +270,7 @@ export const errors: Catalogue['errors'] = {
   },
   change_alone: () => 'eine Änderung der Mitglieder braucht einen eigenen Eintrag; bitte einzeln anfordern',
   number_taken: (kiosk) =>
-    `die Nummer oder die Schlüssel von Kiosk ${kiosk} sind schon vergeben; den Beitritt am neuen Rechner neu beginnen`,
+    `die Nummer oder die Schlüssel von Kiosk ${kiosk} sind schon vergeben; den Beitritt am neuen Rechner neu anfangen`,
   numbers_used_up: () =>
     'dieser Standort hat alle Kiosknummern verbraucht, daher kann kein Rechner beitreten; einen neuen Standort anlegen',
   site_full: (members) => `dieser Standort hat schon ${members} Kioske, mehr sind nicht möglich; zuerst einen außer Betrieb nehmen`,
@@ -278,12 +278,12 @@ export const errors: Catalogue['errors'] = {
     'die Kioske dieses Standorts wurden tausendfach geändert und lassen sich nur noch außer Betrieb nehmen; im Protokoll nachsehen, wer das war, und eine frühere Sicherung einspielen',
   enrol_no_majority: () =>
     'die Kioske des Standorts haben keine Mehrheit, daher kann jetzt kein Rechner beitreten; die fehlenden Kioske einschalten und erneut versuchen',
-  enrolment_of_other: (kiosk) => `Kiosk ${kiosk} hat diese Aufnahme nicht signiert; den Beitritt am neuen Rechner neu beginnen`,
+  enrolment_of_other: (kiosk) => `Kiosk ${kiosk} hat diese Aufnahme nicht signiert; den Beitritt am neuen Rechner neu anfangen`,
   members_only: (kiosk) =>
     `Kiosk ${kiosk} ist kein Mitglied dieses Standorts, daher wurde nichts geändert; bitte an einem Mitglied wiederholen`,
   no_such_kiosk: (kiosk) => `dieser Standort hat keinen Kiosk ${kiosk}, daher wurde nichts geändert; bitte die Nummer prüfen`,
   kiosk_stolen: (kiosk) =>
-    `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er den Standort verlassen und als neuer Kiosk beitreten`,
+    `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er neu anfangen`,
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
     `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
@@ -410,9 +410,9 @@ export const errors: Catalogue['errors'] = {
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
   needs_pin: () => 'dafür ist die PIN der Leitung nötig; erneut versuchen und sie bei der Abfrage eingeben',
   only_member_rejoins: () =>
-    'dieser Kiosk ist das einzige Mitglied, das seine Daten hat und nicht gestohlen ist, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, den Standort verlassen, die Daten behalten und auf dem ersten Bildschirm wiederherstellen',
+    'dieser Kiosk ist das einzige Mitglied, das seine Daten hat und nicht gestohlen ist, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, „Neu anfangen“ und dann „Wiederherstellen“ wählen',
   no_pin_to_check: () =>
-    'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu beitreten oder den Standort verlassen und seine Daten behalten',
+    'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu beitreten oder neu anfangen',
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
   clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',
@@ -496,7 +496,7 @@ export const errors: Catalogue['errors'] = {
   journal_miscounted: (file, recordsInFile, recordsLoaded) =>
     `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
   data_older: (file) =>
-    `${file} stammt von einer älteren Version des Programms und ist nicht lesbar: jene Version benutzen, oder die Daten wegschieben und neu beginnen`,
+    `${file} stammt von einer älteren Version des Programms und ist nicht lesbar: jene Version benutzen, oder die Daten wegschieben und neu anfangen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,
   too_old: (version) => `der Standort benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,
   disk_forgot: (peer, heardRound, heardSlot, hadRound, hadSlot) =>
@@ -505,8 +505,8 @@ export const errors: Catalogue['errors'] = {
     `${formatMessage(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
 
   other_log_sells: (kiosk) =>
-    `seit einer Wiederherstellung hat Kiosk ${kiosk} ein anderes Protokoll dieses Standorts, darum wird hier nichts verkauft: einen der beiden Standorte behalten und auf den Geräten des anderen neu beginnen`,
-  kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu beginnen`,
+    `seit einer Wiederherstellung hat Kiosk ${kiosk} ein anderes Protokoll dieses Standorts, darum wird hier nichts verkauft: einen der beiden Standorte behalten und auf den Geräten des anderen neu anfangen`,
+  kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu anfangen`,
   states_differ: (self, others) =>
     `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, am falschen „Neu beitreten“ wählen`,
 
@@ -530,12 +530,11 @@ export const errors: Catalogue['errors'] = {
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
-  own_certificate_revoked: (kiosk) =>
-    `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, den Standort verlassen und als neuer Kiosk beitreten`,
+  own_certificate_revoked: (kiosk) => `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, neu anfangen`,
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>
-    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: hier den Standort verlassen oder den anderen ausschalten`,
+    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: den anderen ausschalten oder mit beiden neu anfangen`,
   name_unknown: (kiosk, host) =>
     `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, die Adresse dieses Kiosks ändern`,
   not_valid_now: (kiosk, time) =>
@@ -567,6 +566,22 @@ export const errors: Catalogue['errors'] = {
     'der Standort kann gerade keinen Kiosk aufnehmen, weil zu wenige seiner Kioske verbunden sind: die anderen starten und es erneut versuchen',
   join_interrupted: () =>
     'der Beitritt wurde unterbrochen, darum ist dieses Gerät noch kein Kiosk: mit „Kiosk hinzufügen“ einen neuen Code holen und es erneut versuchen',
+  start_over_running: (kiosk) => `Kiosk ${kiosk} läuft noch: ihn beenden und dann neu anfangen`,
+  start_over_no_majority: () =>
+    'zu wenige Kioske des Standorts sind verbunden: die anderen starten. Braucht der Standort diesen Kiosk für seine Mehrheit, ihn wieder starten und zuerst stilllegen',
+  start_over_needed: () =>
+    'ohne diesen Kiosk verlöre der Standort seine Mehrheit: die anderen Kioske starten oder einen hinzufügen und es erneut versuchen',
+  start_over_same_key: () =>
+    'der Kiosk, der diesen Code zeigt, hat dieselben Schlüssel wie dieses Gerät: an einem anderen Kiosk einen Code holen',
+  start_over_too_large: (folder) =>
+    `die Daten in ${folder} sind zu groß für die Übergabe: den Ordner zu einem Kiosk des Standorts verschieben, dort importieren und dann neu anfangen`,
+  start_over_not_handed_in: () =>
+    'der Standort hat nicht alle Daten dieses Geräts übernommen, oder niemand hat geantwortet, darum ist das Gerät unverändert: noch einmal neu anfangen',
+  start_over_not_retired: () =>
+    'der Standort kann diesen Kiosk gerade nicht stilllegen, darum ist das Gerät unverändert: es gleich noch einmal versuchen',
+  start_over_interrupted: () =>
+    'der Neuanfang wurde unterbrochen. Dieses Gerät ist unverändert, aber vielleicht schon stillgelegt: mit „Kiosk hinzufügen“ einen neuen Code holen und noch einmal neu anfangen',
+  nothing_handed_in: () => 'kein Gerät wartet auf eine Antwort zu seinen Daten: warten, bis eines mit dem Code dieses Kiosks neu anfängt',
 
   founder_of_other_site: (kiosk) => `Kiosk ${kiosk} gehört zu einem anderen Standort desselben Namens; allen dieselbe Standortdatei geben`,
   founder_of_earlier_data: (kiosk) =>
@@ -583,7 +598,7 @@ export const errors: Catalogue['errors'] = {
   setup_out_of_order: () => 'dieser Schritt ist gerade nicht möglich: einen Moment warten oder das Programm schließen und neu öffnen',
   setup_unwritable: (folder, code) =>
     `dieses Gerät wurde nicht eingerichtet, weil sich in ${folder} nichts speichern lässt (${code}): Speicherplatz freigeben und noch einmal versuchen`,
-  setup_damaged: (file) => `die Datei ${file} fehlt oder ist beschädigt: diesen Kiosk neu einrichten`,
+  setup_damaged: (file) => `die Datei ${file} fehlt oder ist beschädigt: mit diesem Kiosk neu anfangen`,
   page_not_taken: (printer, detail) =>
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? systemMessage(detail) : formatMessage(detail)}`}`,
 };
