@@ -5,8 +5,6 @@ import path from 'node:path';
 import { joinSite } from '../main/pairing/joiner';
 import { readOldKiosk } from '../main/pairing/oldKiosk';
 import { install } from '../main/site/installation';
-import { writeKeyring } from '../main/site/keyFiles';
-import { EMPTY_KEYRING } from '../main/site/keyring';
 import { findFreePorts } from '../scripts/ports.mjs';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { OpenInvitation } from '../shared/commands/invite';
@@ -20,7 +18,6 @@ import {
   addKiosk,
   changeAddress,
   confirmRecovery,
-  confirmRejoin,
   confirmRetirement,
   confirmWriteOff,
   enterAsStolen,
@@ -165,73 +162,69 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
     });
 
-    await test.step('the second kiosk returns, rejoins and is added again', async () => {
+    await test.step('the second kiosk returns and is told to start over, and a new machine takes its place', async () => {
       const north = await newcomers.open(2);
-      await expect(north.page.locator('.notices')).toContainText('choose Rejoin');
-      await openFlowFromNotice(north.page, 'Rejoin', PIN);
-      await confirmRejoin(north.page);
-      expect(await north.restarted).toBe(true);
-      await newcomers.start(2, newcomers.dataFolder(2));
-      expect(await readdir(path.join(newcomers.dataFolder(2), 'aside'))).toEqual(['1']);
-      await goToScreen(page, 'Kiosks');
-      await tapButtons(page, 'Add kiosk 2');
-      await enterManagerPin(page, PIN);
-      await expect(page.getByTestId('change-result')).toContainText('Members now: 1 2');
+      await expect(north.page.locator('.notices')).toContainText('kiosk 1 has another log');
+      await killApp(north.app.process());
+      await addKiosk(page, PIN, async (invitation) => {
+        const id = await newcomers.enrol(invitation, 'North');
+        await newcomers.start(id, newcomers.dataFolder(id));
+      });
     });
 
     await test.step('a third kiosk dies with its reserve, and is replaced in two sittings', async () => {
       await addKiosk(page, PIN, async (invitation) => newcomers.start(await newcomers.enrol(invitation, 'South')));
       await site.runClient(1, ['event', 'change', 'match', '--keep', '5']);
-      await expect(page.getByText('Kiosk 3 holds 5 tickets')).toBeVisible();
-      await site.kill(3);
-      await openFlow(page, 3, 'Replace', PIN);
+      await expect(page.getByText('Kiosk 4 holds 5 tickets')).toBeVisible();
+      await site.kill(4);
+      await openFlow(page, 4, 'Replace', PIN);
       await expect(dialog).toContainText(/Retire the old kiosk first.*may still be selling from its reserve/);
       await expect(button(dialog, 'Retire')).toBeDisabled();
-      await expect(card(3).locator('.chip')).toHaveClass('chip');
+      await expect(card(4).locator('.chip')).toHaveClass('chip');
       await confirmRetirement(page, { isOff: true });
-      await openFlow(page, 3, 'Replace', PIN);
+      await openFlow(page, 4, 'Replace', PIN);
       await expect(dialog).toContainText('takes the name “South”');
       await newcomers.enrol(await readInvitation(page), 'Some other name');
-      await expect(dialog).toContainText('Kiosk 4 (South) has used the code');
-      await newcomers.start(4);
+      await expect(dialog).toContainText('Kiosk 5 (South) has used the code');
+      await newcomers.start(5);
       await confirmWriteOff(page, { Match: 0 });
-      await expect(page.getByText('Kiosk 3 holds')).toBeHidden();
-      await expect(card(3)).toContainText(/Retired.*Add again/);
+      await expect(page.getByText('Kiosk 4 holds')).toBeHidden();
+      await expect(card(4)).toContainText(/Retired.*Add again/);
     });
 
     await test.step('a stolen kiosk is locked out, and so is the one that its thief has enrolled', async () => {
-      const { code, addresses } = (await site.askUntilOk(4, { op: 'invite' })) as unknown as OpenInvitation;
+      const { code, addresses } = (await site.askUntilOk(5, { op: 'invite' })) as unknown as OpenInvitation;
       await newcomers.enrol({ code, address: addresses[0]! }, 'Thief');
-      await enterAsStolen(page, 4, PIN, [5]);
-      await expect(dialog).toContainText(/The thief has the backup code.*kiosk 4 stolen/);
-      await finishFlow(page, 'Kiosk 4 (South) is locked out.');
+      await enterAsStolen(page, 5, PIN, [6]);
+      await expect(dialog).toContainText(/The thief has the backup code.*kiosk 5 stolen/);
+      await finishFlow(page, 'Kiosk 5 (South) is locked out.');
       await expect(page.getByTestId('majority-bar')).toContainText('2 of 2 kiosks');
-      await expect(card(4)).toHaveAttribute('data-membership', 'none');
+      await expect(card(5)).toHaveAttribute('data-membership', 'none');
     });
 
     await test.step('an address is changed without a majority; the kiosk is retired and starts over', async () => {
-      await site.kill(2);
+      await site.kill(3);
       const [port] = await findFreePorts(1);
-      const siteFile = JSON.parse(await readFile(newcomers.siteFile(2), 'utf8'));
+      const siteFile = JSON.parse(await readFile(newcomers.siteFile(3), 'utf8'));
       siteFile.kiosks.at(-1).port = port;
-      await writeFile(newcomers.siteFile(2), JSON.stringify(siteFile));
-      await changeAddress(page, 2, PIN, `127.0.0.1:${port}`);
+      await writeFile(newcomers.siteFile(3), JSON.stringify(siteFile));
+      await changeAddress(page, 3, PIN, `127.0.0.1:${port}`);
       await expect(dialog).toContainText('trying the new address');
-      await expect(card(2)).toContainText(`127.0.0.1:${port}`);
-      const north = await newcomers.open(2);
-      await finishFlow(page, 'Kiosk 2 is connected');
+      await expect(card(3)).toContainText(`127.0.0.1:${port}`);
+      const north = await newcomers.open(3);
+      await finishFlow(page, 'Kiosk 3 is connected');
 
-      await expect(await openFlow(north.page, 2, 'Start over', PIN)).toContainText('retire this kiosk first');
+      await expect(await openFlow(north.page, 3, 'Start over', PIN)).toContainText('retire this kiosk first');
       await tapInFlow(north.page, 'Close');
-      await retireKiosk(page, 2, PIN);
-      await expect(page.getByText('Kiosk 2 holds')).toBeHidden();
+      await retireKiosk(page, 3, PIN);
+      await expect(page.getByText('Kiosk 3 holds')).toBeHidden();
       await openFlowFromNotice(north.page, 'Start over', PIN);
       await expect(button(north.page, 'Stop this kiosk')).toBeVisible();
       await auditScreen(north.page, 'start-over-dialog');
       await tapInFlow(north.page, 'Stop this kiosk');
       expect(await north.restarted).toBe(true);
 
-      const { app, page: assistant } = await newcomers.open(2, false);
+      const { app, page: assistant } = await newcomers.open(3, false);
       await expect(button(assistant, 'Back to the kiosk')).toBeVisible();
       await auditScreen(assistant, 'start-over-choices');
       await tapButtons(assistant, /^Start over with a code/);
@@ -240,10 +233,10 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await auditScreen(assistant, 'start-over-code');
       // A kiosk announces itself by mDNS, so no address is needed.
       await tapButtons(assistant, 'Start over');
-      await expect(dialog).toContainText('It was kiosk 2. It had nothing to hand in.');
-      await finishFlow(page, 'Kiosk 6 (North) is a member');
+      await expect(dialog).toContainText('It was kiosk 3. It had nothing to hand in.');
+      await finishFlow(page, 'Kiosk 7 (North) is a member');
       expect(app.windows().map((window) => path.basename(window.url()))).toContain('index.html');
-      expect(await readdir(path.join(newcomers.home(2), '_former', 'e2e-1'))).toContain('kiosk-2');
+      expect(await readdir(path.join(newcomers.home(3), '_former', 'e2e-1'))).toContain('kiosk-3');
     });
   } finally {
     await newcomers.close();
@@ -326,59 +319,27 @@ test('a forgotten PIN and a theft without a majority lead on to a recovery, and 
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('a needless recovery is undone by a rejoin that says whom it will trust', async ({ cluster }) => {
+test('another log in sight stops the sales, names the remedy, and ends once its kiosks are retired', async ({ cluster }) => {
   await cluster.startAll([1, 2, 3]);
   await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'first' });
   await cluster.waitForConvergence([1, 2, 3]);
-  await cluster.killKiosks([2, 3]);
-  await expect.poll(() => cluster.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
-  await cluster.kill(1);
-  await cluster.startAll([2, 3]);
-  await cluster.askUntilOk(2, { op: 'buy', items: [{ n: 1 }], id: 'old-log' });
-  // Kiosks that have only just come back would give way, unless they find a later sale in their logs when they start.
-  await cluster.waitForConvergence([2, 3]);
-  await cluster.killKiosks([2, 3], 'SIGTERM');
-  await cluster.startAll([2, 3]);
-  const { app, page } = await cluster.open(1);
-  await expect(page.locator('.notices')).toContainText('are still selling');
-  await openFlowFromNotice(page, 'Rejoin', null);
-  await expect(flowDialog(page)).toContainText('It undoes the recovery');
-  await tick(page, 'Kiosk 2 is running');
-  // A relaunched window would race with the start below for the data folder, and outlive the test.
-  await app.evaluate((electron) => {
-    electron.app.relaunch = () => undefined;
-  });
-  const exited = once(app.process(), 'exit');
-  await tapInFlow(page, 'Set aside and restart');
-  await exited;
-  await cluster.start(1);
-  await cluster.askUntilOk(2, { op: 'change', change: 'readmit', kiosk: 1, id: 'readmit' });
-  await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'undone' });
-});
-
-test('a kiosk from before a restore stops the sales until it is marked as stolen', async ({ cluster }) => {
-  await cluster.editSite((site) => ({ ...site, members: [1] }));
-  await writeKeyring(cluster.siteFolder, 1, { ...EMPTY_KEYRING, lost: [2] });
+  await cluster.killKiosks([1, 2, 3]);
   const { page } = await cluster.open(1);
-  await cluster.waitUntilSelling(1);
-  await createManager(page, 'Maria', PIN);
-  await cluster.start(2);
-  await expect(page.locator('.notices')).toContainText(/kiosk 2 from before the restore/i);
-  await openFlowFromNotice(page, 'Stolen', PIN);
-  const dialog = flowDialog(page);
-  await expect(dialog).toContainText('switch it off instead');
-  await expect(button(dialog, 'Mark as stolen')).toBeDisabled();
-  await tick(page, 'It is not in our hands');
-  await tapInFlow(page, 'Mark as stolen');
-  await expect(dialog).toContainText(/no longer holds up sales here.*has the old backup code/);
-  await tapInFlow(page, 'Change the PINs');
-  await expect(page.getByTestId('clerk-maria')).toBeVisible();
-  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
-
-  // The console asks for the PIN too, and the kiosk stays locked out.
-  await goToScreen(page, 'Console');
-  await page.getByRole('textbox', { name: 'Command' }).fill('add_kiosk 2');
-  await page.keyboard.press('Enter');
-  await enterManagerPin(page, PIN);
-  await expect(page.getByRole('log')).toContainText('kiosk 2 is marked as stolen and stays locked out');
+  await expect.poll(() => cluster.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
+  await cluster.startAll([2, 3]);
+  await expect(page.locator('.notices')).toContainText(/kiosk [23] has another log/);
+  await expect(page.locator('.notices').getByRole('button', { name: 'Start over' })).toBeVisible();
+  await expect(page.locator('.sell-button')).toBeDisabled();
+  await auditScreen(page, 'other-log');
+  await cluster.killKiosks([2, 3]);
+  await goToScreen(page, 'Kiosks');
+  await expect(page.getByTestId('kiosk-2')).toContainText('Left behind');
+  await auditScreen(page, 'left-behind');
+  for (const kiosk of [2, 3]) {
+    await openFlow(page, kiosk, 'Retire', null);
+    await confirmRetirement(page, { isOff: true });
+    await expect(page.getByTestId(`kiosk-${kiosk}`)).toContainText('Retired');
+  }
+  await goToScreen(page, 'Sell');
+  expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
 });

@@ -1,8 +1,12 @@
 import { mkdtemp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onTestFinished, type TestContext } from 'vitest';
+import { unwrap } from '../../main/cli/command';
+import { inspectBackup, restoreAsNewSite } from '../../main/operator/newSite';
 import { startCheckoutKioskOver } from '../../main/pairing/startOver';
+import { writeKioskFiles } from '../../main/site/create';
 import { installedSiteFile } from '../../main/site/folders';
+import { siteFilePath } from '../../main/site/load';
 import { findFreePorts } from '../../scripts/ports.mjs';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
@@ -41,8 +45,8 @@ export class LiveSite extends Site {
   /** The ids of the requests whose outcome is unknown. */
   readonly unknown = new Set<string>();
   private readonly connections = new Connections(this);
-  /** The files of the kiosks that have come from `startOver`. */
-  private readonly startedOver = new Map<number, { readonly sitePath: string; readonly data: string }>();
+  /** The files of the kiosks that have come from `startOver` or `restore`. */
+  private readonly newcomers = new Map<number, { readonly sitePath: string; readonly data: string }>();
   private idCounter = 0;
 
   protected constructor() {
@@ -107,17 +111,34 @@ export class LiveSite extends Site {
     const options = { code, address: addresses[0]!, name: null, expectedSite: null, data, ports: await findFreePorts(1), onAsking };
     const result = await startCheckoutKioskOver({ kiosk, sitePath }, options, home);
     if (!result.ok) throw new Error(`kiosk ${kiosk} has not started over: ${result.message}`);
-    this.startedOver.set(result.value, { sitePath: installedSiteFile((await this.readSite()).site, home), data });
+    this.newcomers.set(result.value, { sitePath: installedSiteFile((await this.readSite()).site, home), data });
     await this.start(result.value);
     return result.value;
   }
 
+  /**
+   * Restores a backup or a data folder on a new machine, which takes the address of the stopped kiosk `replaced`. Returns the new kiosk's
+   * number, under which it is then running.
+   * @param unseen how many tickets of `match` may have been sold since
+   */
+  async restore(backup: string, replaced: number, unseen = 0, code: string | null = null): Promise<number> {
+    const { host, port } = (await this.readSite()).kiosks.find(({ id }) => id === replaced)!;
+    const home = await mkdtemp(path.join(this.folder, 'home-'));
+    const data = path.join(home, 'data');
+    const options = { self: { host, port }, unseen: new Map([['match', unseen]]), data };
+    const files = unwrap(await restoreAsNewSite(unwrap(await inspectBackup(backup, code)), options));
+    await writeKioskFiles(home, files);
+    this.newcomers.set(files.kiosk, { sitePath: siteFilePath(home), data });
+    await this.start(files.kiosk);
+    return files.kiosk;
+  }
+
   override dataFolder(kiosk: number): string {
-    return this.startedOver.get(kiosk)?.data ?? super.dataFolder(kiosk);
+    return this.newcomers.get(kiosk)?.data ?? super.dataFolder(kiosk);
   }
 
   override kioskArgs(kiosk: number, data = this.dataFolder(kiosk)): readonly string[] {
-    const own = this.startedOver.get(kiosk);
+    const own = this.newcomers.get(kiosk);
     return own === undefined ? super.kioskArgs(kiosk, data) : [String(kiosk), '--site', own.sitePath, '--data', data];
   }
 

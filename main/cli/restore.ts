@@ -7,13 +7,13 @@ import { listPinnedEnrolments } from '../../shared/domain/site';
 import { formatReport, formatSigner } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
-import { checkEmpty, checkUnseen, type RestoreOptions, type RestoreResult, restore } from '../operator/restore';
+import { checkEmpty, checkUnseen, type RestoreResult } from '../operator/restore';
 import { isUnfinished } from '../operator/source';
 import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE } from '../operator/trustAnchor';
 import { BASE_PORT, writeKioskFiles } from '../site/create';
 import { dataFolder } from '../site/folders';
 import { formatFingerprint } from '../site/keys';
-import { loadSite, locateKiosk, siteFilePath } from '../site/load';
+import { loadSite, siteFilePath } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { quotePath } from '../site/remedies';
 import { exists } from '../storage/files';
@@ -32,18 +32,14 @@ export function defineSubcommand(command: Command, installedSite?: string): void
   command
     .description(
       "Restores a site from one backup (or one kiosk's data folder) when all kiosks with newer data are lost for good. It makes a " +
-        'new data folder for one kiosk, with everything in the backup, and begins a new generation of the site. Start that kiosk, ' +
-        'then the others with empty data folders, and add them again. One that was paired after the backup may have to start ' +
-        'over. Keep all old kiosks switched off until then, or both sides may sell. ' +
+        'new kiosk with new keys, which has everything in the backup and begins a new log. Give --site a site.json that does not exist ' +
+        'yet, --fingerprint, and a kiosk number that the site has never used. A restore is final: the old machines can only start over. ' +
         "Don't use this to test a backup: the restored kiosk sells. Use audit for that.\n\n" +
-        'If the keys are lost too, give --site a site.json that does not exist yet, --fingerprint, and a kiosk number that the site has ' +
-        'never used. That kiosk gets new keys, and the others join it anew. Tickets stay valid if the backup has their sale and the ' +
-        'kiosk that printed them.\n\n' +
         'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, say for each event how many they may be. ' +
         'So many numbers are held back from sale, with a margin for reserves. If in doubt, give more: write-off frees them again.',
     )
     .argument('<backup>', "a backup, or a kiosk's data folder", parsePath)
-    .argument('<kiosk_id>', 'the number of the kiosk to restore', parseKioskId)
+    .argument('<kiosk_id>', "the new kiosk's number", parseKioskId)
     .option('--unseen <event=n>', 'n tickets of the event may have been sold after the backup. Give it for each event', addUnseen)
     .option('--nothing-since', 'nothing was sold after the backup, for example because all kiosks were stopped')
     .option('--code-file <file>', 'the code that the backup was encrypted with', parsePath)
@@ -64,28 +60,12 @@ function addUnseen(text: string, previous?: ReadonlyMap<string, number>): Readon
 async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, installedSite?: string): Promise<void> {
   const { site: siteFile, codeFile, fingerprint = null, unseen = new Map(), nothingSince = false } = options;
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
-  const request = { backup, code, unseen, nothingSince };
-  if (siteFile !== undefined && !(await exists(siteFile))) {
-    const known =
-      installedSite === undefined ? NO_TRUST_ANCHOR : loadTrustAnchor(path.dirname(installedSite), unwrap(await loadSite(installedSite)));
-    // A thief's backup is refused, but a retired kiosk's is not compared with a log: this is the way to restore it if no log is left.
-    return restoreWithNewKeys(siteFile, kiosk, options, { ...request, anchor: { ...known, believed: null, fingerprint } });
-  }
-  const location = unwrap(await locateKiosk(kiosk, options));
-  const anchor = { ...loadTrustAnchor(path.dirname(location.siteFile), location.site), fingerprint };
-  if (listPinnedEnrolments(location.site).length === 0)
-    throw new CommandError(`${location.siteFile} pins no keys: to restore with new keys, give --site a site.json that does not exist yet`);
-  printRestoreResult(location.data, unwrap(await restore(location, { ...request, anchor })));
-  print(`next: start kiosk ${kiosk}; then each other kiosk with an empty data folder (or --rejoin), and add_kiosk for each`);
-}
-
-/** Restores a backup as a kiosk with newly generated keys. This is needed if the site file is lost. */
-async function restoreWithNewKeys(
-  siteFile: string,
-  kiosk: KioskId,
-  options: Options,
-  { backup, code, anchor, unseen, nothingSince }: RestoreOptions,
-): Promise<void> {
+  if (siteFile === undefined || (await exists(siteFile)))
+    throw new CommandError('a restore makes a new kiosk with new keys: give --site a site.json that does not exist yet');
+  const known =
+    installedSite === undefined ? NO_TRUST_ANCHOR : loadTrustAnchor(path.dirname(installedSite), unwrap(await loadSite(installedSite)));
+  // A thief's backup is refused, but a retired kiosk's is not compared with a log, because no log may be left.
+  const anchor = { ...known, believed: null, fingerprint };
   const folder = path.dirname(siteFile);
   if (siteFile !== siteFilePath(folder)) throw new UsageError(`a new site's file must be named ${siteFilePath(folder)}`);
   const inspected = unwrap(await inspectBackup(backup, code, anchor));
@@ -99,9 +79,9 @@ async function restoreWithNewKeys(
   await writeKioskFiles(folder, restored);
   await noteDataFolder(folder, kiosk, data);
   printRestoreResult(data, restored);
-  const fingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
-  print(`write these down, for the backups from now on: fingerprint ${fingerprint}, backup code ${restored.keys.backupCode}`);
-  print(`next: start kiosk ${kiosk} with --site ${quotePath(siteFile)}; then let the other machines join it`);
+  const newFingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
+  print(`write these down, for the backups from now on: fingerprint ${newFingerprint}, backup code ${restored.keys.backupCode}`);
+  print(`next: start kiosk ${kiosk} with --site ${quotePath(siteFile)}; then let the other machines start over, or join it`);
 }
 
 function printRestoreResult(data: string, { slot, generation, offline, notes, signer, heldBack }: RestoreResult): void {

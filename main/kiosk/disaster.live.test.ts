@@ -1,4 +1,4 @@
-import { rename, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
@@ -30,44 +30,28 @@ describe('a site that is lost', () => {
     // These sales come after the backup, so no record of them survives the loss of all kiosks.
     expect(await site.sellWithRetry(1, 'lost', 3)).toEqual([6, 7, 8]);
     await site.killKiosks([1, 2, 3]);
-    const oldFolder = path.join(site.folder, 'old');
-    await rename(site.dataFolder(2), oldFolder);
-    await Promise.all([1, 3].map((kiosk) => rm(site.dataFolder(kiosk), { recursive: true })));
 
-    const withoutCode = await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--nothing-since');
-    expect(withoutCode).toMatchObject({ status: 1, stderr: expect.stringContaining('is encrypted: add --code-file FILE') });
-    const withoutUnseen = await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--code-file', codeFile);
-    expect(withoutUnseen).toMatchObject({ status: 1, stderr: expect.stringMatching(/would be sold AGAIN.*95 of match \(5 sold\)/s) });
-    const restoreRun = await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--unseen', 'match=3', '--code-file', codeFile);
-    expect(restoreRun).toMatchObject({ status: 0, stderr: '' });
-    expect(restoreRun.stdout).toMatch(/Generation 2 of the site.*3 of match are held back from sale.*start kiosk 1/s);
-    expect(await runTool('restore', backup, '1', '--data', site.dataFolder(1), '--nothing-since')).toMatchObject({
-      status: 1,
-      stderr: expect.stringContaining('already has data'),
-    });
-
-    await site.start(1);
+    const restored = await site.restore(backup, 1, 3, (await readFile(codeFile, 'utf8')).trim());
     // After a restore the highest ticket numbers are sold first, because a kiosk that was presumed lost may still be selling the lowest.
-    expect(await site.sellWithRetry(1, 'new')).toEqual([100]);
-    expect(await site.firstEvent(1)).toMatchObject({ sold: 6, remaining: 91, heldBack: 3 });
+    expect(await site.sellWithRetry(restored, 'new')).toEqual([100]);
+    expect(await site.firstEvent(restored)).toMatchObject({ sold: 6, remaining: 91, heldBack: 3 });
     // Requests from before the backup get the same answers.
-    expect(await site.sellWithRetry(1, 'a', 2)).toEqual([1, 2]);
+    expect(await site.sellWithRetry(restored, 'a', 2)).toEqual([1, 2]);
 
-    await site.startAll([2, 3]);
-    for (const kiosk of [2, 3]) expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ ok: true });
-    expect(await site.sellWithRetry(3, 'three')).toEqual([99]);
-    expect((await site.show(3)).state).toMatchObject({ members: [1, 2, 3], events: [{ sold: 7, heldBack: 3 }] });
-    await expect
-      .poll(() => runTool('audit', ...THREE_KIOSKS.map((kiosk) => site.dataFolder(kiosk))), { interval: 1_000 })
-      .toMatchObject({ status: 0 });
-
-    // The old kiosk 2 comes back with the old log, and can't sell.
-    await site.kill(2);
-    await rm(site.dataFolder(2), { recursive: true });
-    await rename(oldFolder, site.dataFolder(2));
+    // One old machine has no majority, and stops nobody.
     await site.start(2);
-    await expect.poll(() => site.stderr(2)).toMatch(/sells nothing: kiosk [13] continued the site as generation 2/);
-    expect(await site.sellWithRetry(1, 'on')).toEqual([98]);
+    await expect.poll(() => site.stderr(restored)).toContain('it is kiosk 2, or was let in by it');
+    expect(await site.buy(restored, 'on')).toMatchObject({ tickets: [99] });
+    // Two are a majority. They don't know the new keys, so only the restored kiosk stops.
+    await site.start(3);
+    await site.expectStatus(restored, { remedy: 'start_over', problem: expect.stringMatching(/kiosk [23] has another log/) });
+    expect(await site.sellWithRetry(2, 'old')).toEqual([9]);
+    await site.waitUntilArchived(2);
+
+    await site.killKiosks([2, 3]);
+    for (const kiosk of [2, 3]) await site.startOver(kiosk, restored);
+    expect(await site.sellWithRetry(restored, 'after')).toEqual([98]);
+    expect(await site.firstEvent(restored)).toMatchObject({ sold: 12, remaining: 88 });
   });
 
   it('can continue at one kiosk with recover, which does not sell what the others may have sold', async () => {
@@ -105,42 +89,6 @@ describe('a site that is lost', () => {
     await site.kill(1);
     await site.start(1);
     expect(await site.sellWithRetry(1, 'again')).toEqual([99]);
-
-    // Both lost kiosks come back. They are a majority of the old generation, but refuse to sell and tell the operator what to do.
-    await site.startAll([2, 3]);
-    for (const kiosk of [2, 3])
-      await site.expectStatus(kiosk, {
-        role: 'faulty',
-        problem: expect.stringMatching(
-          /^kiosk 1 continued the site as generation 2 .*restart it with --rejoin, then add it again at kiosk 1\. If the recovery was a mistake, stop kiosk 1/,
-        ),
-      });
-    await expect
-      .poll(() => site.stderr(1))
-      .toMatch(/refused a link: since a recovery kiosk [23] \(generation 1\) and kiosk 1 \(generation 2\) have two logs/);
-    expect(await site.status(1)).toMatchObject({ connected: [], members: [1] });
-    expect(await site.buy(2, 'uncounted')).toMatchObject({ ok: false, reason: 'faulty', message: expect.stringContaining('--rejoin') });
-    for (const kiosk of [2, 3]) {
-      await site.kill(kiosk);
-      await site.start(kiosk, { args: ['--rejoin'] });
-      expect(await site.ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 60_000 })).toMatchObject({ ok: true });
-    }
-    expect(await site.sellWithRetry(3, 'joined')).toEqual([98]);
-    expect(await site.firstEvent(3)).toMatchObject({ sold: 7 });
-  });
-
-  it('accepts a new kiosk after a recovery, while another one still has the old log', async () => {
-    for (const kiosk of [1, 2, 3]) await site.sellWithRetry(kiosk, `first-${kiosk}`);
-    await site.kill(2);
-    await rm(site.dataFolder(2), { recursive: true });
-    // Kiosk 3 is unreachable during the recovery, so it keeps the old log.
-    site.signal(3, 'SIGSTOP');
-    // The recovery is refused until the heartbeats have timed out.
-    await expect.poll(() => site.ask(1, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true });
-    site.signal(3, 'SIGCONT');
-    await site.start(2);
-    await site.expectStatus(2, { connected: [3] });
-    expect(await site.ask(1, { op: 'add_kiosk', kiosk: 2, timeoutMs: 20_000 })).toMatchObject({ ok: true });
-    expect(await site.sellWithRetry(2, 'new')).toEqual([100]);
+    expect(await site.changeMembership(1, 'add', 2)).toMatchObject({ said: { code: 'kiosk_left_behind' } });
   });
 });

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
+import { LiveSite } from '../../e2e/harness/liveSite';
 import { findFreePorts } from '../../scripts/ports.mjs';
 import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
@@ -88,30 +88,4 @@ it('a kiosk that has moved is found again, also after restarts that only have it
   await site.kill(1);
   await site.start(1);
   await site.sellWithRetry(1, 'found-again');
-});
-
-it('two kiosks that were recovered separately never mix their logs', async () => {
-  const site = await LiveSite.create({ events: ['match=100:1200'] });
-  await site.startAll([1, 2, 3]);
-  await site.sellWithRetry(1, 'first');
-  await site.waitForConvergence(THREE_KIOSKS);
-  await site.killKiosks([1, 2, 3]);
-  for (const kiosk of [1, 2]) {
-    await site.start(kiosk);
-    expect(await site.ask(kiosk, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true, generation: 2 });
-    expect(await site.sellWithRetry(kiosk, `at-${kiosk}`)).toEqual([100]);
-    if (kiosk === 1) await site.kill(1);
-  }
-  await site.start(1);
-  await expect.poll(() => site.stderr(2)).toMatch(/sells nothing: kiosks 1 and 2 were recovered separately, kiosk 1 first/);
-  expect(await site.buy(1, 'first-one')).toMatchObject({ ok: true, tickets: [99] });
-  expect(await site.buy(2, 'second-one')).toMatchObject({ ok: false, reason: 'faulty' });
-  for (const kiosk of [1, 2]) expect(await site.status(kiosk)).toMatchObject({ connected: [], members: [kiosk] });
-  await Promise.all([site.kill(2), site.kill(1)]);
-  await site.start(2);
-  expect(await site.buy(2, 'restarted')).toMatchObject({ ok: false, said: { code: 'recovered_twice' } });
-  await site.kill(2);
-  await Promise.all([site.start(1), site.start(2, { args: ['--undo-recovery'] })]);
-  await expect.poll(() => site.ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
-  expect(await site.buy(2, 'one-log')).toMatchObject({ ok: true, tickets: [98] });
 });

@@ -188,16 +188,11 @@ describe('a reserve', () => {
     const locationArgs = ['--site', site.siteFile, '--data', site.dataFolder(3)];
     expect((await site.runProgram('backup', ['3', backup, ...locationArgs])).stdout).toContain('1 offline sales');
     await site.kill(3);
-    await rm(site.dataFolder(3), { recursive: true });
-    await site.runProgram('restore', [backup, '3', '--nothing-since', ...locationArgs]);
-    await start(3);
-    await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'next' });
-    expect(await site.buy(3, 'first', { n: 2 })).toMatchObject({ sale: offlineSale.sale, tickets: offlineSale.tickets });
-    expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
-    await rm(site.dataFolder(1), { recursive: true });
-    await start(1);
-    await site.runTextCommand(3, 'add_kiosk 1');
-    expect((await site.waitForConvergence([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
+    const restored = await site.restore(backup, 3);
+    await site.askUntilOk(restored, { op: 'buy', items: [{ n: 1 }], id: 'next' });
+    expect(await site.buy(restored, 'first', { n: 2 })).toMatchObject({ sale: offlineSale.sale, tickets: offlineSale.tickets });
+    expect(await site.ask(restored, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
+    expect(await site.firstEvent(restored)).toMatchObject({ sold: 3 });
   });
 
   it('is all that the key of a retired kiosk is still good for, at a gate that is cut off and in `audit`', async () => {
@@ -272,15 +267,10 @@ describe('a kiosk that restarts without a network sells nothing', () => {
     await expectToSellOfflineAgain();
   });
 
-  it('after it has heard of a newer generation, until it rejoins', async () => {
+  it('after it has heard of another log', async () => {
     await site.kill(3);
     await start(1);
     await site.askUntilOk(1, { op: 'recover', site: 'test', nothingSince: true });
-    await expectToRemember(/generation 2/);
-
-    await site.kill(3);
-    await Promise.all([start(1), site.start(3, { args: ['--rejoin'] })]);
-    await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
-    await expectToSellOfflineAgain();
+    await expectToRemember(/kiosk 1 has another log/);
   });
 });

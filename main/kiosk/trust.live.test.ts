@@ -6,11 +6,8 @@ import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { ChangeResponse } from '../../shared/commands/change';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { unwrap } from '../cli/command';
-import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
-import { writeKioskFiles } from '../site/create';
 import { keysFolder, readKeyring, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
-import { siteFilePath } from '../site/load';
 import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** Tests which machines can link with a running site, and what other local users can read. */
@@ -147,128 +144,9 @@ describe('kiosks that are missing from the site file', () => {
     await site.start(3, withOldFile);
     await site.sellWithRetry(3);
   });
-
-  it('give a rejoining kiosk a log in which a recovery has dropped their signer for a while', async () => {
-    const site = await LiveSite.create();
-    const oldFile = await site.writeOldSiteFile(3);
-    const recover = async (kiosk: number, lost: readonly number[]) => {
-      await site.killKiosks(lost);
-      await expect.poll(() => site.runClient(kiosk, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
-    };
-    await site.startSelling();
-    await site.sellWithRetry(2);
-    await recover(2, [1, 3]);
-    await Promise.all([site.start(1, { args: ['--rejoin'] }), site.start(4)]);
-    for (const kiosk of [1, 4]) expect(await site.changeMembership(2, 'add', kiosk)).toMatchObject({ ok: true });
-    await site.sellWithRetry(4);
-    await recover(4, [1, 2]);
-    await site.start(3, { args: ['--site', oldFile, '--rejoin'] });
-    expect(await site.changeMembership(4, 'add', 3)).toMatchObject({ ok: true, members: [3, 4] });
-    await site.sellWithRetry(3);
-  });
-});
-
-describe('a site that is restored with its old keys', () => {
-  it('takes back a kiosk that knows the restored one only from the lost part of the log', async () => {
-    const site = await LiveSite.create();
-    const withOldFile = { args: ['--site', await site.writeOldSiteFile(3)] };
-    await site.startAll([1, 2, 3], withOldFile);
-    await site.sellWithRetry(1);
-    await site.waitUntilArchived(1);
-    const backup = path.join(site.folder, 'backup');
-    await site.runProgram('backup', ['1', backup, '--site', site.siteFile, '--data', site.dataFolder(1)]);
-    await site.start(4);
-    await expect.poll(() => site.stderr(2)).toContain('kiosk 4 is neither in the site file nor in the log');
-    expect(await site.changeMembership(2, 'add', 4)).toMatchObject({ ok: true });
-    const readKeyringOf2 = () => unwrap(readKeyring(site.siteFolder, 2));
-    await expect.poll(readKeyringOf2).toMatchObject({ enrolments: [{ kiosk: 4 }] });
-
-    await site.killKiosks([1, 2, 3, 4]);
-    for (const kiosk of [2, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
-    // On its own machine, kiosk 4 would not have the others' keyrings.
-    const keyringOf2 = readKeyringOf2();
-    for (const kiosk of [1, 2, 3]) await writeKeyring(site.siteFolder, kiosk, EMPTY_KEYRING);
-    await site.runProgram('restore', [backup, '4', '--nothing-since', '--site', site.siteFile, '--data', site.dataFolder(4)]);
-    await writeKeyring(site.siteFolder, 2, keyringOf2);
-    await site.start(4);
-    await site.sellWithRetry(4);
-    await site.start(2, withOldFile);
-    expect(await site.changeMembership(4, 'add', 2)).toMatchObject({ ok: true, members: [2, 4] });
-    await site.sellWithRetry(2);
-    await expect.poll(readKeyringOf2).toMatchObject({ enrolments: [{ kiosk: 4 }], recoveredAt: expect.any(Number) });
-  });
-
-  it('still refuses the kiosks that were retired after the backup', async () => {
-    const site = await LiveSite.open({ kiosks: 4 });
-    const backup = path.join(site.folder, 'backup');
-    const paths = ['--site', site.siteFile, '--data', site.dataFolder(1)];
-    await site.waitUntilArchived(1);
-    await site.runProgram('backup', ['1', backup, ...paths]);
-    await site.start(4);
-    expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
-    expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
-    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
-    const listRetired = () => unwrap(readKeyring(site.siteFolder, 1)).retired;
-    await site.killKiosks([1, 2, 3, 4]);
-    expect(listRetired()).toEqual([3, 4]);
-    for (const kiosk of [1, 2, 4]) await rm(site.dataFolder(kiosk), { recursive: true });
-    await site.runProgram('restore', [backup, '1', '--nothing-since', ...paths]);
-    await site.start(1);
-    await site.sellWithRetry(1);
-    await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1))).toMatchObject({ dropped: [2], retired: [3, 4] });
-
-    // A kiosk that has missed the news learns it from the log.
-    await writeKeyring(site.siteFolder, 2, EMPTY_KEYRING);
-    await site.start(2);
-    expect(await site.changeMembership(1, 'add', 2)).toMatchObject({ ok: true });
-    await expect.poll(() => unwrap(readKeyring(site.siteFolder, 2)).retired).toEqual([3, 4]);
-
-    await site.start(4);
-    await expect.poll(() => site.stderr(1)).toMatch(/kiosk 4 was removed from the site/);
-    expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true, members: [1, 2, 4] });
-    await expect.poll(listRetired).toEqual([3]);
-  });
-});
-
-describe('a site that is restored with new keys', () => {
-  it('is stopped by an old member, but not by a kiosk that was retired before the backup', async () => {
-    const site = await LiveSite.open({ kiosks: 4 });
-    await site.kill(3);
-    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
-    // Once this sale is in the archive, the retirement is there too.
-    await site.sellWithRetry(1);
-    await site.waitUntilArchived(1);
-    await site.killKiosks([1, 2]);
-    // The new kiosk takes the address of kiosk 1, so that the old kiosks find it.
-    const { host, port } = (await site.readSite()).kiosks[0]!;
-    const options = { self: { id: 5, host, port }, unseen: new Map(), data: site.dataFolder(5) };
-    const backup = path.join(site.folder, 'backup');
-    await site.runProgram('backup', ['1', backup, '--site', site.siteFile, '--data', site.dataFolder(1)]);
-    const folder = path.join(site.folder, 'restored');
-    await writeKioskFiles(folder, unwrap(await restoreAsNewSite(unwrap(await inspectBackup(backup, null)), options)));
-    await site.start(5, { args: ['--site', siteFilePath(folder)] });
-    await site.sellWithRetry(5);
-
-    await site.start(3);
-    await expect.poll(() => site.stderr(5)).toContain('it is kiosk 3, or was let in by it');
-    expect(await site.buy(5)).toMatchObject({ ok: true });
-    await site.start(2);
-    await expect.poll(async () => (await site.status(5)).problem).toMatch(/^kiosk 2 from before the restore/);
-  });
 });
 
 describe('the only member of a site', () => {
-  it('sells nothing while a kiosk from before a restore answers, unless that is marked as stolen', async () => {
-    const site = await LiveSite.create({ kiosks: 2, members: 1 });
-    await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, lost: [2] });
-    await site.startSelling();
-    await site.start(2);
-    await expect.poll(async () => (await site.status(1)).problem).toMatch(/^kiosk 2 from before the restore/);
-    expect(await site.buy(1, 'during')).toMatchObject({ ok: false, said: { code: 'lost_kiosk_runs' } });
-    await site.askUntilOk(1, { op: 'stolen', kiosks: [2], id: 'stolen' });
-    expect(await site.buy(1, 'after')).toMatchObject({ ok: true, tickets: [2] });
-  });
-
   it('does not found it again after losing its data, once it has enrolled a kiosk', async () => {
     const site = await LiveSite.create({ kiosks: 2, members: 1 });
     await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, enrolments: listPinnedEnrolments(await site.readSite()).slice(1, 2) });

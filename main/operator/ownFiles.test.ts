@@ -10,7 +10,8 @@ const run = async (...args: string[]) => (await cli(...args)).status;
 const create = (folder: string) => run('site', 'create', tempPath(folder), '--site', 'one', '--kiosks', '2');
 const pathOptions = (data: string) => ['--site', tempPath('site/site.json'), '--data', tempPath(data)];
 const backup = (file: string) => run('backup', '1', tempPath(file), ...pathOptions('data'));
-const restore = (folder: string) => run('restore', tempPath('data'), '1', '--nothing-since', ...pathOptions(folder));
+const restore = (folder: string) =>
+  run('restore', tempPath('data'), '7', '--nothing-since', '--site', tempPath('new/site.json'), '--data', tempPath(folder));
 
 async function createFile(name: string, text = 'mine'): Promise<void> {
   await mkdir(path.dirname(tempPath(name)), { recursive: true });

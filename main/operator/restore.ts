@@ -5,16 +5,13 @@ import { suggestUnseenCount } from '../../shared/domain/unseen';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Member, Recovery, Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
-import type { KioskLocation } from '../site/load';
-import { type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { type Departures, generateLogTag, listDepartures, Tickets } from '../tickets';
-import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
+import type { AuditResult } from './audit';
 import type { HistoryEnd } from './backupFile';
 import { planImports } from './offlineSales';
-import { type HistorySource, openSourceWithSiteCode } from './source';
-import type { TrustAnchor } from './trustAnchor';
+import type { HistorySource } from './source';
 
 /** A folder counts as empty if it contains only these files and folders. A new disk or a failed start can leave them behind. */
 const IGNORED_FILES = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
@@ -22,62 +19,12 @@ const BATCH_SIZE = 1_000;
 /** No site holds this many elections. The hash chain does not cover ballots, so a forger could otherwise use up the rounds. */
 const RESTORED_ROUND_MAX = 2 ** 31;
 
-export interface RestoreOptions {
-  readonly backup: string;
-  readonly code: string | null;
-  readonly anchor: TrustAnchor;
-  /** Maps each event id to how many tickets may have been sold after the backup. */
-  readonly unseen: ReadonlyMap<string, number>;
-  /** Whether the operator knows that nothing was sold after the backup. */
-  readonly nothingSince: boolean;
-}
-
 export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes' | 'signer'> {
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
   /** How many tickets of each event the restore has held back. That includes a margin for the reserves that the backup does not know. */
   readonly heldBack: readonly { readonly event: string; readonly n: number }[];
-}
-
-/**
- * Verifies a backup and creates a new data folder from it, for a kiosk that still has its keys. Nothing is written if the folder is in use
- * or verification fails.
- */
-export async function restore(
-  { spec, data }: KioskLocation,
-  { backup, code, anchor, unseen, nothingSince }: RestoreOptions,
-): Promise<Result<RestoreResult>> {
-  if (anchor.problem !== null) return toFailure(anchor.problem);
-  const folderProblem = await checkEmpty(data);
-  if (folderProblem !== null) return toFailure(folderProblem);
-  const source = await openSourceWithSiteCode(backup, code, anchor.backupCode);
-  if (!source.ok) return source;
-  const { result: audit, offlineSales } = await auditOne(source.value, anchor);
-  if (!isVerified(audit)) {
-    const remedy = source.value.uid === anchor.uid ? 'use another one' : 'to restore that site, give --site a file that does not exist yet';
-    return toFailure(`${formatReport(audit)}\nnothing was restored, because the backup is not verified; ${remedy}`);
-  }
-  const problem = checkUnseen(audit, unseen, nothingSince);
-  if (problem !== null) return toFailure(problem);
-
-  // The audit has consumed the entries, so they are read again.
-  const reopened = await openSourceWithSiteCode(backup, code, anchor.backupCode);
-  if (!reopened.ok) return reopened;
-  const { id: kiosk, name, host, port, priority } = spec;
-  // The backup may be from before this kiosk was added, and the other site files may lack its keys.
-  const keys = anchor.keyring.enrolments.find((enrolment) => enrolment.kiosk === kiosk);
-  const self = { node: kiosk, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
-  const departures = { ...anchor.keyring, enrolled: anchor.enrolled };
-  try {
-    return {
-      ok: true,
-      value: await writeDataFolder({ data, source: reopened.value, audit, offlineSales, self, unseen, departures }),
-    };
-  } catch (error) {
-    if (!(error instanceof StorageError)) throw error;
-    return toFailure(error.message);
-  }
 }
 
 /** Returns null if the folder is missing or contains only `IGNORED_FILES`, and otherwise an error message. */

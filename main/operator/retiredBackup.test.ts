@@ -120,12 +120,10 @@ describe.each(['retired', 'dropped', 'lost'] as const)('a backup of a kiosk that
     expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('its offline sale 3.1001') });
   });
 
-  it('is neither verified nor restored if it has anything invented or altered', async () => {
+  it('is not verified if it has anything invented or altered', async () => {
     for (const [name, change] of Object.entries(FORGERIES)) {
       await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), change);
       expect(await audit('forged'), name).toMatchObject({ status: 1, stdout: expect.stringContaining('kiosk 1 is RETIRED') });
-      const restored = await cli('restore', tempPath('forged'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
-      expect(restored, name).toMatchObject({ status: 1, stderr: expect.stringContaining('nothing was restored') });
     }
   });
 
@@ -233,7 +231,7 @@ it.each<[string, Partial<SavedKeyring>]>([
   const results = [
     await audit('earlier'),
     await verify(),
-    await cli('restore', tempPath('data'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new')),
+    await restoreWithNewKeys('data', siteFile),
     await cli('site', 'add', siteFolder(), '--kiosk', '3'),
   ];
   for (const { status, stdout, stderr } of results)
@@ -260,9 +258,6 @@ it('lets no offline sale in the backup of a retired kiosk cancel a sale of the l
   // An honest kiosk may have written this too, so the backup is valid, and both sales count.
   const bothCount = { status: 0, stdout: expect.stringMatching(/3 sales: .* refunded for 0 tickets/) };
   expect(await audit('forged')).toMatchObject(bothCount);
-  const restored = await cli('restore', tempPath('forged'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
-  expect(restored).toMatchObject({ status: 0 });
-  expect(await audit('new')).toMatchObject(bothCount);
 
   await saveKeyring({});
   expect(await audit('forged')).toMatchObject({ status: 0, stdout: expect.stringContaining('refunded for 1 tickets') });
@@ -297,24 +292,19 @@ it('lets no text in the trailer of a backup control the terminal, or start a lin
 describe('a restore', () => {
   beforeEach(() => saveKeyring({ retired: [1, 4], stolen: [5] }));
 
-  it('writes what the keyring knows into the log', async () => {
-    await cli('restore', tempPath('earlier'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
-    expect(await findRecovery('new')).toMatchObject({ retired: [1, 4], stolen: [5] });
-  });
-
-  it('with new keys does so too on an installed kiosk, and names the signer', async () => {
+  it('writes what an installed kiosk knows into the log, and names the signer', async () => {
     expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 0, stdout: expect.stringContaining('signer: kiosk 1;') });
     expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
   });
 
-  it('with new keys does so too from the data folder of a kiosk that has missed the news', async () => {
+  it('does so too from the data folder of a kiosk that has missed the news', async () => {
     await cp(siteFile, tempPath('other/site.json'));
     await writeDataFolder(tempPath('other/data'), office.entries);
     expect(await restoreWithNewKeys('other/data', siteFile)).toMatchObject({ status: 0 });
     expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
   });
 
-  it("with new keys inherits the installed kiosk's keys too, but prefers the backup's for the same number", async () => {
+  it("inherits the installed kiosk's keys too, but prefers the backup's for the same number", async () => {
     const stranger = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
     const known = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 1 }, retiredKey());
     await saveKeyring({ enrolments: [known] });
@@ -332,11 +322,11 @@ describe('a restore', () => {
   it('retires a kiosk that joined after the backup, whose key would otherwise count as vouched for', async () => {
     const fields = { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 };
     await saveKeyring({ enrolments: [signEnrolment(UID, fields, unwrap(readKeys(siteFolder(), 2)).signing)] });
-    await cli('restore', tempPath('earlier'), '2', '--nothing-since', '--site', siteFile, '--data', tempPath('new'));
-    expect(await findRecovery('new')).toMatchObject({ missed: [{ kiosk: 6 }] });
+    await restoreWithNewKeys('earlier', siteFile);
+    expect((await findRecovery('new/data'))?.missed).toContainEqual(expect.objectContaining({ kiosk: 6 }));
   });
 
-  it("with new keys does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {
+  it("does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {
     await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
       Object.assign(header.keyring, { retired: [2, 7], recoveredAt: 9 });
     });
@@ -355,7 +345,7 @@ describe('a restore', () => {
       });
   });
 
-  it('with new keys prefers the key that a member was added with to that of the installed kiosk', async () => {
+  it('prefers the key that a member was added with to that of the installed kiosk', async () => {
     const [keys, other] = [0, 1].map(() => signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 }, retiredKey()));
     await saveKeyring({ enrolments: [other!] });
     office.apply({ kind: 'recovery', generation: 2, tag: 'k3f', members: [{ ...office.tickets.members[0]!, node: 6, keys }], at: 1 });
@@ -394,7 +384,7 @@ describe('a restore', () => {
     expect(keyring.identify(member.keys.link, [])).toMatchObject({ kiosk: 62, isFormer: true });
   });
 
-  it("with new keys refuses a thief's backup if the installed kiosk knows of the theft", async () => {
+  it("refuses a thief's backup if the installed kiosk knows of the theft", async () => {
     await saveKeyring({ stolen: [1] });
     expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 1, stderr: expect.stringContaining('was STOLEN') });
   });

@@ -1,5 +1,4 @@
 import type { KioskId } from '../../shared/ballot';
-import type { Enrolment } from '../../shared/domain/enrolment';
 import type { SiteFile } from '../../shared/domain/site';
 import { readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
@@ -14,8 +13,6 @@ import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backu
 export interface TrustAnchor {
   readonly uid: string | null;
   readonly keyring: SavedKeyring;
-  /** The keys that came from the log, without those from before a restore with new keys. */
-  readonly enrolled: readonly Enrolment[];
   /**
    * The kiosks whose signature is enough. Anybody else's backup must agree with the log in each of `dataFolders`. It is null on a machine
    * that has no kiosk, and therefore can't know who belongs to the site now.
@@ -34,7 +31,6 @@ export interface TrustAnchor {
 export const NO_TRUST_ANCHOR: TrustAnchor = {
   uid: null,
   keyring: EMPTY_KEYRING,
-  enrolled: [],
   believed: null,
   dataFolders: [],
   problem: null,
@@ -51,7 +47,6 @@ export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor
   return {
     uid: site.uid,
     keyring: keyring.export(),
-    enrolled: saved.enrolments.filter(({ kiosk }) => !saved.lost.includes(kiosk)),
     believed: current.length === 0 ? null : believed,
     dataFolders: current.flatMap(({ kiosk, dataFolder }) => (believed.includes(kiosk) && dataFolder !== null ? [dataFolder] : [])),
     problem: failure?.message ?? null,

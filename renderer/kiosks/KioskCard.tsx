@@ -93,13 +93,7 @@ function MainAction({
     'aria-describedby': isBlocked ? 'kiosks-blocked' : undefined,
     onClick,
   });
-  if (stolen !== null) return null;
-  if (isLeftBehind)
-    return (
-      <Button {...changeProps(messages.kiosks.retireLabel(id), () => onChange({ op: 'change', change: 'remove', kiosk: id }))}>
-        {messages.flows.retire.open}
-      </Button>
-    );
+  if (stolen !== null || isLeftBehind) return null;
   if (isRetired)
     return (
       <Button kind="quiet" {...changeProps(messages.kiosks.addLabel(id), onAdd)}>

@@ -46,5 +46,5 @@ export const recover = {
     return unseen.length === 0 ? base : { ...base, unseen };
   },
   formatResponse: ({ generation, away }: RecoverResponse) =>
-    `generation ${generation} of the site has begun at this kiosk${away.length === 0 ? '' : `; end kiosk ${away.join(' and ')} if one still runs, then start each with --rejoin and add it again`}`,
+    `generation ${generation} of the site has begun at this kiosk${away.length === 0 ? '' : `; if kiosk ${away.join(' or ')} turns up, let it start over`}`,
 } as const satisfies CommandDefinition;

@@ -89,7 +89,7 @@ function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
   const choices = [
     // A retired kiosk may be one whose replacement was interrupted.
     ['replace', !stolen && (isMember(kiosk) || (isRetired(kiosk) && findSuccessor(view, kiosk) === undefined))],
-    ['retire', isMember(kiosk) && !stolen],
+    ['retire', (isMember(kiosk) || kiosk.isLeftBehind) && !stolen],
     ['stolen', !isSelf],
     ['address', !isSelf && isMember(kiosk) && !stolen],
     ['rejoin', isSelf && view.applied > 0 && !stolen],

@@ -35,6 +35,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
   const change = useMembershipChange(true);
   const [isInPossession, setIsInPossession] = useState(false);
   const name = describeKiosk(kiosk);
+  const isRetired = !isMember(kiosk) && !kiosk.isLeftBehind;
   const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
   if (change.state.kind === 'working')
     return (
@@ -43,26 +44,26 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
       </FlowDialog>
     );
   // The machine may keep its power although it is no longer listed, for example while somebody is adding it again.
-  if (!isMember(kiosk) && change.state.kind === 'refused')
+  if (isRetired && change.state.kind === 'refused')
     return (
       <FlowDialog action={{ label: retire.open, run, danger: true }}>
         <ChangeStatus change={change} />
       </FlowDialog>
     );
-  if (!isMember(kiosk) && next !== undefined)
+  if (isRetired && next !== undefined)
     return (
       <FlowDialog isDone action={next}>
         <Success text={retire.done(name)} />
       </FlowDialog>
     );
-  if (!isMember(kiosk) && isStolen)
+  if (isRetired && isStolen)
     return (
       <FlowDialog action={{ label: messages.common.continue, run: () => onFlowChange({ kind: 'stolen', kiosk: kiosk.id }) }}>
         <Success text={retire.done(name)} />
         <Warning text={messages.flows.stolen.afterRetiring} />
       </FlowDialog>
     );
-  if (!isMember(kiosk)) {
+  if (isRetired) {
     const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === kiosk.id && state === 'lost');
     return (
       <FlowDialog
@@ -76,15 +77,15 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
       </FlowDialog>
     );
   }
-  if (view.memberCount === 1) return <BlockedStep reason={retire.onlyKiosk} />;
-  const failureRisk = describeFailureRisk(view.memberCount - 1);
+  if (view.memberCount === 1 && isMember(kiosk)) return <BlockedStep reason={retire.onlyKiosk} />;
+  const failureRisk = isMember(kiosk) ? describeFailureRisk(view.memberCount - 1) : null;
   const holdsReserve = view.reserves.some(({ kiosk: holder, state }) => holder === kiosk.id && state === 'open');
   const away = holdsReserve ? retire.unreachableWithReserve : retire.unreachable;
   const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInPossession);
   return (
     <FlowDialog action={{ label: retire.open, run, disabled, danger: true }}>
       {intro !== null && <p>{intro}</p>}
-      <p>{isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
+      <p>{kiosk.isLeftBehind ? retire.leftBehind(name) : isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
       {!isOnline(kiosk) && (
         <>
           <Checkbox label={retire.inPossession} checked={isInPossession} onChecked={setIsInPossession} />
@@ -137,7 +138,8 @@ export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: Sta
   };
   const isOwn = reserve?.kiosk === view.kiosk.id;
   const handedIn = lastSold.map(({ event, upTo }) => `${findName(view.events, event)}: ${upTo}`).join(', ');
-  const describe = (kiosk: number) => (handedIn !== '' ? writeOff.handedIn(kiosk, handedIn) : isOwn ? writeOff.ownText : writeOff.text(kiosk));
+  const describe = (kiosk: number) =>
+    handedIn !== '' ? writeOff.handedIn(kiosk, handedIn) : isOwn ? writeOff.ownText : writeOff.text(kiosk);
   const disabled = numbers === null || !(isOwn || isConfirmed) || action.busy;
   return (
     <>

@@ -36,8 +36,6 @@ function toFlow(remedy: Remedy | null, [subject]: LocalizedMessage['values']): F
       return null;
     case 'start_over':
       return { kind: 'startOver' };
-    case 'stolen':
-      return { kind: 'stolen', kiosk: subject as KioskId };
     case 'write_off':
       return { kind: 'writeOff', reserve: subject as string };
     default:

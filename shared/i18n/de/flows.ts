@@ -88,6 +88,8 @@ export const flows: Catalogue['flows'] = {
     unreachable: (kiosk) => `${kiosk} antwortet nicht, aber seine Schlüssel gelten noch.`,
     unreachableWithReserve: (kiosk) =>
       `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
+    leftBehind: (kiosk) =>
+      `${kiosk} wurde bei einer Wiederherstellung zurückgelassen. Ist er stillgelegt, merkt dieser Standort nicht mehr, wenn er aus seinem eigenen Protokoll verkauft.`,
     inPossession: 'Wir haben den Rechner, und er ist ausgeschaltet',
     missing: 'Wir haben ihn nicht: als gestohlen eintragen',
     afterwards: (cost) => `Danach gilt: ${cost}`,
@@ -191,7 +193,7 @@ export const flows: Catalogue['flows'] = {
       `Senken Sie unter „Veranstaltungen“ die Kontingente von ${events}, denn niemand weiß, wie viele der verlorenen Verkäufe dazu zählen.`,
     reserves:
       'Sobald Sie wissen, was verkauft wurde, schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske und die gesperrten Tickets ab.',
-    others: 'Läuft einer der anderen Kioske wieder, wählen Sie dort „Neu beitreten“. Nehmen Sie ihn dann hier unter „Kioske“ auf.',
+    others: 'Taucht einer der anderen Kioske wieder auf, wählen Sie dort „Neu anfangen“. Er übergibt dann seine Verkäufe.',
     gates: 'Der Einlass nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
   },
 

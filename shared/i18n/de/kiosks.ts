@@ -199,7 +199,6 @@ export const kiosks: Catalogue['kiosks'] = {
   stolen: 'Gestohlen',
   retired: 'Stillgelegt',
   leftBehind: 'Zurückgelassen',
-  retireLabel: (id) => `Kiosk ${id} stilllegen`,
   addAgain: 'Wieder aufnehmen',
   more: 'Mehr …',
   moreLabel: (id) => `Mehr zu Kiosk ${id}`,

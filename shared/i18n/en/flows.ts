@@ -85,6 +85,8 @@ export const flows = {
     unreachable: (kiosk: string) => `${kiosk} does not answer, but its keys still work.`,
     unreachableWithReserve: (kiosk: string) =>
       `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
+    leftBehind: (kiosk: string) =>
+      `${kiosk} was left behind by a recovery or a restore. Once it is retired, this site no longer notices if it sells from its own log.`,
     inPossession: 'We have the machine, and it is switched off',
     missing: 'We don’t have it: mark it as stolen',
     afterwards: (cost: string) => `Afterwards: ${cost}`,
@@ -181,7 +183,7 @@ export const flows = {
     done: 'The site is recovered, and this kiosk sells again.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
     reserves: 'Once you know what was sold, write off the other kiosks’ reserves and the held-back tickets under Kiosks.',
-    others: 'If one of the other kiosks runs again, choose Rejoin there. Then add it here, under Kiosks.',
+    others: 'If one of the other kiosks turns up, choose Start over there. It then hands in its sales.',
     gates: 'The gates admit the tickets of lost sales, if their numbers are held back.',
   },
 

@@ -183,7 +183,6 @@ export const kiosks = {
   stolen: 'Stolen',
   retired: 'Retired',
   leftBehind: 'Left behind',
-  retireLabel: (id: number) => `Retire kiosk ${id}`,
   addAgain: 'Add again',
   more: 'More …',
   moreLabel: (id: number) => `More for kiosk ${id}`,
