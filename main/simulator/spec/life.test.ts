@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEPTH } from '../../../shared/testing/depth';
+import { slowIt } from '../../../shared/testing/slow';
 import { QUICK_LIFE_BOUNDS } from './bounds';
 import { explore, type Model, replaceRules } from './explore';
 import {
@@ -29,6 +30,33 @@ it.each(QUICK_LIFE_BOUNDS.slice(0, DEPTH === 'quick' ? 1 : undefined).map(create
     expect(result).toMatchObject({ isComplete: true, counterExample: null });
   },
 );
+
+const listOrders = (kiosks: readonly Kiosk[]): Kiosk[][] =>
+  kiosks.length === 0
+    ? [[]]
+    : kiosks.flatMap((first) => listOrders(kiosks.filter((kiosk) => kiosk !== first)).map((rest) => [first, ...rest]));
+
+slowIt('has keys that lose nothing: without them, the search finds states with the same keys', () => {
+  const limits = { 'changes of votes': 2, retirements: 1, thefts: 1, losses: 1, recoveries: 2, 'start overs': 1 };
+  const { createGoalCheck: _, ...model } = createLifeModel({ voters: 'ab', spares: '', empty: 'c', limits, total: 2 });
+  const listKeys = (toKey: (state: State) => string) => {
+    const keys = new Set<string>();
+    explore({
+      ...model,
+      toKey(state) {
+        // Kiosks of one rank keep their order in a key, so one state may have several.
+        keys.add(
+          listOrders(state.kiosks)
+            .map((kiosks) => model.toKey({ ...state, kiosks }))
+            .sort()[0]!,
+        );
+        return toKey(state);
+      },
+    });
+    return [...keys].sort().map((key) => JSON.stringify(key));
+  };
+  expect(listKeys(model.toKey)).toEqual(listKeys((state) => JSON.stringify(state)));
+});
 
 type Life = Model<State, Step>;
 type Actions = typeof LIFE.actions;
