@@ -37,7 +37,8 @@ export const LARGE_PAXOS_BOUNDS: readonly PaxosBounds[] = [
 export const LARGE_LOANS = 4;
 export const LARGE_LIFE_BOUNDS: readonly LifeBounds[] = [
   { voters: 'abc', spares: '', empty: 'd', limits: { 'changes of votes': 1, recoveries: 2, 'start overs': 2 } },
-  { voters: 'ab', spares: '', empty: 'cd', limits: { 'changes of votes': 4, retirements: 1 } },
   { voters: 'ab', spares: '', empty: 'c', limits: TWO_OF_EACH, total: 4 },
+  { voters: 'abc', spares: '', empty: 'd', limits: TWO_OF_EACH, total: 2 },
+  { voters: 'ab', spares: '', empty: 'cd', limits: { 'changes of votes': 4, retirements: 1 } },
   { voters: 'abc', spares: '', empty: 'd', limits: TWO_OF_EACH, total: 3 },
 ];
