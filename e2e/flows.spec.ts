@@ -158,6 +158,14 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await openFlowFromNotice(page, /Recover$/, PIN);
       await expect(button(dialog, 'Continue')).toBeDisabled();
       await confirmRecovery(page, [2], { Match: 7 });
+      await goToScreen(page, 'Kiosks');
+      await expect(page.getByText('A recovery holds back 7 tickets')).toBeVisible();
+      await tapButtons(page, 'Write off');
+      await enterManagerPin(page, PIN);
+      await dialog.getByLabel('Match: highest number sold').fill('0');
+      await tick(page, 'None of those kiosks can sell again');
+      await tapInFlow(page, 'Write off');
+      await finishFlow(page, 'Back on sale: 7. Counted as sold: 0.');
       await goToScreen(page, 'Sell');
       // After a recovery, tickets are sold from the highest number down.
       expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
