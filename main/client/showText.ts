@@ -148,7 +148,7 @@ function describeEntry(entry: LogEntryView, currency: string, brevity: Brevity):
     case 'version':
       return [['', `commands of version ${entry.version ?? '?'} may follow`]];
     case 'recovery': {
-      const unseenText = (entry.unseen ?? []).map(({ event, n }) => `, ${n} of ${event} may be sold unseen`).join('');
+      const unseenText = (entry.unseen ?? []).map(({ event, n }) => `, ${n} of ${event} may have been sold unseen`).join('');
       const goneText = (['retired', 'stolen'] as const).map((list) => (entry[list] ? `, ${list} ${entry[list].join(' ')}` : '')).join('');
       return [['', `recovery: generation ${entry.generation ?? '?'} begins, members ${members}${goneText}${unseenText}`]];
     }

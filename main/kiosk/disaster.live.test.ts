@@ -99,7 +99,7 @@ describe('a site that is lost', () => {
     expect(await site.sellWithRetry(1, 'new')).toEqual([100]);
     expect(await site.firstEvent(1)).toMatchObject({ sold: 5, remaining: 93, heldBack: 2 });
     expect(await site.ask(1, { op: 'recover', site: 'test' })).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(await site.runTextCommand(1, 'show')).toMatch(/recovery: generation 2 begins, members 1, 2 of match may be sold unseen/);
+    expect(await site.runTextCommand(1, 'show')).toMatch(/recovery: generation 2 begins, members 1, 2 of match may have been sold unseen/);
     expect(await runTool('audit', site.dataFolder(1))).toMatchObject({ status: 0 });
     // The recovery survives a restart.
     await site.kill(1);

@@ -8,9 +8,10 @@ import { commandsIn, type Member, type Recovery, type Value } from '../log/value
 import { highWaterMarkFolder } from '../site/folders';
 import type { KioskLocation } from '../site/load';
 import { type Result, toFailure } from '../site/load';
+import { generateLogTag } from '../site/logTag';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
-import { type Departures, generateLogTag, listDepartures, Tickets } from '../tickets';
+import { type Departures, listDepartures, Tickets } from '../tickets';
 import { type AuditResult, auditOne, formatReport, isVerified } from './audit';
 import type { HistoryEnd } from './backupFile';
 import { planImports } from './offlineSales';

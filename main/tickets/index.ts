@@ -7,7 +7,6 @@ export { checkTheftReport } from './commands/roster';
 export { readUpdates } from './commands/update';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
-export { generateLogTag } from './logTags';
 export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
 export type { Reversal } from './reversals';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { logTagSchema } from '../../shared/domain/ids';
 import { formatId, parseId } from '../../shared/i18n/ticketText';
+import { generateLogTag } from '../site/logTag';
 import { buy, recovery } from './fixtures';
-import { generateLogTag } from './logTags';
 import { deriveReserveId, formatOfflineSaleId } from './reserves';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
 

@@ -1,16 +1,6 @@
-import { randomInt } from 'node:crypto';
 import type { Slot } from '../../shared/ballot';
 import { joinId, splitId } from '../../shared/domain/ids';
 import type { LogTag } from '../log/snapshot';
-
-/** Without vowels, no tag is a word. Without 0, 1 and l, none is misread. */
-const LETTERS = 'bcdfghjkmnpqrstvwxz';
-const CHARACTERS = `${LETTERS}23456789`;
-
-/** Returns a random tag for a new log, such as k3f. There are about 14,000. */
-export function generateLogTag(): string {
-  return [LETTERS, CHARACTERS, CHARACTERS].map((alphabet) => alphabet[randomInt(alphabet.length)]).join('');
-}
 
 /**
  * Names sales, holds and reserves after the position of their command. A recovery starts a new log, which uses the slots of the lost

@@ -4,7 +4,8 @@ import { countHeld } from '../../../shared/domain/holds';
 import { suggestUnseenCount } from '../../../shared/domain/unseen';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { chooseRecoveryTime } from '../../engine';
-import { generateLogTag, unknownEventMessage } from '../../tickets';
+import { generateLogTag } from '../../site/logTag';
+import { unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or was retired or stolen. */

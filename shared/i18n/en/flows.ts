@@ -175,7 +175,7 @@ export const flows = {
     notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
     unseenHint:
       'How many tickets may the missing kiosks have sold without this one? So many are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
-    unseen: (event: string, left: string) => `${event}: tickets that may be sold, of ${left} left`,
+    unseen: (event: string, left: string) => `${event}: tickets that may have been sold, of ${left} left`,
     confirm: 'Recover',
     done: 'The site is recovered, and this kiosk sells again.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
