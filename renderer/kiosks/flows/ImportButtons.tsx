@@ -29,7 +29,7 @@ export function ImportButtons({ onImported }: { onImported: (text: string) => vo
       {code !== null && <CodeField label={messages.recoverySheet.backupCode} groupLength={5} value={code} onValue={setCode} />}
       {sources.map((source) => (
         <Button key={source.path} disabled={action.busy} onClick={() => run(source)}>
-          {writeOff.import(`${source.name} (${source.drive})`)}
+          {writeOff.import(source.path)}
         </Button>
       ))}
     </>
