@@ -3,7 +3,8 @@ import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
 import { suggestUnseenCount } from '../../../shared/domain/unseen';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import { generateLogTag, unknownEventMessage } from '../../tickets';
+import { generateLogTag } from '../../site/logTag';
+import { unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or was retired or stolen. */
