@@ -13,10 +13,11 @@ import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import type { Keyring } from '../site/keyring';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { escapeControls } from '../terminal';
-import { findNewHistory, Ledger, type Tickets } from '../tickets';
+import { findNewHistory, findTicketIndex, formatSaleId, Ledger, SaleMatcher, type Tickets } from '../tickets';
 import { describeState, formatTime } from './describe';
 import { type HandedInSale, type HandIn, visitAll } from './handIn';
 import { type BaseFields, importRecords, isOfSite, submitAll } from './ledgers';
+import { toHandedInSale } from './read';
 
 /** The kiosk that takes a hand-in. The handlers' dependencies have this shape. */
 export interface Receiver {
@@ -142,6 +143,29 @@ async function compare(handIn: HandIn, receiver: Receiver) {
     summary.used += news.admissions.length;
     const ownHistory = { ...news, reversals: news.reversals.map(withOwnShift) };
     (own === null ? newSales : knownSales).push({ sale: withOwnShift(sale), history: ownHistory, claims });
+  });
+
+  // The other log has admitted these by their numbers. Their tickets are of sales that only this log has.
+  const handedInIds = new Set(log?.sales.map(({ sale }) => sale.sale));
+  await visitAll(log?.admissions ?? [], ({ event, number, ...admission }) => {
+    const { tickets } = engine;
+    const { count } = tickets.sales;
+    const matcher = new SaleMatcher({ event: tickets.eventIndex(event) ?? -1, ticket: number });
+    const own = tickets.sales
+      .search(matcher, count, count, count)
+      .sales.findLast((sale) => !handedInIds.has(formatSaleId(sale)) && !sale.returned[findTicketIndex(sale, event, number)]);
+    if (own === undefined) {
+      notEntered.push(
+        `ticket ${event} ${number}: admitted at kiosk ${admission.kiosk} ${formatTime(admission.at)}, but no valid sale is known`,
+      );
+      return;
+    }
+    const history = findNewHistory(tickets, own, {
+      reversals: [],
+      admissions: [{ ...admission, ticketIndex: findTicketIndex(own, event, number) }],
+    });
+    summary.used += history.admissions.length;
+    if (history.admissions.length > 0) knownSales.push({ ...toHandedInSale(tickets, own, [], false), history });
   });
 
   const ledgers = handIn.ledgers.flatMap(({ file, records, missingRecords, missingSales }) => {

@@ -6,6 +6,7 @@ import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../../shared/domain/handIn';
 import { saleIdSchema, shiftNumberSchema } from '../../shared/domain/ids';
 import { reserveSaleSchema } from '../../shared/domain/reserves';
+import { nameIdSchema } from '../../shared/domain/site';
 import { ledgerRecordSchema } from '../log/ledger';
 
 const handedInSaleSchema = z.strictObject({
@@ -22,6 +23,10 @@ const logSchema = z.strictObject({
   uid: z.string(),
   /** In log order. */
   sales: z.array(handedInSaleSchema),
+  /** The admissions of tickets whose sales that log lacks. */
+  admissions: z.array(
+    saleHistorySchema.shape.admissions.element.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: z.int().min(1) }),
+  ),
   /** Two logs may use one number for different shifts. These fields tell them apart. */
   shifts: z.array(z.strictObject({ shift: shiftNumberSchema, kiosk: kioskIdSchema, openedAt: z.int().min(0) })),
   /** The rest of the state, as `describeState` returns it. */

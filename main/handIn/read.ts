@@ -21,7 +21,7 @@ import {
   toSoldItems,
   toTicketSaleId,
 } from '../tickets';
-import { describeState, formatTime } from './describe';
+import { describeState } from './describe';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { readLedgerIfRegularFile } from './ledgers';
 
@@ -137,20 +137,20 @@ async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
     if (tickets.sales.findByRequest(sale.requestId)!.row !== row) replaced.add(sale.requestId);
     else sales.push(toHandedInSale(tickets, sale, shifts, replaced.has(sale.requestId)));
   });
-  const unreported = listUnreportedAdmissions(tickets).map(({ event, number, admission: { kiosk, at } }): [string, string] => [
-    `ticket ${event} ${number} of an unreported sale`,
-    `admitted at kiosk ${kiosk} ${formatTime(at)}`,
-  ]);
   return {
     uid,
     sales,
+    admissions: listUnreportedAdmissions(tickets).map(({ admission: { slot: _, ...admission }, ...ticket }) => ({
+      ...ticket,
+      ...admission,
+    })),
     shifts: shifts.map(({ shift, kiosk, openedAt }) => ({ shift, kiosk, openedAt })),
-    descriptions: [...describeState(tickets), ...unreported],
+    descriptions: [...describeState(tickets)],
   };
 }
 
 /** @param shifts newest first */
-function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly ShiftView[], gaveUp: boolean): HandedInSale {
+export function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly ShiftView[], gaveUp: boolean): HandedInSale {
   const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining, comp, heldFor } = sale;
   const items = toSoldItems(sale).map(({ event, category, tickets: numbers }, index) => ({
     event,

@@ -8,15 +8,17 @@ export { checkTheftReport } from './commands/roster';
 export { readUpdates } from './commands/update';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
+export { generateLogTag } from './logTags';
 export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
 export type { Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
-export { formatSaleId, needsPrinting, type Sale, selectTickets, toSoldItems, toTicketSaleId } from './sales';
+export { findTicketIndex, formatSaleId, needsPrinting, type Sale, selectTickets, toSoldItems, toTicketSaleId } from './sales';
 export { toShiftView } from './shifts';
 export {
   checkSigner,
   type Departures,
+  findHeldBackReserve,
   findSignerStanding,
   listDepartures,
   listMemberKeys,

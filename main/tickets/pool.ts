@@ -1,6 +1,6 @@
-import type { HeldBackRanges } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, isOver, moveTime, sortByDate } from '../../shared/domain/eventTimes';
+import type { HeldBackReserve } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
@@ -172,13 +172,6 @@ export class Pool {
     return this.spec.capacity + countNumbers(this.removedRanges);
   }
 
-  /** The last ticket number taken, in selling order. If none is taken, returns the first number in that order. */
-  get lastTakenNumber(): number {
-    if (!this.sellsHighestFirst) return Math.max(1, this.highestTakenNumber);
-    const [first, count] = this.freeRanges[0] ?? [1, 0];
-    return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
-  }
-
   get isOnSale(): boolean {
     return this.isOpen && !this.isPostponed && !this.haveSalesEnded;
   }
@@ -319,7 +312,11 @@ export class Pool {
 
   /** Puts the unsold numbers of a reserve back on sale. They must be in ascending order. */
   release(numbers: readonly number[]): void {
-    for (const range of toRanges(numbers)) this.add(range);
+    this.releaseRanges(toRanges(numbers));
+  }
+
+  releaseRanges(ranges: readonly Range[]): void {
+    for (const range of ranges) this.add(range);
   }
 
   /**
@@ -327,7 +324,7 @@ export class Pool {
    */
   takeIfFree(number: number): boolean {
     const excess = number - this.highestNumber;
-    if (excess > 0 || this.removedRanges.some(([first, count]) => number >= first && number < first + count)) {
+    if (excess > 0 || this.removedRanges.some((range) => isInRange(number, range))) {
       // This number was removed when the capacity was lowered, so raise the capacity to include it again. If that adds other numbers too,
       // hold them back from sale.
       this.spec = { ...this.spec, capacity: this.spec.capacity + Math.max(1, excess) };
@@ -386,30 +383,24 @@ export class Pool {
     this.addSoldCount(categoryIndex, -numbers.length);
   }
 
-  /** Like `restock`, but holds the numbers back from sale. */
-  holdBackRefunded(numbers: readonly number[], categoryIndex: number): void {
-    this.restock(numbers, categoryIndex);
-    const { freeCount } = this;
-    for (const number of numbers) this.remove(number, number);
-    this.heldBack += freeCount - this.freeCount;
-  }
-
   /**
    * Adjusts the pool after a recovery, because other kiosks may have made sales that are missing from this log. It reverses the selling
    * order, and holds back the ticket numbers that may have been sold.
-   * @param soldTo the last number, in selling order, that other kiosks may have sold. All free numbers up to it are held back
+   * @param unseen how many tickets may have been sold, or undefined if nothing was sold or lent. So many of the numbers that the old log
+   * would have sold next are held back
    * @param reserveCount how many reserves may be missing from this log. For each of them, another `spec.keep` numbers are held back
-   * @returns a function that reports whether other kiosks may have sold a given number
+   * @returns what is held back, or null if the old log can't have sold anything
    */
-  recover(soldTo: number | undefined, reserveCount: number): (number: number) => boolean {
-    const { sellsHighestFirst, freeCount: previousCount } = this;
-    this.sellsHighestFirst = !sellsHighestFirst;
-    if (soldTo === undefined) return () => false;
-    const margin = (this.spec.keep ?? 0) * reserveCount;
-    const [first, last] = sellsHighestFirst ? [soldTo - margin, this.highestNumber] : [1, soldTo + margin];
-    this.remove(first, last);
-    this.heldBack += previousCount - this.freeCount;
-    return (number) => number >= first && number <= last;
+  recover(unseen: number | undefined, reserveCount: number): HeldBackReserve['items'][number] | null {
+    const { sellsHighestFirst: downward, freeCount, highestNumber } = this;
+    this.sellsHighestFirst = !downward;
+    const wanted = unseen === undefined ? 0 : unseen + (this.spec.keep ?? 0) * reserveCount;
+    if (wanted === 0) return null;
+    const ranges = freeCount === 0 ? [] : this.takeRanges(Math.min(wanted, freeCount), downward);
+    this.heldBack += freeCount - this.freeCount;
+    // The old log may also have taken reserves back, and sold those of their numbers that came before the last of these.
+    const reach: Range = wanted > freeCount ? [1, highestNumber] : spanTo(ranges, downward, highestNumber);
+    return { event: this.spec.id, downward, first: ranges[0]?.[0] ?? highestNumber, ranges, reach };
   }
 
   /** Returns the event's state as screens and clients see it. */
@@ -493,38 +484,59 @@ export class Pool {
 
   /** Adds a range to the free numbers. It throws InvariantError if a number is already free or does not exist. */
   private add([first, count]: Range): void {
-    const end = first + count;
-    const index = this.findIndexAbove(first);
-    const [below, above] = [this.freeRanges[index - 1], this.freeRanges[index]];
-    const isNew = (below === undefined || below[0] + below[1] <= first) && (above === undefined || end <= above[0]);
-    invariant(first >= 1 && end - 1 <= this.highestNumber && isNew, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
-    const joinsBelow = below !== undefined && below[0] + below[1] === first;
-    const joinsAbove = above !== undefined && above[0] === end;
-    const from = joinsBelow ? below[0] : first;
-    const to = joinsAbove ? above[0] + above[1] : end;
-    this.freeRanges.splice(joinsBelow ? index - 1 : index, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
+    const isInPool = first >= 1 && first + count - 1 <= this.highestNumber;
+    invariant(isInPool && insertRange(this.freeRanges, [first, count]), `ticket ${first} of ${this.spec.id} is returned but was not sold`);
     this.freeCount += count;
   }
 
   private remove(first: number, last: number): void {
-    const from = Math.max(0, this.findIndexAbove(first) - 1);
-    const to = this.findIndexAbove(last);
-    const overlapping = this.freeRanges.slice(from, to);
-    const retained = subtractRange(overlapping, first, last);
-    this.freeRanges.splice(from, to - from, ...retained);
-    this.freeCount += countNumbers(retained) - countNumbers(overlapping);
+    this.freeCount -= countNumbers(removeRange(this.freeRanges, first, last));
   }
+}
 
-  /** Returns the index of the first free range that starts above `number`, by binary search. */
-  private findIndexAbove(number: number): number {
-    let low = 0;
-    for (let high = this.freeRanges.length; low < high; ) {
-      const middle = (low + high) >> 1;
-      if (this.freeRanges[middle]![0] > number) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+/** Adds a range to ascending, non-adjacent ranges. Returns false, and changes nothing, if they already have one of its numbers. */
+export function insertRange(ranges: Range[], [first, count]: Range): boolean {
+  const end = first + count;
+  const index = findIndexAbove(ranges, first);
+  const [below, above] = [ranges[index - 1], ranges[index]];
+  if ((below !== undefined && below[0] + below[1] > first) || (above !== undefined && end > above[0])) return false;
+  const joinsBelow = below !== undefined && below[0] + below[1] === first;
+  const joinsAbove = above !== undefined && above[0] === end;
+  const from = joinsBelow ? below[0] : first;
+  const to = joinsAbove ? above[0] + above[1] : end;
+  ranges.splice(joinsBelow ? index - 1 : index, Number(joinsBelow) + Number(joinsAbove), [from, to - from]);
+  return true;
+}
+
+/** Removes the numbers from `first` to `last` from ascending ranges, and returns those that were there. */
+export function removeRange(ranges: Range[], first: number, last: number): Range[] {
+  const from = Math.max(0, findIndexAbove(ranges, first) - 1);
+  const overlapping = ranges.slice(from, findIndexAbove(ranges, last));
+  ranges.splice(from, overlapping.length, ...subtractRange(overlapping, first, last));
+  return overlapping
+    .map(([start, count]): Range => [Math.max(start, first), Math.min(start + count, last + 1) - Math.max(start, first)])
+    .filter(([, count]) => count > 0);
+}
+
+/** Returns the index of the first of the ascending ranges that starts above `number`, by binary search. */
+export function findIndexAbove(ranges: readonly Range[], number: number): number {
+  let low = 0;
+  for (let high = ranges.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    if (ranges[middle]![0] > number) high = middle;
+    else low = middle + 1;
   }
+  return low;
+}
+
+/** Returns all numbers from the first in selling order to the last of `ranges`, which must not be empty. */
+function spanTo(ranges: readonly Range[], downward: boolean, highestNumber: number): Range {
+  const [first, count] = ranges.at(downward ? 0 : -1)!;
+  return downward ? [first, highestNumber + 1 - first] : [1, first + count - 1];
+}
+
+export function isInRange(number: number, [first, count]: Range): boolean {
+  return number >= first && number < first + count;
 }
 
 /** Returns a copy of `ranges` with the numbers from `first` to `last` removed. */
@@ -537,7 +549,7 @@ function subtractRange(ranges: readonly Range[], first: number, last: number): R
   });
 }
 
-function countNumbers(ranges: readonly Range[]): number {
+export function countNumbers(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [, count]) => sum + count, 0);
 }
 
@@ -606,18 +618,6 @@ export class Inventory {
     this.pools.push(pool);
     this.byId.set(pool.spec.id, pool);
     this.updateDeadline();
-  }
-
-  /**
-   * Returns, for each event, the ticket number up to which a recovery must hold tickets back from sale. An event that uses reserves is
-   * included even if the operator saw no sales, because the lost log entries may have lent some of its tickets.
-   * @param seen for each event, the last ticket number that the operator has seen sold, or 0 for none
-   */
-  computeHoldBackLimits(seen: HeldBackRanges): HeldBackRanges {
-    return seen.flatMap(({ event, upTo }) => {
-      const pool = this.get(event);
-      return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTakenNumber }] : [];
-    });
   }
 
   /** Returns an alarm for each event that has too few tickets for its holds. */

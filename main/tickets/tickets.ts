@@ -24,7 +24,7 @@ import {
   type SnapshotPart,
   toMembershipEntry,
 } from '../log/snapshot';
-import { type Bootstrap, type ConfigurationEntry, commandsIn, findSubmitter, type Member, type Value } from '../log/values';
+import { type Bootstrap, type ConfigurationEntry, commandsIn, findSubmitter, type Member, type Recovery, type Value } from '../log/values';
 import { Admissions } from './admissions';
 import { CodeDigests } from './codeDigests';
 import { admit } from './commands/admit';
@@ -43,6 +43,7 @@ import { enrol, recordThefts, stolen } from './commands/roster';
 import { site } from './commands/site';
 import { update } from './commands/update';
 import { HashChain, INITIAL_HASH } from './hashChain';
+import { LogTags } from './logTags';
 import { Inventory, Pool } from './pool';
 import {
   refuse,
@@ -86,7 +87,10 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   replace,
   'reset-code': resetCode,
   settle,
-  shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
+  shift: {
+    fingerprint: ({ action }) => [action],
+    apply: ({ shifts, logTags }, command, slot) => shifts.apply(slot, command, logTags.find(slot)),
+  },
   site,
   stolen,
   update,
@@ -134,6 +138,7 @@ export class Tickets implements State {
   resetCodeHash: string | null;
   updates: Updates | undefined;
   venueSettings: VenueSettings | null;
+  readonly logTags: LogTags;
   readonly shifts: Shifts;
   readonly sales: Sales;
   readonly reversals: Reversals;
@@ -178,12 +183,13 @@ export class Tickets implements State {
     this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
     this.resetCodeHash = header.resetCodeHash ?? null;
     this.updates = header.updates;
+    this.logTags = new LogTags(header.logTags);
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
     this.handedInKeys = header.handedInKeys ?? [];
     this.epochs = header.epochs;
-    this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.tables.sales, header.replacements);
+    this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.logTags, this.tables.sales, header.replacements);
     this.reversals = new Reversals(this.tables.undone);
     for (const row of this.reversals.listCancelledAfterClose()) {
       const sale = this.sales.read(row);
@@ -209,6 +215,7 @@ export class Tickets implements State {
       locality: this.venueSettings,
       pools: this.inventory.pools.map((pool) => pool.state()),
       membership: this.membership,
+      ...(this.logTags.all.length === 0 ? {} : { logTags: this.logTags.all }),
       clerks: [...this.clerks.values()],
       ...(this.resetCodeHash === null ? {} : { resetCodeHash: this.resetCodeHash }),
       ...(this.updates && { updates: this.updates }),
@@ -440,11 +447,13 @@ export class Tickets implements State {
       previousMembership === undefined ? null : { ...previousMembership, fromSlot: getFirstGovernedSlot(previousMembership) },
     );
     if (membership !== null) this.membership.push(membership);
-    if (value.kind === 'recovery')
-      this.roster.recover(
-        previousMembership!.members.map(({ node }) => node),
-        value,
-      );
+    const leftBehind =
+      value.kind === 'recovery'
+        ? this.roster.recover(
+            previousMembership!.members.map(({ node }) => node),
+            value,
+          )
+        : [];
     for (const { node: kiosk } of membership?.members ?? []) this.roster.welcome(kiosk);
     if (value.kind === 'configuration' && membership !== null && value.command.change.kind === 'remove')
       this.roster.withdrawAdditions(value.command.change.kiosk, slot);
@@ -455,10 +464,8 @@ export class Tickets implements State {
       case 'no-op':
         return [];
       case 'recovery':
-        for (const pool of this.inventory.pools) {
-          const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
-          this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, this.maxReserves(previousMembership!)));
-        }
+        this.logTags.add(slot, value.tag);
+        this.holdBack(slot, value, leftBehind, previousMembership!);
         recordThefts(this, value.stolen ?? []);
         return [];
       case 'version':
@@ -469,6 +476,16 @@ export class Tickets implements State {
       case 'batch':
         return value.commands.map((command, position) => this.applyOnce(slot, position + 1, command));
     }
+  }
+
+  /** Turns the selling order of each event round, and holds back what the kiosks that a recovery has left behind may have sold. */
+  private holdBack(slot: Slot, { unseen, members }: Recovery, leftBehind: readonly KioskId[], before: MembershipEntry): void {
+    const items = this.inventory.pools.flatMap(
+      (pool) => pool.recover(unseen?.find(({ event }) => event === pool.spec.id)?.n, this.maxReserves(before)) ?? [],
+    );
+    const kiosks = leftBehind.filter((kiosk) => kiosk !== members[0]!.node);
+    if (items.length > 0)
+      this.reserves.heldBack.all.push({ id: this.logTags.formatId(slot, 1), kiosks, since: this.time, state: 'open', items });
   }
 
   private bootstrap({ events, locality, manager, version }: Bootstrap): void {

@@ -8,10 +8,10 @@ import type { Admission } from '../../../shared/domain/sales';
 import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
-import { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from '../reserves';
+import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
-import { checkSigner, findSignerStanding } from '../signers';
+import { checkSigner, findHeldBackReserve, findSignerStanding } from '../signers';
 import type { CommandHandler, State } from './handler';
 
 export type Scan = Pick<
@@ -125,7 +125,7 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
   const { sale, event, number, signer } = scan;
   const refusal = checkScanSigner(state, scan);
   if (refusal !== null) return refusal;
-  const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
+  const isNewer = parseSaleSlot(sale) > state.applied && !state.logTags.isLost(sale) && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);
   const isUnknownCode = hasUnknownSecret(state, scan);
   const lookup = isNewer
@@ -136,11 +136,13 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
   // admits one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
-  // Whoever has a retired kiosk's disk can sign a number of its reserve with any sale id and any secret. The number still admits only one.
+  // Whoever has a retired kiosk's disk can sign a number of its reserve, or one that is held back, with any sale id and any secret. The
+  // number still admits only one.
+  const isHeldBack = state.reserves.findHeldBack(event, number) !== undefined && lookup.ok && lookup.resultFields.unreported;
   const isFromRetiredReserve = secrets.length === 0 && signer !== undefined && findSignerStanding(state, signer) === 'retired';
-  const scans = earlierScans.filter((other) =>
-    isFromRetiredReserve ? deriveReserveId(other.sale) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other),
-  );
+  const isSameTicket = (other: AdmitCommand) =>
+    isFromRetiredReserve ? deriveReserveId(other.sale) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other);
+  const scans = isHeldBack ? earlierScans : earlierScans.filter(isSameTicket);
   const ticket = checkScan<AdmissionState>(
     state,
     lookup.ok ? { ...lookup, lastAdmission: scans.reduce(applyScan, lookup.lastAdmission) } : lookup,
@@ -159,11 +161,12 @@ function toAdmitResult({ pool, resultFields }: FoundTicket<AdmissionState>, scan
 }
 
 /**
- * Reports whether a code has a secret that the applied log does not know. Such a code is either forged, or was issued after the last
- * applied slot.
+ * Reports whether a code has a secret that the applied log does not know. Such a code is forged, was issued after the last applied
+ * slot, or was lost in a recovery.
  */
 export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<Scan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
+  if (findHeldBackReserve(state, { sale, event, number }) !== undefined) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
 
@@ -236,12 +239,13 @@ function withdrawAlarm({ reserves: { alarms } }: State, { sale, event, number, k
 /** Looks up a scanned ticket, and refuses it if it was never sold or its code was replaced. */
 function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
+  if (findHeldBackReserve(state, scan) !== undefined) return toUnreportedTicket(state, event, number);
   const sale = state.sales.findReported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
   const ticketIndex = findTicketIndex(sale, event, number);
   const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
-  // Refuse a code with the wrong secret as forged, even if its signature is valid.
-  if (generation === -1) return refuse('admit', 'bad_code', 'ticket_forged', id);
+  // Refuse a code with the wrong secret, even if its signature is valid.
+  if (generation === -1) return refuse('admit', 'bad_code', 'code_not_of_sale', id);
   const replacement = listReplacements(sale, ticketIndex)[generation];
   if (replacement !== undefined) {
     const { slot, at, kiosk, clerk } = replacement;
@@ -303,10 +307,17 @@ export function wasAdmittedUnreported(state: State, event: string, number: numbe
   return (state.admissions.find(key) ?? state.admissions.find(toProofKey(key))) !== null;
 }
 
-/** Returns the admissions of the tickets whose offline sales are still unreported. */
+/** Returns the numbers of an event for which `wasAdmittedUnreported` is true. A number may be listed more than once. */
+export function listAdmittedUnreported(state: State, event: string): number[] {
+  const base = deriveUnreportedKey(state, event, 0).sale;
+  const numbers = state.admissions.listKeys(base + 1, base + MAX_CAPACITY).map(({ sale }) => sale - base);
+  return numbers.filter((number) => wasAdmittedUnreported(state, event, number));
+}
+
+/** Returns the admissions of the tickets whose sales the log lacks, because they are unreported or were lost in a recovery. */
 export function listUnreportedAdmissions(state: State): { event: string; number: number; admission: Admission }[] {
-  return state.reserves.all.flatMap(listReserveNumbers).flatMap(({ event, tickets }) =>
-    tickets.flatMap((number) => {
+  return state.inventory.ids.flatMap((event) =>
+    [...new Set(listAdmittedUnreported(state, event))].flatMap((number) => {
       const last = state.admissions.find(deriveUnreportedKey(state, event, number));
       return last === null ? [] : { event, number, admission: last.admission };
     }),

@@ -102,7 +102,10 @@ function recordReversal(
   const { ticketIndexes, status, clerk } = reversal;
   const { currency } = state.venueSettings!;
   const released = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex) && !unnumbered.includes(ticketIndex));
-  for (const { pool, tickets, categoryIndex } of selectTickets(sale, released).items) pool.holdBackRefunded(tickets, categoryIndex);
+  for (const { pool, tickets, categoryIndex } of selectTickets(sale, released).items) {
+    pool.restock(tickets, categoryIndex);
+    for (const number of tickets) state.reserves.heldBack.add(pool.spec.id, number);
+  }
   if (status === 'cancelled') shifts.subtractSale(sale.shift, toTransaction(sale, currency));
   else {
     const part = selectTickets(sale, ticketIndexes);

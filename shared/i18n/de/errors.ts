@@ -144,7 +144,7 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} hat dieses Ticket signiert, ist aber stillgelegt, und hier ist nicht bekannt, dass er es ausgegeben hat; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
   unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; die Vorräte stehen unter „Kioske“`,
   write_off_asks: (event, first, last) =>
-    `die letzte Ticketnummer für ${event}, die dieser Kiosk verkauft hat, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0, wenn er keine verkauft hat`,
+    `die letzte Ticketnummer für ${event}, die aus diesem Vorrat verkauft wurde, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0 für keine`,
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>
@@ -363,6 +363,10 @@ export const errors: Catalogue['errors'] = {
   signer_retired: (kiosk) =>
     `Kiosk ${kiosk}, der dieses Ticket signiert hat, ist stillgelegt, daher beweist die Signatur allein nichts; scannen Sie es an einem Kiosk`,
   ticket_forged: (sale) => `dieses Ticket ist gefälscht: es gehört nicht zu Verkauf ${sale}; kein Einlass, bitte die Leitung informieren`,
+  code_not_of_sale: (sale) =>
+    `dieser Code ist signiert, gehört aber nicht zu Verkauf ${sale}; vielleicht ging ein Ersatz bei einer Wiederherstellung verloren. Kein Einlass damit, bitte die Leitung rufen`,
+  sale_lost: (sale, number) =>
+    `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht gesperrt, wird also vielleicht erneut verkauft; bitte die Leitung rufen, die die Verkäufe des alten Kiosks importieren kann`,
   number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Einlass; die Nummern prüfen, und ob der Kiosk getrennt ist',
   number_ambiguous: (count, choices) => `${count} Tickets passen; mit dem Papier vergleichen und eines wählen: ${choices}`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,
@@ -385,7 +389,8 @@ export const errors: Catalogue['errors'] = {
     'dieser Kiosk wurde entfernt oder als gestohlen eingetragen und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
-  recover_asks: () => 'nichts wurde geändert, weil für eine Veranstaltung die zuletzt gesehene Ticketnummer fehlt; für jede eine eingeben',
+  recover_asks: () =>
+    'nichts wurde geändert, weil für eine Veranstaltung fehlt, wie viele Tickets unbemerkt verkauft sein können; für jede eine Anzahl eingeben',
   nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske stilllegen',
   kiosk_nowhere: (kiosk) =>
     `die Adresse von Kiosk ${kiosk} ist unbekannt; ihn starten, oder den Rechner mit „Kiosk aufnehmen“ beitreten lassen`,
