@@ -138,14 +138,18 @@ export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: Sta
   };
   const isOwn = reserve?.kiosk === view.kiosk.id;
   const handedIn = lastSold.map(({ event, upTo }) => `${findName(view.events, event)}: ${upTo}`).join(', ');
-  const describe = (kiosk: number) =>
-    handedIn !== '' ? writeOff.handedIn(kiosk, handedIn) : isOwn ? writeOff.ownText : writeOff.text(kiosk);
   const disabled = numbers === null || !(isOwn || isConfirmed) || action.busy;
   return (
     <>
       <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error}>
-        <p>{reserve === undefined ? writeOff.heldBackText : describe(reserve.kiosk)}</p>
-        {reserve && !isOwn && handedIn === '' && <p className="quiet">{writeOff.ledger}</p>}
+        {reserve && handedIn !== '' ? (
+          <p>{writeOff.handedIn(reserve.kiosk, handedIn)}</p>
+        ) : (
+          <>
+            <p>{reserve === undefined ? writeOff.heldBackText : isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
+            {reserve && !isOwn && <p className="quiet">{writeOff.ledger}</p>}
+          </>
+        )}
         <ImportButtons onImported={setImported} />
         {imported !== null && <Success text={imported} />}
         <Warning text={reserve ? writeOff.numbers : writeOff.heldBackNumbers} />
