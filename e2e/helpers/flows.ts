@@ -163,9 +163,3 @@ export async function confirmRecovery(page: Page, off: readonly number[], unseen
   await tapInFlow(page, 'Recover');
   await finishFlow(page, 'The site is recovered');
 }
-
-/** Completes the open "Rejoin" dialog. The kiosk then restarts. */
-export async function confirmRejoin(page: Page): Promise<void> {
-  await tick(page, 'Another kiosk of this site is running');
-  await tapInFlow(page, 'Set aside and restart');
-}

@@ -26,16 +26,19 @@ function startGuard(savedFences: FencesByKind = {}, generation = 1) {
     clock.now += ms;
     guard.tick();
   };
-  return { guard, fences, view, effects, believed, wait };
+  const save = () => {
+    for (const effect of effects) if (effect.type === 'save-fences') fences.onSaved(effect.fences);
+    guard.reevaluate();
+  };
+  return { guard, view, believed, wait, save };
 }
 
 it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', () => {
-  const { guard, fences, view, effects } = startGuard();
+  const { guard, view, save } = startGuard();
   view.disputedBy = [2];
   guard.reevaluate();
   expect([guard.problem, guard.maySellOffline]).toEqual([null, false]);
-  for (const effect of effects) if (effect.type === 'save-fences') fences.onSaved(effect.fences);
-  guard.reevaluate();
+  save();
   expect(guard.problem?.code).toBe('states_differ');
   view.disputedBy = [];
   guard.reevaluate();
@@ -49,15 +52,18 @@ it.each([
   ['no log', 2, null, true, false],
   ['a leader on another log, if it is not believed', 4, OTHER_LOG, true, false],
 ])('a peer reports %s', (_, kiosk, log, hasLeader, stops) => {
-  const { guard } = startGuard();
+  const { guard, save } = startGuard();
   guard.onPeerLogStatus(kiosk, { log, hasLeader });
+  // The stop is shown only once it would survive a restart.
+  expect([guard.otherLog, guard.maySellOffline]).toEqual([null, !stops]);
+  save();
   expect([guard.otherLog, guard.maySellOffline, guard.problem]).toEqual([stops ? localized('other_log_sells', 2) : null, !stops, null]);
 });
 
 it('a kiosk without a log is stopped by none', () => {
   const { guard } = startGuard({}, 0);
   guard.onPeerLogStatus(2, { log: OTHER_LOG, hasLeader: true });
-  expect(guard.otherLog).toBeNull();
+  expect(guard.maySellOffline).toBe(true);
 });
 
 it('the stop ends 15 s after the last report or a restart, or once its kiosk is no longer believed', () => {

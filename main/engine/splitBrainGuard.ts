@@ -89,9 +89,9 @@ export class SplitBrainGuard {
     // A rival's word ends as soon as it is retired or stolen.
     for (const [rival, at] of this.rivals)
       if (now - at > OTHER_LOG_TTL_MS || !this.peers.believes(rival, 'log-status')) this.rivals.delete(rival);
-    this.otherLog = this.rivals.size === 0 ? null : localized('other_log_sells', Math.min(...this.rivals.keys()));
     // The fence keeps the reserve out of sale if this kiosk is cut off or restarted, and hears no more reports.
-    if (this.otherLog !== null) this.fences.raise('other_log', { reason: this.otherLog });
+    const otherLog = this.rivals.size === 0 ? null : localized('other_log_sells', Math.min(...this.rivals.keys()));
+    this.otherLog = this.raiseFence('other_log', otherLog);
     this.problem =
       // If the members' states differ and neither side has a majority, nobody knows whose is right, so even offline sales stop.
       this.raiseFence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??

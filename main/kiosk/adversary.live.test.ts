@@ -117,8 +117,8 @@ class Attacker {
       onDisconnected: () => Object.assign(attacker, { isLinked: false }),
       onMessage: (_from, message) => attacker.received.push(message),
       onRefused: (line) => Object.assign(attacker, { isRefused: attacker.isRefused || line.startsWith(`no link with kiosk ${victim} `) }),
-      // A kiosk that has missed the theft would stop selling, and could not be deceived.
-      getLogStatus: () => ({ log: FALSE_LOG, hasLeader: victim !== ABSENT }),
+      // A key that the victim takes for a known one may stop its sales by this claim, so only the others make it.
+      getLogStatus: () => ({ log: FALSE_LOG, hasLeader: victim !== ABSENT && kiosk !== LISTED }),
       onLogStatus: ignore,
       onPairing: (socket) => socket.destroy(),
       onRefusedBy: ignore,
