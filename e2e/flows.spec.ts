@@ -336,9 +336,10 @@ test('another log in sight stops the sales, names the remedy, and ends once its 
   await expect.poll(() => cluster.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
   await cluster.startAll([2, 3]);
   await expect(page.locator('.notices')).toContainText(/kiosk [23] has another log/);
-  await expect(page.locator('.notices').getByRole('button', { name: 'Start over' })).toBeVisible();
   await expect(page.locator('.sell-button')).toBeDisabled();
   await auditScreen(page, 'other-log');
+  await openFlowFromNotice(page, 'Start over', null);
+  await tapInFlow(page, 'Close');
   await cluster.killKiosks([2, 3]);
   await goToScreen(page, 'Kiosks');
   await expect(page.getByTestId('kiosk-2')).toContainText('Left behind');

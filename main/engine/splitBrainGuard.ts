@@ -1,8 +1,8 @@
-import { createHash } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
 import { formatClockTime } from '../../shared/domain/day';
 import type { FenceKind } from '../../shared/domain/fences';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { sha256 } from '../hash';
 import { areOtherLogs, LOG_ID_LENGTH, type LogStatus } from '../log/messages';
 import type { Millis } from '../paxos';
 import type { EngineDeps } from './effects';
@@ -49,7 +49,7 @@ export class SplitBrainGuard {
   /** Strangers are told it too, so the id is a hash. */
   get logStatus(): LogStatus {
     const { logId, canPropose } = this.deps.replica;
-    const hash = createHash('sha256').update(`${this.deps.config.uid} ${logId.generation} ${logId.recovery}`).digest('hex');
+    const hash = sha256(`${this.deps.config.uid} ${logId.generation} ${logId.recovery}`);
     return { log: logId.generation === 0 ? null : hash.slice(0, LOG_ID_LENGTH), hasLeader: canPropose };
   }
 

@@ -7,9 +7,9 @@ import { checkPeer } from '../operator/doctor/network';
 import { joinSite } from '../pairing/joiner';
 import { formatCode, generateCode } from '../pairing/protocol';
 import { Keyring } from '../site/keyring';
-import { generateSiteKeys, listen, makeHello, makeMessage, TestNetwork, UID } from './fixtures';
+import { generateSiteKeys, LOG_ID, listen, makeHello, makeMessage, TestNetwork, UID } from './fixtures';
 import { UNTRUSTED_BYTES_MAX } from './settings';
-import { PAIRING_PROTOCOL, tlsOptions } from './tls';
+import { HTTP_PROTOCOL, LINK_PROTOCOL, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 // Whatever escapes from a link is an uncaught error, which fails the run.
 const keys = await generateSiteKeys();
@@ -73,11 +73,11 @@ const RESPONSES = [
 ];
 
 /** Starts a server with the keys of kiosk 2 that answers the first request. `closed` resolves when that connection has ended. */
-async function serve(response: string, frames: readonly Buffer[] = [], hangsUp = true) {
+async function serve(response: string, frames: readonly Buffer[] = [], hangsUp = true, protocol = HTTP_PROTOCOL) {
   let onClose: () => void;
   let connection: tls.TLSSocket;
   const closed = new Promise<void>((resolve) => (onClose = resolve));
-  const server = tls.createServer({ ...tlsOptions(keys[1]), ALPNProtocols: [PAIRING_PROTOCOL] }, (socket) => {
+  const server = tls.createServer({ ...tlsOptions(keys[1]), ALPNProtocols: [PAIRING_PROTOCOL, protocol] }, (socket) => {
     socket.on('error', () => undefined).once('close', onClose);
     socket.once('data', (request) => {
       const key = /Sec-WebSocket-Key: (\S+)/.exec(String(request))?.[1];
@@ -132,6 +132,15 @@ describe('a server with a key of the site', () => {
       expect(check.name).toBe('kiosk 2');
       const options = { code: formatCode(generateCode()), address: `${HOST}:${port}`, name: null, expectedSite: null };
       expect(await joinSite(options)).toMatchObject({ ok: false });
+    },
+  );
+
+  it.each(['\0', `${LOG_ID} 2`, `${LOG_ID} 1\n`, `${LOG_ID} 1`.repeat(1_000)])(
+    'is hung up on for a malformed status of its log, %#',
+    async (status) => {
+      const { node, closed } = await dial(status, [], false, LINK_PROTOCOL);
+      await closed;
+      expect([node.logStatuses, node.links]).toEqual([[], []]);
     },
   );
 

@@ -200,7 +200,7 @@ describe('the assistant of the first start', () => {
 
   it('runs once at a time', async () => {
     electronState.lockAvailable = false;
-    expect(await runAssistant(() => undefined)).toBeNull();
+    expect(await runAssistant(() => undefined)).toBe(false);
     expect(electronState.calls.at(-1)).toBe('lock');
     expect(electronState.windows).toEqual([]);
   });

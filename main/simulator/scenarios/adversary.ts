@@ -178,8 +178,9 @@ export function checkRule(attack: Attack, seed: number, statements = Object.keys
   const mayDeceive = passesForMember || (attack.isCutOff && mayHaveJoined);
   const { ballot, leader } = site.view(victim);
   if (!passesForMember) {
-    // A known key may stop the sales by reporting another log.
-    const isAllowed = (statement: Statement) => (mayDeceive && statement === 'log-page') || (isLearner && statement === 'log-status');
+    // A known or left-behind key may stop the sales by reporting another log.
+    const isAllowed = (statement: Statement) =>
+      (mayDeceive && statement === 'log-page') || ((isLearner || key === 'lost') && statement === 'log-status');
     attack.sayEverything(
       seed,
       statements.filter((statement) => !isAllowed(statement)),
