@@ -5,6 +5,7 @@ import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { call } from './helpers/api';
 import {
   addClerk,
+  button,
   clerkChip,
   createManager,
   eventTile,
@@ -128,7 +129,11 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
       return '';
     };
   });
-  await press(page, 'Open');
+  // The toast may have gone while the layout was checked.
+  await expect(async () => {
+    await press(page, 'Export list');
+    await button(page, 'Open').click({ timeout: 10_000 });
+  }).toPass();
   await expect.poll(() => app.evaluate(() => process.env.OPENED)).toMatch(/exports.*\.csv$/);
   await press(await selectSale(page), 'Refund');
   await checkLayout('void');

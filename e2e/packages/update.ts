@@ -91,7 +91,8 @@ export async function playUpdate(venue: Venue, printer: TestCupsServer, current:
     let isRoundOver = false;
     const watchMajority = async () => {
       const isOver = async () => {
-        expect((await view(1)).reachableMemberCount).toBeGreaterThanOrEqual(2);
+        // A restart closes the links. Late heartbeats would only show that the machine is busy.
+        expect((await view(1)).kiosks.filter(({ isConnected }) => isConnected).length).toBeGreaterThanOrEqual(2);
         return isRoundOver;
       };
       await expect.poll(isOver, { intervals: [200], timeout: 0 }).toBe(true);
