@@ -68,7 +68,7 @@ function ResultContent(props: ResultPanelProps) {
   );
   switch (state.kind) {
     case 'idle':
-      if (offline ? countLocalStock(view) === 0 : view.connection !== 'selling')
+      if (offline ? countLocalStock(view) === 0 : view.notSellingCause !== null)
         return (
           <>
             <h2>{messages.result.notNow}</h2>
