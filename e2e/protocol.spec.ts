@@ -121,6 +121,8 @@ test('at 200 sales a second the diagram skips and says so, and the election befo
     await Promise.all(sales);
     connection.close();
   }
+  // The rush may end with a request that was sent again, so one more sale follows it.
+  await buy(cluster, 2);
   await expect(sentence(page)).toContainText('is chosen');
   await press(page, 'Pause');
   await expect(page.locator('.diagram-break', { hasText: /\d+ skipped/ }).last()).toBeAttached();
