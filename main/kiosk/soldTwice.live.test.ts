@@ -112,6 +112,8 @@ describe('nothing is sold twice', () => {
     for (const kiosk of [1, 2]) {
       await site.start(kiosk);
       await site.askUntilOk(kiosk, { op: 'recover', site: 'test', nothingSince: true });
+      // The sale shows that the recovery is on disk.
+      await site.sellWithRetry(kiosk);
       if (kiosk === 1) await site.kill(1);
     }
     await site.start(1);

@@ -432,7 +432,7 @@ const RIGHTS_VARIANTS: readonly RedVariant[] = [
   {
     name: 'counts as cut off while the members that it reaches are slow to elect a leader',
     patches: [patch('main/engine/progress.ts', 'CUT_OFF_WITH_MAJORITY_MS: Millis = 10_000', 'CUT_OFF_WITH_MAJORITY_MS = 0')],
-    scenario: ({ offerPagesDuring }) => offerPagesDuring('have disks that hang for five seconds', [0, 1, 2], 1),
+    scenario: ({ offerPagesDuring }) => offerPagesDuring('restart', [0, 1, 2], 1),
     caughtBy: /quorum:|one value per slot:/,
   },
   believe(['log-status'], 'retired', 'a kiosk without a leader', /has no answer/),
