@@ -66,8 +66,8 @@ export class Demo extends Cluster {
     );
 
     await Promise.all([this.openTiled(leader), this.openTiled(third), page.getByText('1 sale reported').waitFor()]);
-    const rejoinCaption = `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${survivor} has reported the sale that it made alone.`;
-    await this.show(rejoinCaption, survivor, leader);
+    const returnCaption = `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${survivor} has reported the sale that it made alone.`;
+    await this.show(returnCaption, survivor, leader);
 
     await this.openTiled(NEW_KIOSK);
     await goToScreen(page, 'Kiosks');

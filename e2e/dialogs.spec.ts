@@ -170,7 +170,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await checkLayout('kiosk-menu');
   await press(page, /^Retire/);
   await enterManagerPin(page, '4711');
-  await expect(dialog).toContainText('This is the only kiosk of the site');
+  await expect(dialog).toContainText('This is the only kiosk with a vote');
   await checkLayout('kiosk-retire');
   await closeWith('Close');
 

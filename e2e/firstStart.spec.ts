@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
 import { BACKUP_EXTENSION } from '../main/operator/backupFile';
@@ -20,7 +20,7 @@ import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
 import { createManager, goToScreen, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
-import { enterManagerPin } from './helpers/flows';
+import { enterManagerPin, openFlowFromNotice } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
 import { readFlowingText, readPrintedTickets, scanFirstCode } from './helpers/paper';
 import { keyboard, tap, tapButtons, typeByTouch } from './helpers/touch';
@@ -431,6 +431,28 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
 });
 
 test(
+  'the only kiosk of a site offers to restore the data that it has set aside',
+  onlyInElectron('it ends the program'),
+  async ({ machine }) => {
+    await machine.install();
+    const first = await machine.start({ QUORUM_KIOSK_SUPERVISED: '1' });
+    await expectSelling(first.page);
+    await sellAndDismiss(first.page, 2);
+    await rm(path.join(machine.quorumHome, 'e2e/kiosk-1/journal-000001.db'));
+    await call(first.page, 'execute', { op: 'buy', items: [{ n: 1 }], id: 'lost' }).catch(() => 'the page may reload first');
+    const ended = once(first.app.process(), 'exit');
+    await expect(first.page.getByText('This kiosk lost its data').first()).toBeVisible({ timeout: START_TIMEOUT_MS });
+    await openFlowFromNotice(first.page, 'Restore', null);
+    await expect(first.page.getByText('A restore is final')).toBeVisible();
+    await tapButtons(first.page, 'Stop this kiosk');
+    await ended;
+    const { app, page } = await machine.start();
+    await restoreSite(page, { backup: /Earlier data on this machine/, sheet: {} });
+    expect((await call(await waitForKiosk(app), 'view')).events).toMatchObject([{ sold: 2 }]);
+  },
+);
+
+test(
   'a kiosk that can’t start says why, can be stopped, starts once it can, and can start over',
   onlyInElectron('it ends the program'),
   async ({ machine }) => {
@@ -501,11 +523,11 @@ test(
       await systemd.run('wrong.service', buildUnitFile(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
       const [port] = await findFreePorts(1);
       await machine.install();
-      const args = ['--rejoin', '--metrics', String(port)];
+      const args = ['--metrics', String(port)];
       const dataFolder = path.join(machine.quorumHome, 'e2e/kiosk-1');
       await machine.run({ XDG_RUNTIME_DIR: systemd.folder }, ...args);
       // The unit must not contain arguments that are meant for one start only, or systemd would repeat them at each restart.
-      expect(await systemd.readProperty(SYSTEMD_UNIT, 'ExecStart')).not.toMatch(/rejoin|metrics/);
+      expect(await systemd.readProperty(SYSTEMD_UNIT, 'ExecStart')).not.toMatch(/metrics/);
       const readStartPids = async () =>
         [...(await readFile(path.join(dataFolder, 'logs/kiosk.log'), 'utf8').catch(() => '')).matchAll(/ runs: .* process (\d+)/g)].map(
           ([, pid]) => Number(pid),

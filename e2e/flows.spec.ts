@@ -19,7 +19,6 @@ import {
   changeAddress,
   confirmRecovery,
   confirmRetirement,
-  confirmWriteOff,
   enterAsStolen,
   enterManagerPin,
   finishFlow,
@@ -102,11 +101,14 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
   try {
     await test.step('a code needs the PIN, and ends with its dialog', async () => {
       await goToScreen(page, 'Kiosks');
-      await expect(page.getByText('With one kiosk, a failure stops all sales')).toBeVisible();
+      await expect(page.getByText('With one voting kiosk, a failure stops all sales')).toBeVisible();
       await tapButtons(page, 'Add kiosk');
       await enterManagerPin(page, '1111');
       await expect(page.getByRole('alert')).toContainText('Wrong PIN');
       await enterManagerPin(page, PIN);
+      await expect(dialog).toContainText('Is the new machine always on?');
+      await auditScreen(page, 'always-on');
+      await tapInFlow(page, /^Always on/);
       const invitation = await readInvitation(page);
       await tapInFlow(page, 'Cancel');
       await expect(dialog).toBeHidden();
@@ -148,10 +150,10 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await newcomers.enrol(await invite(page, PIN), 'North');
       await expect(dialog).toContainText('Kiosk 2 (North) has used the code');
       await newcomers.start(2, newcomers.dataFolder(2));
-      await expect(dialog).toContainText('is a member');
+      await expect(dialog).toContainText('has a vote');
       await expect(button(dialog, 'Close')).toBeFocused();
-      await finishFlow(page, 'Kiosk 2 (North) is a member');
-      await expect(page.getByText('With two kiosks, both are needed')).toBeVisible();
+      await finishFlow(page, 'Kiosk 2 (North) sells, and has a vote');
+      await expect(page.getByText('With two voting kiosks, both are needed')).toBeVisible();
       await site.kill(2);
       await expect(page.getByTestId('why')).toContainText('switch the other kiosks on');
       await openFlowFromNotice(page, /Recover$/, PIN);
@@ -168,6 +170,10 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await goToScreen(page, 'Sell');
       // After a recovery, tickets are sold from the highest number down.
       expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
+      // The gate's keypad has no letters, so a sale is also found without the tag of its log.
+      const findAtGate = (ticket: object) => call(page, 'gateTickets', { ticket, action: 'in' });
+      const { sale } = (await findAtGate({ event: 'match', number: 100 }))[0]!;
+      expect(await findAtGate({ sale: sale.slice(0, sale.lastIndexOf('.')) })).toMatchObject([{ sale }]);
     });
 
     await test.step('the second kiosk returns and is told to start over, and a new machine takes its place', async () => {
@@ -186,18 +192,23 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(page.getByText('Kiosk 4 holds 5 tickets')).toBeVisible();
       await site.kill(4);
       await openFlow(page, 4, 'Replace', PIN);
-      await expect(dialog).toContainText(/Retire the old kiosk first.*may still be selling from its reserve/);
-      await expect(button(dialog, 'Retire')).toBeDisabled();
       await expect(card(4).locator('.chip')).toHaveClass('chip');
-      await confirmRetirement(page, { isOff: true });
-      await openFlow(page, 4, 'Replace', PIN);
       await expect(dialog).toContainText('takes the name “South”');
       await newcomers.enrol(await readInvitation(page), 'Some other name');
       await expect(dialog).toContainText('Kiosk 5 (South) has used the code');
+      await tapInFlow(page, 'Close');
       await newcomers.start(5);
-      await confirmWriteOff(page, { Match: 0 });
+      await site.askUntilOk(5, { op: 'buy', items: [{ n: 1 }], id: 'before-the-vote' });
+      await expect(card(5)).toContainText(/No vote.*Its vote waits until kiosk 4 is switched on or retired/);
+      await expect(card(4)).toContainText('Kiosk 5 replaces it');
+      await openFlow(page, 4, 'Replace', PIN);
+      await expect(dialog).toContainText(/has joined as kiosk 5.*may still be selling from its reserve/);
+      await expect(button(dialog, 'Retire')).toBeDisabled();
+      await confirmRetirement(page, { isOff: true, soldUpTo: { Match: 0 } });
       await expect(page.getByText('Kiosk 4 holds')).toBeHidden();
-      await expect(card(4)).toContainText(/Retired.*Add again/);
+      await expect(card(4)).toContainText('Retired');
+      await expect(card(4)).toBeHidden();
+      await expect(card(5)).toHaveAttribute('data-membership', 'member');
     });
 
     await test.step('a stolen kiosk is locked out, and so is the one that its thief has enrolled', async () => {
@@ -210,7 +221,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(card(5)).toHaveAttribute('data-membership', 'none');
     });
 
-    await test.step('an address is changed without a majority; the kiosk is retired and starts over', async () => {
+    await test.step('an address is changed without a majority; the kiosk is retired, and starts over without a vote', async () => {
       await site.kill(3);
       const [port] = await findFreePorts(1);
       const siteFile = JSON.parse(await readFile(newcomers.siteFile(3), 'utf8'));
@@ -236,15 +247,19 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await expect(button(assistant, 'Back to the kiosk')).toBeVisible();
       await auditScreen(assistant, 'start-over-choices');
       await tapButtons(assistant, /^Start over with a code/);
-      const { code } = await invite(page, PIN);
+      const { code } = await invite(page, PIN, 'Sometimes off');
       await typeByTouch(assistant.getByLabel('Code for joining'), code.replaceAll(' ', '-'));
       await auditScreen(assistant, 'start-over-code');
       // A kiosk announces itself by mDNS, so no address is needed.
       await tapButtons(assistant, 'Start over');
       await expect(dialog).toContainText('It was kiosk 3. It had nothing to hand in.');
-      await finishFlow(page, 'Kiosk 7 (North) is a member');
+      await finishFlow(page, 'Kiosk 7 (North) sells, and may be switched off at any time');
+      await expect(card(7)).toHaveAttribute('data-membership', 'learner');
       expect(app.windows().map((window) => path.basename(window.url()))).toContain('index.html');
       expect(await readdir(path.join(newcomers.home(3), '_former', 'e2e-1'))).toContain('kiosk-3');
+      await retireKiosk(page, 7, PIN);
+      const history = page.getByRole('region', { name: 'History' }).getByRole('listitem');
+      await expect(history.first()).toContainText(/^Retire kiosk 7Voters: Kiosk 1.*Maria/);
     });
   } finally {
     await newcomers.close();
@@ -274,6 +289,7 @@ test('a manager accepts what a kiosk hands in, and writes off the rest of its re
   await auditScreen(page, 'handed-in');
   await tapInFlow(page, 'Write off');
   await expect(dialog).toContainText(`up to these numbers: match: ${tickets[1]}.`);
+  await expect(dialog.getByLabel('match:')).toHaveValue(String(tickets[1]));
   expect((await call(page, 'view')).events).toMatchObject([{ sold: 2 }]);
 });
 
@@ -286,10 +302,6 @@ test('a dead kiosk with a default name and an open shift is replaced, and the si
   await cluster.kill(3);
   const newcomers = new Newcomers(cluster);
   const dialog = await openFlow(page, 3, 'Replace', PIN);
-  await expect(dialog).toContainText('Kiosk 3 does not answer, but its keys still work.');
-  await tick(page, 'We have the machine');
-  await tapInFlow(page, 'Retire');
-  await tapInFlow(page, 'Add the new machine');
   const id = await newcomers.enrol(await readInvitation(page), null);
   await expect(dialog).toContainText(`Kiosk ${id} has used the code`);
   try {
@@ -299,6 +311,12 @@ test('a dead kiosk with a default name and an open shift is replaced, and the si
     await expect(newcomer.page.getByTestId('majority-bar')).toContainText('Joining');
     await expect(newcomer.page.locator('.notices')).toContainText('is joining the site');
     for (const kiosk of [1, 2]) cluster.signal(kiosk, 'SIGCONT');
+    await expect(dialog).toContainText(/Its vote waits until kiosk 3 is.*Kiosk 3 does not answer, but its keys still work/);
+    await auditScreen(page, 'waiting-vote');
+    await expect(newcomer.page.getByTestId('majority-bar')).toContainText('Selling');
+    await expect(newcomer.page.locator('.notices li')).toHaveCount(0);
+    await tick(page, 'We have the machine');
+    await tapInFlow(page, 'Retire');
     await expect(page.getByTestId(`kiosk-${id}`)).toHaveAttribute('data-membership', 'member');
   } finally {
     await newcomers.close();

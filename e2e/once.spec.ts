@@ -280,16 +280,13 @@ test('the actions of a manager', async ({ cluster }) => {
   cluster.launchHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-membership', 'learner');
   const progress = page.locator('[data-state=working]');
-  await tapDuringStall(cluster, await fillPinFor(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), progress);
-  await cluster.kill(4);
-  await cluster.deleteData(4);
-  cluster.launchHeadless(4);
-  await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-membership', 'lost');
-  await tapDuringStall(cluster, await fillPinFor(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), progress);
+  await tapDuringStall(cluster, await fillPinFor(page, 'Give vote to kiosk 4'), text('Voters now: 1 2 3 4'), progress);
   // Accept both outcomes. A leadership transfer is carried out only by the leader that proposed it, so it fails if the stall makes that
   // leader step down.
   const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
-  await tapDuringStall(cluster, button(page, 'Make kiosk 4 the leader'), handOver, progress);
+  await button(page, 'More for kiosk 4').click();
+  await tapDuringStall(cluster, button(page, /^Make leader/), handOver, progress);
+  await tapDuringStall(cluster, await fillPinFor(page, 'Take vote from kiosk 4'), text('Kiosk 4 sells on without a vote'), progress);
   await openFlow(page, 4, 'Retire', '4711');
   await tapDuringStall(cluster, button(page, 'Retire'), text('Kiosk 4 is retired'), progress);
   await button(page, 'Close').click();
@@ -297,9 +294,9 @@ test('the actions of a manager', async ({ cluster }) => {
   // Make kiosk 2 the leader. If kiosk 1 led, it would refuse its own pending change as soon as it lost its majority.
   await cluster.makeLeader(2);
   // Kiosk 5 is not running, so this change waits until it is withdrawn.
-  await (await fillPinFor(page, 'Add kiosk 5')).click();
+  await (await fillPinFor(page, 'Give vote to kiosk 5')).click();
   await expect(progress).toContainText('Waiting for kiosk 5');
-  await tapDuringStall(cluster, button(page, 'Withdraw'), text('Withdrawn. Kiosk 5 was not added'), text('Withdrawing'));
+  await tapDuringStall(cluster, button(page, 'Withdraw'), text('Withdrawn. Nothing changes for kiosk 5'), text('Withdrawing'));
 });
 
 test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }) => {

@@ -5,8 +5,8 @@ import { expectCleanLayout } from './helpers/looks';
 
 const PIN = '4711';
 const CASES = [
-  { how: 'retired', chip: 'Removed', why: 'was removed from the site', history: /^Remove kiosk 3Members.*Maria/ },
-  { how: 'stolen', chip: 'Stolen', why: 'was marked as stolen', history: /^Remove kiosk 3 \(stolen\)Members.*Maria/ },
+  { how: 'retired', chip: 'Removed', why: 'was retired', history: /^Retire kiosk 3Voters.*Maria/ },
+  { how: 'stolen', chip: 'Stolen', why: 'was marked as stolen', history: /^Take the vote of kiosk 3 \(stolen\)Voters.*Maria/ },
 ] as const;
 
 for (const { how, chip, why, history } of CASES)
@@ -22,7 +22,7 @@ for (const { how, chip, why, history } of CASES)
 
     if (how === 'retired') await retireKiosk(page, 3, PIN, { isOff: true });
     else await enterAsStolen(page, 3, PIN).then(() => tapInFlow(page, 'Close'));
-    const lastChange = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem').first();
+    const lastChange = page.getByRole('region', { name: 'History' }).getByRole('listitem').first();
     await expect(lastChange).toContainText(history);
     await expect(page.getByTestId('incidents')).toContainText('Wrong PIN for Maria');
 
@@ -31,7 +31,7 @@ for (const { how, chip, why, history } of CASES)
     await signIn(removed, 'Maria', PIN);
     await goToScreen(removed, 'Kiosks');
     await expect(removed.locator('.site-actions')).toContainText(`Kiosk 3 ${why}`);
-    await expect(removed.locator('.site-actions').getByRole('button')).toHaveText(['Ready for tonight?', 'Backups']);
+    await expect(removed.locator('.site-actions').getByRole('button')).toHaveText(['Start over', 'Ready for tonight?', 'Backups']);
     await expect(removed.getByTestId('kiosk-3').locator('.chip')).toHaveText(chip);
     await expect(removed.getByTestId('kiosk-3')).not.toContainText('In sync');
     await expect(removed.locator('.kiosk-card').getByRole('button')).toHaveCount(1);

@@ -1,10 +1,8 @@
-import { cp, readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { ElectronApplication } from '@playwright/test';
-import { findFreePorts } from '../scripts/ports.mjs';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import { expect, onlyInElectron, runInPage, test } from './harness/cluster';
-import { runProgram } from './harness/process';
 import { execute, executeOk } from './helpers/api';
 import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
 import { openFlow, retireKiosk } from './helpers/flows';
@@ -64,36 +62,36 @@ test("the leader's window is closed during sales: the others continue, and it ca
   await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 3 of 3');
 });
 
-test('two more kiosks are added from the window: one from the site file, and an unknown one that calls the others', async ({ cluster }) => {
+test('two more kiosks sell without a vote, and get one from the window', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   await sellAndDismiss(page, 4);
   await goToScreen(page, 'Kiosks');
   const card = (id: number) => page.getByTestId(`kiosk-${id}`);
   await expect(card(1)).toBeVisible();
-  await expect(card(6)).toBeHidden();
-  // Kiosk 6 is on another machine, with a newer site file than the others.
-  const folder = path.join(cluster.folder, 'newcomer');
-  await cp(cluster.siteFolder, folder, { recursive: true });
-  const [port] = await findFreePorts(1);
-  await runProgram('site', 'add', folder, '--kiosk', '6', '--port', String(port));
-  await Promise.all([cluster.open(4), cluster.start(6, { args: ['--site', path.join(folder, 'site.json')] })]);
-  await expect(card(6)).toContainText(`127.0.0.1:${port}`);
+  await Promise.all([cluster.open(4), cluster.start(5)]);
   for (const id of [1, 4]) await expect(card(id)).toContainText('PDF to a folder');
+  // A kiosk sells without a vote, and nothing warns of that.
+  await cluster.waitUntilSelling(4);
+  expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 5');
+  await expect(cluster.page(4).locator('.notices li:not([data-testid=set-up], [data-testid=open-sales])')).toHaveCount(0);
   const keys = new KeyboardUser(page);
-  for (const id of [4, 6]) {
-    await keys.activate(`Add kiosk ${id}`);
+  for (const id of [4, 5]) {
+    await keys.activate(`Give vote to kiosk ${id}`);
     await expect(card(id)).toHaveAttribute('data-membership', 'member');
     await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
   }
   await expect(page.getByTestId('majority-bar')).toContainText('5 of 5 kiosks');
-  const changes = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
-  await expect(changes.first()).toContainText('Add kiosk 6Members: Kiosk 1, Kiosk 2, Kiosk 3, Kiosk 4, Kiosk 6');
+  const changes = page.getByRole('region', { name: 'History' }).getByRole('listitem');
+  await expect(changes.first()).toContainText('Give kiosk 5 a voteVoters: Kiosk 1, Kiosk 2, Kiosk 3, Kiosk 4, Kiosk 5');
   // The new kiosks know the earlier sales. A majority is now three of five kiosks.
-  expect(await cluster.askUntilOk(6, { op: 'buy', id: 'new', items: [{ n: 1 }] })).toMatchObject({ tickets: [5] });
+  expect(await cluster.askUntilOk(5, { op: 'buy', id: 'new', items: [{ n: 1 }] })).toMatchObject({ tickets: [6] });
   await cluster.killKiosks([2, 3]);
-  expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 6');
+  expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 7');
   await retireKiosk(page, 2, null, { isOff: true });
-  await expect(card(2)).not.toHaveAttribute('data-membership', 'member');
+  await expect(card(2)).toContainText('Retired');
+  await keys.activate('Take vote from kiosk 3');
+  await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 sells on without a vote. Voters now: 1 4 5');
+  await expect(card(3).locator('.text-warn')).toHaveCount(0);
 });
 
 test('one kiosk of three refuses to sell and says why, until a second one returns', async ({ cluster }) => {
@@ -108,8 +106,7 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
   await expect(page.getByTestId('kiosk-3')).toContainText('In sync');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
-  await expect(page.getByRole('button', { name: 'Make kiosk 1 the leader' })).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Add kiosk 4' })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Give vote to kiosk 4' })).toBeDisabled();
   const dialog = await openFlow(page, 3, 'Retire', null);
   await expect(dialog.getByRole('button', { name: 'Retire' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'Cancel' }).click();

@@ -1,11 +1,11 @@
-import { rename, rm, writeFile } from 'node:fs/promises';
+import { rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { ALPHA } from '../main/paxos';
 import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { ChangeResponse } from '../shared/commands/change';
-import { type Cluster, expect, test } from './harness/cluster';
+import { type Cluster, expect, onlyInElectron, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import {
   button,
@@ -23,7 +23,6 @@ import {
   sellAndDismiss,
 } from './helpers/clerk';
 import { openFlow, retireKiosk } from './helpers/flows';
-import { KeyboardUser } from './helpers/keys';
 import { expectAccessible, expectCleanLayout } from './helpers/looks';
 import { listPdfs } from './helpers/paper';
 
@@ -208,23 +207,14 @@ test('tickets that a dead kiosk began to print are offered at another one', asyn
   await expect(statusStrip(page)).toBeHidden();
 });
 
-test('a kiosk that lost its data says so, does not vote, and is readmitted from the messages', async ({ cluster }) => {
+test('a kiosk that lost its data gets its vote back by itself', async ({ cluster }) => {
   await cluster.openSite(1, 3);
   await sellAndDismiss(cluster.page(1), 3);
   await cluster.close(3);
   await cluster.deleteData(3);
   const { page } = await cluster.open(3);
-  await expect(page.getByTestId('lost-3')).toContainText('A manager has to readmit it');
-  await expect(cluster.page(1).getByText('Kiosk 3 lost its data')).toBeVisible();
   await goToScreen(cluster.page(1), 'Kiosks');
-  await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-membership', 'lost');
-  await cluster.waitUntilSelling(3);
-  const keys = new KeyboardUser(page);
-  await keys.activate('View');
-  await keys.activate('Readmit kiosk 3');
-  await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
-  await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 can vote again. Members now: 1 2 3');
-  await expect(page.getByText('This kiosk lost its data')).toBeHidden();
+  await expect(cluster.page(1).getByRole('region', { name: 'History' })).toContainText('Give kiosk 3 a vote');
   await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-membership', 'member');
   // Kiosk 3 votes again, so kiosks 2 and 3 can sell without kiosk 1.
   await cluster.close(1);
@@ -232,12 +222,12 @@ test('a kiosk that lost its data says so, does not vote, and is readmitted from 
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 4');
 });
 
-test('the leader is changed, and a kiosk is removed after a confirmation and says so', async ({ cluster }) => {
+test('the leader is changed, and a kiosk is retired after a confirmation and says so', async ({ cluster }) => {
   const [leader, nextLeader] = [2, 3];
   const { page } = await cluster.openSite(1, leader);
   await cluster.makeLeader(leader);
   await goToScreen(page, 'Kiosks');
-  await new KeyboardUser(page).activate(`Make kiosk ${nextLeader} the leader`);
+  await openFlow(page, nextLeader, 'Make leader', null);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${nextLeader} is now the leader`);
   await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip-accent')).toHaveText('Leader');
   const confirmDialog = await openFlow(page, leader, 'Retire', null);
@@ -245,46 +235,61 @@ test('the leader is changed, and a kiosk is removed after a confirmation and say
   await expect(confirmDialog).toBeHidden();
   await expect(page.getByTestId(`kiosk-${leader}`)).toHaveAttribute('data-membership', 'member');
   await retireKiosk(page, leader, null);
-  const history = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
-  await expect(history.first()).toContainText(`Remove kiosk ${leader}Members: Kiosk 1, Kiosk ${nextLeader}`);
+  const history = page.getByRole('region', { name: 'History' }).getByRole('listitem');
+  await expect(history.first()).toContainText(`Retire kiosk ${leader}Voters: Kiosk 1, Kiosk ${nextLeader}`);
   await expect(history.last()).toContainText('The site was opened');
   const removedPage = cluster.page(leader);
   await expect(removedPage.getByRole('alert')).toContainText('This kiosk was removed from the site');
-  await expect(removedPage.getByRole('alert')).toContainText('add it again at a kiosk that sells');
+  await expect(removedPage.getByRole('alert')).toContainText('let it start over');
   await expect(removedPage.getByTestId('majority-bar')).toContainText('no longer part of the site');
   await expect(removedPage.locator('.sell-button')).toBeDisabled();
   await goToScreen(page, 'Sell');
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
 });
 
-test('adding a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
+test('a vote for a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   await cluster.makeLeader(2);
   await goToScreen(page, 'Kiosks');
   const changeResult = page.getByTestId('change-result');
-  await page.getByRole('button', { name: 'Add kiosk 4' }).click();
+  await page.getByRole('button', { name: 'Give vote to kiosk 4' }).click();
   await expect(changeResult).toContainText('Contacting');
   await changeResult.getByRole('button', { name: 'Withdraw' }).click();
   await expect(changeResult).toHaveAttribute('data-state', 'withdrawn');
-  await page.getByRole('button', { name: 'Add kiosk 5' }).click();
-  await expect(changeResult).toContainText('Adding kiosk 5');
+  await page.getByRole('button', { name: 'Give vote to kiosk 5' }).click();
+  await expect(changeResult).toContainText('Giving kiosk 5 a vote');
   await page.reload();
   await goToScreen(page, 'Kiosks');
   const otherChange = page.getByTestId('other-change');
   await otherChange.getByRole('button', { name: 'Withdraw' }).click();
   await expect(otherChange).toBeHidden();
   await goToScreen(page, 'Log');
-  await expect(page.locator('.log-row').first()).toContainText(/Cancel w\d-.* → never sold|Add kiosk 5 → refused: withdrawn/);
+  await expect(page.locator('.log-row').first()).toContainText(/Cancel w\d-.* → never sold|Give kiosk 5 a vote → refused: withdrawn/);
 });
+
+test(
+  'a kiosk that loses its journal while it runs heals in its open window, and managers are told',
+  onlyInElectron('the window reloads its page'),
+  async ({ cluster }) => {
+    const { page } = await cluster.openSite(2, 1);
+    await rm(path.join(cluster.dataFolder(2), 'journal-000001.db'));
+    await sellAndDismiss(cluster.page(1), 1);
+    await expect.poll(() => execute(cluster.page(1), { op: 'status' })).toMatchObject({ incidents: [{ kind: 'lost-data', kiosk: 2 }] });
+    await cluster.waitUntilSelling(2);
+    expect(await sellAndDismiss(page, 1)).toBe('Ticket 2');
+  },
+);
 
 test('a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
   const { page } = await cluster.openSite(2, 1);
   const journal = path.join(cluster.dataFolder(2), 'journal-000001.db');
-  await rename(journal, `${journal}.away`);
+  // A link to itself makes every write fail. A file that is merely gone would heal.
+  await rm(journal);
+  await symlink(journal, journal);
   await sellAndDismiss(cluster.page(1), 1);
   await expect(page.getByRole('alert')).toContainText('This kiosk has stopped');
   await expect(page.getByRole('alert')).toContainText(/Kiosk 2 · code \w+$/);
-  await expect(page.getByTestId('majority-bar')).toContainText('restart this kiosk');
+  await expect(page.getByTestId('majority-bar')).toContainText('see the message');
   await expect(page.locator('.sell-button')).toBeDisabled();
   expect(await sellAndDismiss(cluster.page(1), 1)).toBe('Ticket 2');
 });
@@ -376,11 +381,9 @@ test('a sale is cancelled in the list after a restart; at each step nothing is h
     expect(box.y + box.height).toBeLessThanOrEqual(height);
   });
   await cluster.kill(2);
-  await cluster.deleteData(2);
-  cluster.launchHeadless(2);
   await goToScreen(page, 'Kiosks');
-  await expect(page.getByTestId('kiosk-2')).toHaveAttribute('data-membership', 'lost');
-  await checkLayout('lost');
+  await expect(page.getByTestId('kiosk-2')).toContainText('Not connected');
+  await checkLayout('kiosks');
   await goToScreen(page, 'Log');
   await checkLayout('log');
 });

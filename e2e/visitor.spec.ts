@@ -142,7 +142,7 @@ test(
       const addButton = kiosksPage.getByRole('button', { name: `Add kiosk ${kiosk}` });
       await expect(addButton).toBeInViewport({ ratio: 0.99 });
       await addButton.click();
-      await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} is a member`, { timeout: START_TIMEOUT_MS });
+      await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
       windows.push(await windowOf(kiosk));
     }
     await expectTiled(windows, 1366, 768, 0.81);
@@ -310,7 +310,7 @@ test('the guide leads through the story, and the diagram has what the other kios
     // The good news is a line on the Kiosks screen and a toast on the others. Both go away without a tap.
     if (kiosk === 5) await demoButton(thirdPage, 'Watch').click();
     const news = thirdPage.getByTestId(kiosk === 5 ? 'toast' : 'change-result');
-    await expect(news).toContainText(`Kiosk ${kiosk} is a member`, { timeout: START_TIMEOUT_MS });
+    await expect(news).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
     windows.push(await windowOf(kiosk));
     await expect(news).toBeHidden();
   }

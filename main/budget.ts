@@ -58,7 +58,7 @@ class Buckets {
  * Returns a function that says how many milliseconds of processor time have been used since. The clock would also count the time in which
  * other programs ran, and the process's counter that of other threads, so the lower of the two is taken.
  */
-export function startStopwatch(): () => number {
+function startStopwatch(): () => number {
   const [startedAt, usage] = [performance.now(), process.cpuUsage()];
   return () => {
     const { user, system } = process.cpuUsage(usage);

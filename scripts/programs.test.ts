@@ -25,7 +25,7 @@ describe('every program has a help text', () => {
     ['out/main/simulate.js', '--seed <n>'],
     ['out/main/bench.js', '--seconds'],
     ['out/main/nemesis.js', '--cuts'],
-    ['scripts/run.mjs kiosk', '--rejoin'],
+    ['scripts/run.mjs kiosk', '--start-over'],
     ['scripts/nightly.mjs', '--minutes'],
     ['scripts/start.mjs', '--reset'],
     ['scripts/test.mjs', 'npm test'],

@@ -62,7 +62,7 @@ function findKiosk() {
   try {
     const { values, positionals } = parseArgs({
       args,
-      options: { ...options, headless: flag, 'start-over': flag, rejoin: flag },
+      options: { ...options, headless: flag, 'start-over': flag },
       allowPositionals: true,
     });
     const { site, data, join, headless = false } = values;

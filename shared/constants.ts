@@ -16,6 +16,9 @@ export function isKioskId(value: unknown): value is number {
 
 export const KIOSK_NAME_LENGTH_MAX = 80;
 
+/** The most kiosks that can have a vote. */
+export const MEMBERS_MAX = 9;
+
 /** The clerk of a demo site. `float` is the starting cash in the drawer, in cents. */
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '3859', float: 10_000 };
 /** The start of the ids of the requests that create the demo's clerk and open its shifts. */
@@ -30,13 +33,13 @@ export const REQUEST_ID_PATTERN = /^[A-Za-z0-9._:-]{1,64}$/;
 export const PAGE_BYTES = 256 * 1024;
 
 /** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
-export const PROTOCOL_VERSION = 12;
+export const PROTOCOL_VERSION = 13;
 
 /**
  * The version of the formats on disk: data folders, snapshots, ledgers, backups and installed.json. Data with another version are refused,
  * and left unchanged.
  */
-export const DATA_FORMAT = 14;
+export const DATA_FORMAT = 15;
 
 /** The newest command version that this program supports. The site may be using an older one; the log records which. */
 export const COMMANDS_VERSION = 1;

@@ -58,8 +58,8 @@ const FLOODS = {
     { name: SIGNED_ANNOUNCEMENTS },
   ],
   link: [
-    { name: 'handshakes with forged enrolments' },
-    { name: 'handshakes with forged enrolments', isFromMany: true },
+    { name: 'handshakes with an unknown key' },
+    { name: 'handshakes with an unknown key', isFromMany: true },
     { name: 'idle connections', isFromMany: true },
     { name: '1 MB of noise', isFromMany: true },
     { name: 'handshakes with an 8192-bit key exchange', isFromMany: true },

@@ -18,7 +18,6 @@ import {
   type PacketFlood,
   PLAIN_FLOODS,
 } from '../harness/floods';
-import { poseAsKiosk } from '../harness/kioskServer';
 import { FLOOD_PER_SECOND, type FloodOrder, MANY_ADDRESSES, SIGNED_ANNOUNCEMENTS, STRANGER } from './flood';
 
 /**
@@ -30,7 +29,7 @@ const FIRST_PORT = 10_000;
 const PORTS = 64;
 
 async function main(ownAddress: string, uid: string, siteFolder: string): Promise<void> {
-  const { link, barred, pairing } = await createTlsFloods(uid, unwrap(readKeys(siteFolder, STRANGER)));
+  const { link, barred, pairing } = await createTlsFloods(unwrap(readKeys(siteFolder, STRANGER)));
   const connectionFloods: Record<string, ConnectionFlood> = { ...PLAIN_FLOODS, ...link, ...barred, ...pairing };
   const packetFloods: Record<string, PacketFlood> = {
     ...PACKET_FLOODS,
@@ -39,10 +38,7 @@ async function main(ownAddress: string, uid: string, siteFolder: string): Promis
   // A kiosk that dials an announced address meets costly certificates.
   const costlyKeys = await forgeCostlyKeys(COSTLY_CERTIFICATES.few);
   for (let port = FIRST_PORT; port < FIRST_PORT + PORTS; port += 1)
-    poseAsKiosk(
-      tls.createServer(tlsOptions(costlyKeys), (socket) => socket.destroy()),
-      costlyKeys,
-    ).listen(port);
+    tls.createServer(tlsOptions(costlyKeys), (socket) => socket.destroy()).listen(port);
   const udp = dgram.createSocket('udp4').on('error', () => undefined);
   await once(udp.bind(), 'listening');
   process.stdout.write('ready\n');

@@ -4,11 +4,11 @@ import net from 'node:net';
 import { Duplex } from 'node:stream';
 import tls from 'node:tls';
 import * as x509 from '@peculiar/x509';
+import { LOG_ID_LENGTH } from '../../main/log/messages';
 import { encodeAnnouncement, QUERY } from '../../main/mesh/mdnsPackets';
-import { encodeChainRecord } from '../../main/mesh/meteredTls';
-import { type LinkKeys, PAIRING_PROTOCOL, tlsOptions } from '../../main/mesh/tls';
+import { LINK_PROTOCOL, type LinkKeys, PAIRING_PROTOCOL, tlsOptions } from '../../main/mesh/tls';
 import { createCertificate } from '../../main/site/certificate';
-import { derivePublicKeys, generateKeys, signEnrolment } from '../../main/site/keys';
+import { generateKeys } from '../../main/site/keys';
 import { encodeFrame } from '../fuzz/frames';
 
 /** What a machine without a key of the site can send to a kiosk's ports, for the tests and the bench. */
@@ -18,6 +18,9 @@ const NOISE = randomBytes(MEGABYTE).fill(0, 0, 1);
 const HEADER_BYTES = 12;
 /** The certificates in 7 KB, which take 50 ms to verify, and the most that OpenSSL takes. */
 export const COSTLY_CERTIFICATES = { few: 5, many: 70 };
+
+/** Claims a leader on another log, and that the kiosk's own key is stolen. */
+const FALSE_GREETING = `${'f'.repeat(LOG_ID_LENGTH)} 1 stolen`;
 
 /** Uses a connection that has just been opened. */
 export type ConnectionFlood = (socket: net.Socket) => unknown;
@@ -59,12 +62,10 @@ export const PLAIN_FLOODS = {
   '1 MB of HTTP requests': (socket) => socket.resume().write(PIPELINED_REQUESTS),
 } satisfies Record<string, ConnectionFlood>;
 
-/** Returns keys with the longest chain of enrolments. Its signatures are valid, but lead to no kiosk of the site. */
-export async function forgeKeys(uid: string): Promise<LinkKeys> {
-  const keys = generateKeys();
-  const enrol = (kiosk: number) => signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: kiosk + 1 }, keys.signing);
-  const chain = Array.from({ length: 16 }, (_, index) => enrol(200 + index));
-  return { link: keys.link, certificate: await createCertificate(keys.link), chain };
+/** Returns keys that no site knows. */
+export async function forgeKeys(): Promise<LinkKeys> {
+  const { link } = generateKeys();
+  return { link, certificate: await createCertificate(link) };
 }
 
 /** Returns keys with a chain of certificates whose RSA keys have an exponent as long as the modulus, which makes them slow to verify. */
@@ -88,7 +89,7 @@ export async function forgeCostlyKeys(count: number): Promise<LinkKeys> {
       webcrypto as unknown as Crypto,
     );
   const chain = await Promise.all(Array.from({ length: count + 1 }, create));
-  return { link, chain: [], certificate: chain.map((certificate) => `${certificate.toString('pem')}\n`).join('') };
+  return { link, certificate: chain.map((certificate) => `${certificate.toString('pem')}\n`).join('') };
 }
 
 /** Returns what opens a WebSocket and sends socket.io's greeting with 1 MB of JSON. */
@@ -101,33 +102,34 @@ function buildHugeHello(): Buffer {
 }
 
 /**
- * Returns the floods of TLS handshakes. `uid` is the site's, which whoever has had its site file knows.
+ * Returns the floods of TLS handshakes.
  * @param barredKeys the keys of a kiosk that the site knows and refuses
  */
-export async function createTlsFloods(uid: string, barredKeys: LinkKeys) {
-  const shakeHands = (keys: LinkKeys, protocol = 'http/1.1', data: Buffer | string = NOISE): ConnectionFlood => {
+export async function createTlsFloods(barredKeys: LinkKeys) {
+  const shakeHands = (keys: LinkKeys, protocol = LINK_PROTOCOL, data: Buffer | string = NOISE): ConnectionFlood => {
     const secureContext = tls.createSecureContext(tlsOptions(keys));
-    const chainRecord = encodeChainRecord(keys.chain);
-    const startTls: ConnectionFlood = (socket) => {
+    return (socket) => {
       const tlsSocket = tls.connect({ socket, secureContext, rejectUnauthorized: false, ALPNProtocols: [protocol] });
       tlsSocket.on('error', () => tlsSocket.destroy()).resume();
-      tlsSocket.once('secureConnect', () => tlsSocket.write(data));
+      tlsSocket.once('secureConnect', () => {
+        // The greeting must be a record of its own.
+        if (protocol === LINK_PROTOCOL) tlsSocket.write(FALSE_GREETING, () => tlsSocket.write(data));
+        else tlsSocket.write(data);
+      });
     };
-    // The kiosk answers with its own chain, which TLS must not see.
-    return (socket) => socket.once('data', () => startTls(socket)).write(chainRecord);
   };
-  const keys = await forgeKeys(uid);
+  const keys = await forgeKeys();
   const costlyHello = await captureClientHello('ffdhe8192');
   const splitHello = splitIntoRecords(await captureClientHello('X25519'));
   return {
     link: {
-      'handshakes with forged enrolments': shakeHands(keys),
+      'handshakes with an unknown key': shakeHands(keys),
       'handshakes with an 8192-bit key exchange': (socket) => socket.resume().write(costlyHello),
       'handshakes in records of one byte': (socket) => socket.resume().write(splitHello),
       'handshakes with 7 KB of costly certificates': shakeHands(await forgeCostlyKeys(COSTLY_CERTIFICATES.few)),
       'handshakes with 90 KB of costly certificates': shakeHands(await forgeCostlyKeys(COSTLY_CERTIFICATES.many)),
     },
-    barred: { 'hellos of 1 MB with a stolen key': shakeHands(barredKeys, 'http/1.1', buildHugeHello()) },
+    barred: { 'hellos of 1 MB with a stolen key': shakeHands(barredKeys, LINK_PROTOCOL, buildHugeHello()) },
     pairing: {
       'wrong codes': shakeHands(keys, PAIRING_PROTOCOL, `${JSON.stringify({ proof: 'x'.repeat(43) })}\n`),
       '1 MB instead of a code': shakeHands(keys, PAIRING_PROTOCOL),

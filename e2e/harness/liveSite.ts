@@ -1,19 +1,21 @@
-import { mkdtemp, readdir, readFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onTestFinished, type TestContext } from 'vitest';
 import { unwrap } from '../../main/cli/command';
 import { inspectBackup, restoreAsNewSite } from '../../main/operator/newSite';
+import { joinSite } from '../../main/pairing/joiner';
 import { startCheckoutKioskOver } from '../../main/pairing/startOver';
 import { writeKioskFiles } from '../../main/site/create';
 import { installedSiteFile } from '../../main/site/folders';
 import { siteFilePath } from '../../main/site/load';
+import { MARKER_FILE } from '../../main/storage/format';
 import { findFreePorts } from '../../scripts/ports.mjs';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
-import type { OpenInvitation } from '../../shared/commands/invite';
+import type { InviteRequest, OpenInvitation } from '../../shared/commands/invite';
 import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
 import { Hosts } from './hosts';
@@ -45,7 +47,7 @@ export class LiveSite extends Site {
   /** The ids of the requests whose outcome is unknown. */
   readonly unknown = new Set<string>();
   private readonly connections = new Connections(this);
-  /** The files of the kiosks that have come from `startOver` or `restore`. */
+  /** The files of the kiosks that have come from `pair`, `startOver` or `restore`. */
   private readonly newcomers = new Map<number, { readonly sitePath: string; readonly data: string }>();
   private idCounter = 0;
 
@@ -92,9 +94,44 @@ export class LiveSite extends Site {
     return (stdout + stderr).replaceAll('\n  ', ' ');
   }
 
-  /** Asks the kiosk `at` to add, remove or readmit `kiosk`, or to make it the leader. */
-  changeMembership(at: number, change: 'add' | 'remove' | 'readmit' | 'leader', kiosk: number): Promise<Response> {
+  /** Asks the kiosk `at` to give `kiosk` a vote, to take it away, or to make it the leader. */
+  changeMembership(at: number, change: 'add' | 'remove' | 'leader', kiosk: number): Promise<Response> {
     return this.ask(at, { op: 'change', change, kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
+  }
+
+  retire(at: number, kiosk: number): Promise<Response> {
+    return this.ask(at, { op: 'retire', kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
+  }
+
+  /**
+   * Pairs a new machine with a code from the running kiosk `at`. Returns its number, under which it is then running; unless `noVote` is set,
+   * it becomes a member soon after. It does not work for kiosks on other hosts.
+   */
+  async pair(at: number, options: Pick<InviteRequest, 'name' | 'noVote'> = {}): Promise<number> {
+    const kiosk = await this.enrol(at, options);
+    await this.start(kiosk);
+    return kiosk;
+  }
+
+  /** Like `pair`, but does not start the new kiosk. */
+  async enrol(at: number, options: Pick<InviteRequest, 'name' | 'noVote'> = {}): Promise<number> {
+    const { code, addresses } = (await this.askUntilOk(at, { op: 'invite', ...options })) as unknown as OpenInvitation;
+    const files = unwrap(await joinSite({ code, address: addresses[0]!, name: null, expectedSite: null, ports: await findFreePorts(1) }));
+    const home = await mkdtemp(path.join(this.folder, 'home-'));
+    await writeKioskFiles(home, files);
+    this.newcomers.set(files.kiosk, { sitePath: siteFilePath(home), data: path.join(home, 'data') });
+    return files.kiosk;
+  }
+
+  /** Waits until a kiosk that has lost its data votes again. `at` is a kiosk that sells. */
+  async regainVote(at: number, kiosk: number): Promise<void> {
+    await this.expectStatus(kiosk, { role: expect.toBeOneOf(['follower', 'leader']) });
+    await this.expectStatus(at, { lost: [] });
+  }
+
+  /** Damages the data of a stopped kiosk, so that its next start sets them aside. Its log and its ledger stay readable. */
+  damageData(kiosk: number): Promise<void> {
+    return writeFile(path.join(this.dataFolder(kiosk), MARKER_FILE), '{');
   }
 
   /**
@@ -131,6 +168,10 @@ export class LiveSite extends Site {
     this.newcomers.set(files.kiosk, { sitePath: siteFilePath(home), data });
     await this.start(files.kiosk);
     return files.kiosk;
+  }
+
+  override siteFolderOf(kiosk: number): string {
+    return path.dirname(this.newcomers.get(kiosk)?.sitePath ?? this.siteFile);
   }
 
   override dataFolder(kiosk: number): string {

@@ -7,7 +7,7 @@ import { Store } from '../../main/storage';
 import { Tickets } from '../../main/tickets';
 import type { KioskId } from '../../shared/ballot';
 import { COMMANDS_VERSION } from '../../shared/constants';
-import { pickVenueSettings } from '../../shared/domain/site';
+import { listPinnedEnrolments, pickVenueSettings } from '../../shared/domain/site';
 import type { Site } from './site';
 
 /** Entries per write to the archive, as in a busy kiosk. */
@@ -33,6 +33,7 @@ export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number
       uid,
       locality: pickVenueSettings(site.value),
       members: [{ node: kiosk, incarnation: store.incarnation, name, host, port, priority }],
+      enrolments: [...listPinnedEnrolments(site.value)],
       events,
       version: COMMANDS_VERSION,
     };

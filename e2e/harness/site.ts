@@ -86,6 +86,11 @@ export class Site {
     return path.join(this.siteFolder, 'site.json');
   }
 
+  /** Returns the folder with a kiosk's site file and keys. */
+  siteFolderOf(_kiosk: number): string {
+    return this.siteFolder;
+  }
+
   dataFolder(kiosk: number): string {
     return path.join(this.folder, `k${kiosk}`);
   }
@@ -103,14 +108,6 @@ export class Site {
     const site = edit(await this.readSite());
     await writeFile(this.siteFile, JSON.stringify(site));
     return site;
-  }
-
-  /** Writes a second site file that has only the first `count` kiosks, as if the others had been added later. Returns its path. */
-  async writeOldSiteFile(count: number): Promise<string> {
-    const site = await this.readSite();
-    const file = path.join(this.siteFolder, 'old.json');
-    await writeFile(file, JSON.stringify({ ...site, kiosks: site.kiosks.slice(0, count) }));
-    return file;
   }
 
   /** Runs each kiosk on its own host from now on, and writes the hosts' addresses into the site file. */

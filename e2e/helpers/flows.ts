@@ -63,10 +63,13 @@ async function enterNumbers(page: Page, numbers: TicketNumbers): Promise<void> {
 export async function openFlow(
   page: Page,
   kiosk: number,
-  name: 'Replace' | 'Retire' | 'Stolen' | 'Change address' | 'Rejoin' | 'Start over',
+  name: 'Make leader' | 'Replace' | 'Retire' | 'Stolen' | 'Change address' | 'Restore' | 'Start over',
   pin: Pin,
 ): Promise<Locator> {
   await goToScreen(page, 'Kiosks', tap);
+  const former = page.locator('.former-kiosks:not([open])', { has: page.getByTestId(`kiosk-${kiosk}`) });
+  await expect(page.getByTestId(`kiosk-${kiosk}`)).toBeAttached();
+  if (await former.isVisible()) await tap(former.locator('summary'));
   await tapButtons(page, `More for kiosk ${kiosk}`);
   await tapInFlow(page, new RegExp(`^${name}`));
   await enterManagerPin(page, pin);
@@ -91,17 +94,18 @@ export async function readInvitation(page: Page): Promise<Invitation> {
   return { code, address: (await page.getByTestId('invitation-address').first().textContent())! };
 }
 
-/** Adds a kiosk, and waits until it is a voting member. The `join` callback must enter the invitation on the new machine. */
+/** Adds a kiosk, and waits until it votes. The `join` callback must enter the invitation on the new machine. */
 export async function addKiosk(page: Page, pin: Pin, join: (invitation: Invitation) => Promise<unknown>): Promise<void> {
   await join(await invite(page, pin));
-  await finishFlow(page, 'is a member');
+  await finishFlow(page, 'sells, and has a vote');
 }
 
 /** Opens the "Add kiosk" dialog and returns its invitation. The dialog stays open. */
-export async function invite(page: Page, pin: Pin): Promise<Invitation> {
+export async function invite(page: Page, pin: Pin, answer: 'Always on' | 'Sometimes off' = 'Always on'): Promise<Invitation> {
   await goToScreen(page, 'Kiosks', tap);
   await tapButtons(page, 'Add kiosk');
   await enterManagerPin(page, pin);
+  await tapInFlow(page, new RegExp(`^${answer}`));
   return readInvitation(page);
 }
 
@@ -117,7 +121,7 @@ export async function retireKiosk(page: Page, kiosk: number, pin: Pin, options: 
   await confirmRetirement(page, options);
 }
 
-/** Completes the open "Retire" dialog, which is also one half of the "Replace" flow. */
+/** Completes the open "Retire" dialog, which is also the second half of the "Replace" flow. */
 export async function confirmRetirement(page: Page, { isOff = false, soldUpTo }: RetireOptions): Promise<void> {
   if (isOff) await tick(page, 'We have the machine');
   await tapInFlow(page, 'Retire');
@@ -125,7 +129,7 @@ export async function confirmRetirement(page: Page, { isOff = false, soldUpTo }:
 }
 
 /** Writes off the reserve of a kiosk that the open dialog has retired. */
-export async function confirmWriteOff(page: Page, soldUpTo: TicketNumbers): Promise<void> {
+async function confirmWriteOff(page: Page, soldUpTo: TicketNumbers): Promise<void> {
   await tapInFlow(page, 'Write off');
   await enterNumbers(page, soldUpTo);
   await tick(page, 'can never sell again');

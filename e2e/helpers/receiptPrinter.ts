@@ -33,7 +33,7 @@ export async function addReceiptPrinter(page: Page, printer: ReceiptPrinter): Pr
 
 /** Returns the tickets among some pieces of paper: those with a QR code that the site has signed. */
 export function readTickets(pieces: readonly Piece[], site: SiteFile): PaperTicket[] {
-  const keyring = new Keyring(site.uid, listPinnedEnrolments(site), { enrolments: [], stolen: [], lost: [] });
+  const keyring = new Keyring(site.uid, listPinnedEnrolments(site));
   return pieces.flatMap((piece) =>
     readCodes(piece).flatMap((code) => {
       const result = verifyCode(code, keyring);

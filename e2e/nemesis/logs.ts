@@ -78,5 +78,5 @@ function applyChange(members: readonly KioskId[], change: string): KioskId[] | n
   if (members.includes(kiosk) === (kind === 'add')) return null;
   if (kind === 'add') return [...members, kiosk];
   if (kind === 'remove') return members.length > 1 ? members.filter((member) => member !== kiosk) : null;
-  return kind === 'readmit' || kind === 'address' ? [...members] : null;
+  return kind === 'address' ? [...members] : null;
 }

@@ -85,11 +85,11 @@ it('kiosks on Windows sell, survive a kill, notice a copied folder, add kiosks a
   expect(await node('-e', deleteState).exited).toMatchObject({ status: 0 });
   await Promise.all([start(2), start(3)]);
   expect(await request(2, 'buy', '2')).toMatchObject({ ok: false, reason: 'no_majority' });
-  expect(processes.get(3)!.output()).toContain('change readmit 3');
+  expect(processes.get(3)!.output()).toContain('The data were set aside');
 
   await Promise.all([start(1), start(4)]);
   await expectSale(2, [6]);
-  expect(await request(1, 'change', 'readmit', '3')).toMatchObject({ ok: true });
+  await expect.poll(() => request(3, 'status'), POLL_OPTIONS).toMatchObject({ role: expect.toBeOneOf(['follower', 'leader']) });
   expect(await request(1, 'add_kiosk', '4')).toMatchObject({ ok: true });
   await expectSale(4, [7]);
 

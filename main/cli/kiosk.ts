@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
-import { type KioskArguments, startKiosk } from '../kiosk';
-import { armShutdownWatchdog, attachLogFile, flushLog, installFailStop, log } from '../kiosk/failStop';
+import { type KioskArguments, type RunningKiosk, startKiosk } from '../kiosk';
+import { armShutdownWatchdog, attachLogFile, flushLog, HEALING, installFailStop, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { FAILURE_STATUS, print, printError, UsageError, unwrap } from './command';
 import { addKioskOptions, findJoinedKiosk, type KioskOptions, resolveKioskOptions } from './kioskArguments';
@@ -28,18 +28,30 @@ export function defineSubcommand(command: Command): void {
 
 async function runHeadless(args: KioskArguments, options: KioskOptions): Promise<never> {
   installFailStop();
-  const onFolderLocked = (folder: string) => attachLogFile(new LogFile(folder));
-  const startResult = await startKiosk({ ...args, log, onFolderLocked, onStopping: armShutdownWatchdog });
-  if (!startResult.ok) {
-    printError(startResult.message);
-    flushLog();
-    process.exit(FAILURE_STATUS);
-  }
-  const { kiosk } = startResult;
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void kiosk.stop());
+  let kiosk = await startOrExit(args, 0);
+  let isStopping = false;
+  for (const signal of ['SIGTERM', 'SIGINT'] as const)
+    process.on(signal, () => {
+      isStopping = true;
+      void kiosk.stop();
+    });
   print(`ready ${JSON.stringify(kiosk.readyInfo)}`);
   void runKioskPrompt(args.kiosk, { ...options, headless: true }, () => process.kill(process.pid, 'SIGKILL'));
-  const status = await kiosk.stopped;
+  let ending = await kiosk.stopped;
+  for (let healCount = 1; ending === HEALING; healCount += 1) {
+    kiosk = await startOrExit(args, healCount);
+    if (isStopping) void kiosk.stop();
+    ending = await kiosk.stopped;
+  }
   flushLog();
-  process.exit(status);
+  process.exit(ending);
+}
+
+async function startOrExit(args: KioskArguments, healCount: number): Promise<RunningKiosk> {
+  const onFolderLocked = (folder: string) => attachLogFile(new LogFile(folder));
+  const startResult = await startKiosk({ ...args, healCount, log, onFolderLocked, onStopping: armShutdownWatchdog });
+  if (startResult.ok) return startResult.kiosk;
+  printError(startResult.message);
+  flushLog();
+  process.exit(FAILURE_STATUS);
 }

@@ -16,7 +16,6 @@ export interface ArgumentsWithoutId {
 }
 
 export interface KioskOptions extends PathOptions {
-  readonly rejoin?: true;
   readonly metrics?: MetricsAddress | 'off';
   readonly join?: string;
   readonly codeFile?: string;
@@ -25,7 +24,7 @@ export interface KioskOptions extends PathOptions {
 }
 
 const USAGE =
-  '[<kiosk_id> [--site FILE]] [--join ADDRESS --code-file FILE [--name NAME] [--start-over]] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]';
+  '[<kiosk_id> [--site FILE]] [--join ADDRESS --code-file FILE [--name NAME] [--start-over]] [--data DIR] [--headless] [--metrics [HOST:]PORT]';
 
 /** Adds the kiosk id argument and the options for running a kiosk. Pass the parsed values to `resolveKioskOptions` to validate them. */
 export function addKioskOptions(command: Command): Command {
@@ -38,8 +37,7 @@ export function addKioskOptions(command: Command): Command {
     .option('--name <name>', "with --join: the new kiosk's name")
     .option('--start-over', "with --join: hand in this stopped kiosk's data, set them aside, and go on as a new kiosk")
     .option('--headless', 'run without a window, on plain Node')
-    .option('--metrics <[host:]port>', 'serve metrics for Prometheus at /metrics; without a host, to this machine only', parseMetrics)
-    .option('--rejoin', 'set the data aside and join the site as a new kiosk. To let it vote again: change readmit <kiosk_id>');
+    .option('--metrics <[host:]port>', 'serve metrics for Prometheus at /metrics; without a host, to this machine only', parseMetrics);
 }
 
 function parseMetrics(text: string): MetricsAddress | 'off' {
@@ -50,12 +48,8 @@ function parseMetrics(text: string): MetricsAddress | 'off' {
 
 /** Checks the values of the options that `addKioskOptions` defines, and fills in their defaults. @throws UsageError */
 export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOptions): KioskArguments | ArgumentsWithoutId {
-  const { site, data = null, rejoin = false, metrics = 'off', join, codeFile, name = null } = options;
-  const base = {
-    dataPath: data,
-    rejoin,
-    metrics: metrics === 'off' ? null : metrics,
-  };
+  const { site, data = null, metrics = 'off', join, codeFile, name = null } = options;
+  const base = { dataPath: data, metrics: metrics === 'off' ? null : metrics };
   if (join !== undefined || codeFile !== undefined || name !== null || options.startOver) {
     if (join === undefined || codeFile === undefined) throw new UsageError('to join a site, give both --join and --code-file');
     if (options.startOver)

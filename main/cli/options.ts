@@ -20,7 +20,7 @@ export const parseKioskId: (text: string) => KioskId = createIntegerParser('a ki
 /** Resolves a path relative to the folder in which the user typed the command. @throws UsageError if it is empty or is an option */
 export function parsePath(text: string): string {
   if (text === '') throw new UsageError('the name of a file or folder is empty');
-  // Commander treats the next word as the option's value even if it is another option, so `--data --rejoin` would name a folder.
+  // Commander treats the next word as the option's value even if it is another option, so `--data --headless` would name a folder.
   if (text.startsWith('--')) throw new UsageError(`the name of a file or folder is missing before ${text}`);
   return resolveUserPath(text);
 }

@@ -110,7 +110,7 @@ async function readCommands(client: Client, kiosk: KioskId, { json, isOwn }: { j
   let watching = new AbortController();
   let lineCount = 0;
   /** The lines up to this one are not run any more. */
-  let lastDroppedLine = 0;
+  let lastCancelledLine = 0;
   let ending = 'end of input' as Ending;
   let isOpen = true;
   const close = (why: Ending) => {
@@ -122,7 +122,7 @@ async function readCommands(client: Client, kiosk: KioskId, { json, isOwn }: { j
   };
   /** Ends what is running. A request that was sent then prints its id, because it may still take effect. */
   const abandon = async () => {
-    lastDroppedLine = lineCount;
+    lastCancelledLine = lineCount;
     watching.abort();
     watching = new AbortController();
     await client.close();
@@ -160,7 +160,7 @@ async function readCommands(client: Client, kiosk: KioskId, { json, isOwn }: { j
     }
     lineCount += 1;
     const [lineNumber, { signal }] = [lineCount, watching];
-    const run = async () => (lineNumber > lastDroppedLine ? client.run(lineNumber, text, signal) : printError(`not sent: ${command}`));
+    const run = async () => (lineNumber > lastCancelledLine ? client.run(lineNumber, text, signal) : printError(`not sent: ${command}`));
     const running = schedule(text, run).finally(() => {
       inFlight.delete(running);
       showPrompt();

@@ -1,21 +1,20 @@
 import type { Command } from 'commander';
-import type { KioskId } from '../../shared/ballot';
-import { KIOSK_ID_MAX, MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
+import { MAX_CAPACITY, MAX_PRICE_CENTS, MEMBERS_MAX } from '../../shared/constants';
+import { KNOWN_KEYS_MAX } from '../../shared/domain/keys';
 import { formatPlainAmount } from '../../shared/domain/money';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { formatAddress } from '../mesh/addresses';
 import { checkSite } from '../site/check';
-import { addKiosk, BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
+import { BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
 import { loadSite, type Result, siteFilePath } from '../site/load';
 import { quotePath, toolCommand } from '../site/remedies';
 import { loadTemplate } from '../site/template';
 import { CommandError, print, UsageError, unwrap } from './command';
-import { createIntegerParser, parseKioskId, parsePath } from './options';
+import { createIntegerParser, parsePath } from './options';
 
 const DEFAULT_KIOSKS = 5;
 const DEFAULT_MEMBERS = 3;
 const DEFAULT_EVENT = 'demo=100:1200';
-const MEMBERS_MAX = 9;
 const PORT_MAX = 65_535;
 
 export function defineSubcommand(site: Command): void {
@@ -24,7 +23,7 @@ export function defineSubcommand(site: Command): void {
 
   subcommand('create', 'make a site: site.json, and the keys of each kiosk')
     .option('--site <id>', "the site's name", parseSiteId)
-    .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, createIntegerParser('--kiosks', 1, KIOSK_ID_MAX))
+    .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, createIntegerParser('--kiosks', 1, KNOWN_KEYS_MAX))
     .option(
       '--members <n>',
       `how many of them vote from the start (default: ${DEFAULT_MEMBERS})`,
@@ -41,11 +40,6 @@ export function defineSubcommand(site: Command): void {
     )
     .option('--from <file>', 'copy the settings of another site file; the other options override them', parsePath)
     .action(create);
-  subcommand('add', 'add a kiosk to site.json and make its keys')
-    .requiredOption('--kiosk <id>', "the new kiosk's number", parseKioskId)
-    .option('--host <host>', "its address (default: the other kiosks' address)", parseHost)
-    .option('--port <port>', 'its port (default: the next free one)', createIntegerParser('--port', 1, PORT_MAX))
-    .action(runAdd);
   subcommand(
     'template',
     'print what an installer for this site fills in. A site file or a template may be given instead of the folder',
@@ -56,7 +50,7 @@ export function defineSubcommand(site: Command): void {
   site
     .usage('<command> <folder> [options]')
     .description(
-      "Makes and maintains a site from the command line. Copy only site.json and the kiosk's own keys (keys/kiosk-N) to a kiosk: " +
+      "Makes and checks a site from the command line. Copy only site.json and the kiosk's own keys (keys/kiosk-N) to a kiosk: " +
         'whoever has them can act as that kiosk.',
     )
     .helpCommand(true)
@@ -111,12 +105,6 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
     `made site ${newSite.site} in ${folder}: ${newSite.kiosks.length} kiosks, members ${newSite.members.join(' ')}, events ${eventIds}`,
   );
   print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${quotePath(siteFilePath(folder))}`);
-}
-
-async function runAdd(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
-  const { id, ...spec } = await unwrapFileResult(addKiosk({ folder, ...options }));
-  const address = formatAddress(spec);
-  print(`kiosk ${id} added at ${address}; start it, then add it to the running site with add_kiosk ${id} ${address}`);
 }
 
 async function runCheck(folder: string): Promise<void> {

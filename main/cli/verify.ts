@@ -1,9 +1,9 @@
 import path from 'node:path';
 import type { Command } from 'commander';
-import type { KioskId } from '../../shared/ballot';
+import type { KeyRecord } from '../../shared/domain/keys';
 import { messageFields } from '../../shared/i18n/messages';
 import { demoSiteFile } from '../site/folders';
-import { buildKeyring, type Keyring } from '../site/keyring';
+import { buildKeyring } from '../site/keyring';
 import { loadSite } from '../site/load';
 import { readLocalKiosks } from '../site/localKiosks';
 import { verifyCode } from '../site/ticketCode';
@@ -30,7 +30,7 @@ async function verify(code: string, options: { readonly site?: string; readonly 
   if (failure !== null) unwrap(failure, USAGE_STATUS);
   const keyring = buildKeyring(site, saved);
   const verification = verifyCode(code, keyring);
-  const result = (verification.ok && findSignerRefusal(verification.signer, keyring)) || verification;
+  const result = (verification.ok && findSignerRefusal(verification.key)) || verification;
   if (!result.ok) {
     const verdict = result.reason.endsWith('_signer') ? 'NOT CHECKED' : 'NOT VALID';
     print(options.json ? JSON.stringify(result) : `${verdict}: ${result.message}`);
@@ -45,9 +45,9 @@ async function verify(code: string, options: { readonly site?: string; readonly 
 }
 
 /** Only the log can tell whether a stolen or retired kiosk has issued a ticket, so its signature alone proves nothing. */
-function findSignerRefusal(signer: KioskId, keyring: Keyring) {
-  if (keyring.isInGoodStanding(signer)) return null;
-  return keyring.trustLevel(signer) === 'stolen'
+function findSignerRefusal({ state, enrolment: { kiosk: signer } }: KeyRecord) {
+  if (state === 'known') return null;
+  return state === 'stolen'
     ? ({ ok: false, reason: 'stolen_signer', ...messageFields('signer_stolen', signer) } as const)
     : ({ ok: false, reason: 'retired_signer', ...messageFields('signer_retired', signer) } as const);
 }

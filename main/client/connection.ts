@@ -123,7 +123,9 @@ export class Connection {
 
 function responseTimeoutMs(request: Request): number {
   if (!isMutating(request)) return READ_TIMEOUT_MS;
-  const defaultMs = ['add_kiosk', 'change', 'update', 'import'].includes(request.op) ? CHANGE_TIMEOUT_MS : DEFAULT_REQUEST_TIMEOUT_MS;
+  const defaultMs = ['add_kiosk', 'change', 'retire', 'update', 'import'].includes(request.op)
+    ? CHANGE_TIMEOUT_MS
+    : DEFAULT_REQUEST_TIMEOUT_MS;
   return (request.timeoutMs ?? defaultMs) + RESPONSE_GRACE_MS;
 }
 

@@ -56,10 +56,12 @@ describe('responses', () => {
     ['kiosk 4 is now a member; members 1 4', changed('add', [1, 4], 21)],
     ['kiosk 4 is already a member; members 1 4', changed('add', [1, 4])],
     ['kiosk 4 is not a member; members 1', changed('add', [1])],
-    ['kiosk 4 is no longer a member; members 1', changed('remove', [1], 21)],
+    [
+      'kiosk 4 is no longer a member; members 1\nit can still sell; to take it out of the site for good: retire 4',
+      changed('remove', [1], 21),
+    ],
     ['kiosk 4 is the leader; members 1 4', changed('leader', [1, 4])],
-    ['kiosk 4 votes again; members 1 4', changed('readmit', [1, 4], 21)],
-    ['kiosk 4 already has its vote; members 1 4', changed('readmit', [1, 4])],
+    ['kiosk 4 is retired; members 1', changed('retire', [1], 21)],
     ['kiosk 4 has the new address; members 1 4', changed('address', [1, 4], 21)],
     ['kiosk 4 already has this address; members 1 4', changed('address', [1, 4])],
     ['stopping: leadership is handed over, then this kiosk leaves', { ok: true, op: 'stop' }],
@@ -91,7 +93,7 @@ describe('responses', () => {
       /\nnot selling: waiting for kiosk 2$/,
     );
     expect(formatResponse({ ...status, lost: [2] }, 'USD')).toMatch(
-      /\nkiosk 2 has lost its data, and has no vote until: change readmit 2$/,
+      /\nkiosk 2 has lost its data, and gets its vote back once it has loaded the log$/,
     );
     const leaderFields = { role: 'leader', leader: 3, majority: true, connected: [1, 2], problem: null, notSelling: null } as const;
     expect(formatResponse({ ...status, ...leaderFields }, 'USD')).toMatch(

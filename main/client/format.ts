@@ -40,6 +40,7 @@ export function formatProgress(
   const kiosks = formatKiosks(awaited);
   if (progress === 'contacting' || silent) return formatSilence(awaited, formatStartCommand);
   if (progress === 'catching_up') return `waiting for ${kiosks} to load the log (${percent} %)`;
+  if (progress === 'introducing') return `waiting for ${kiosks} to be on, and to save the new kiosk's key`;
   return `waiting for the votes of ${awaited.length === 1 ? '' : 'a majority of '}${kiosks}`;
 }
 

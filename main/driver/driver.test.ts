@@ -9,11 +9,13 @@ import { type Effect, Engine, type Event, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { ALPHA } from '../paxos';
-import { SimulatedKeyring } from '../simulator/keyring';
+import { Keyring } from '../site/keyring';
 import type { Store } from '../storage';
+import { fakeKey } from '../tickets/fixtures';
 import { Driver, type DriverListener } from './driver';
 
 const MEMBER = { node: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
+const ENROLMENTS = [1, 2].map((kiosk) => fakeKey(kiosk).enrolment);
 
 const noop = async () => {};
 const STORE = { append: noop, checkpoint: noop, appendToLedger: noop, saveSnapshot: noop };
@@ -50,6 +52,7 @@ async function bootstrapDriver() {
       self: MEMBER,
       uid: 'site',
       initialMembers: [1],
+      enrolments: ENROLMENTS,
       venueSettings: VENUE_SETTINGS,
       events: [{ id: 'demo', name: 'Demo', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
       firstRound: 1,
@@ -63,7 +66,7 @@ async function bootstrapDriver() {
       batchesInFlight: 2,
       snapshotIntervalSlots: 1_000,
       snapshotIntervalCommands: 1_000,
-      keyring: new SimulatedKeyring(),
+      keyring: new Keyring('site', ENROLMENTS),
       // This path is a file rather than a folder, so every write to the data folder fails.
       dataFolder: import.meta.filename,
     },
@@ -151,10 +154,10 @@ it('clients get a response when the kiosk fails, and afterwards', async () => {
 
 it('a fence that cannot be written fails the kiosk', async () => {
   const { driver, faults } = await bootstrapDriver();
-  driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom: 30 } });
+  driver.dispatch({ type: 'replaced' });
   await driver.flushFences();
   expect(faults).toHaveLength(1);
-  expect([driver.engine.fences.isFenced, driver.engine.fences.removedFrom]).toEqual([true, null]);
+  expect([driver.engine.fences.isFenced, driver.engine.fences.reason]).toEqual([true, null]);
 });
 
 /** Creates a driver with a fake engine that returns `effects` at the first tick and nothing afterwards. */

@@ -20,7 +20,7 @@ const BATCH_GROWTH_MIN = 2;
 const BATCH_MAX = 256;
 
 /** The effects that the driver does not execute itself, but passes to its listener. */
-export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'standings' | 'refused-message' | 'log' | 'stop' }>;
+export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'save-keyring' | 'refused-message' | 'log' | 'stop' }>;
 
 export interface DriverListener {
   readonly links: { send(to: KioskId, message: Message): void; readonly trace: Pick<Trace, 'onDurable'> };
@@ -83,13 +83,13 @@ export class Driver {
   }
 
   /**
-   * Gives a client's command to the engine, and resolves with its outcome. Never rejects. A theft or a removal succeeds only once the commit
-   * index is durable here, because after a power cut this kiosk would otherwise believe the barred one again.
+   * Gives a client's command to the engine, and resolves with its outcome. Never rejects. A theft or a retirement succeeds only once the commit
+   * index is durable here, because after a power cut this kiosk would otherwise believe the revoked key again.
    */
   request(command: Command, timeoutMs: number): Promise<Outcome> {
     const response = this.submit(command, timeoutMs);
-    const barsKiosk = command.op === 'stolen' || (command.op === 'change' && command.change.kind === 'remove');
-    if (!barsKiosk) return response;
+    const revokesKey = command.op === 'stolen' || (command.op === 'change' && command.change.kind === 'retire');
+    if (!revokesKey) return response;
     return response.then(async (outcome) =>
       outcome.kind === 'applied' && outcome.result.ok && !(await this.saveCommitIndex(timeoutMs)) ? { kind: 'timeout' } : outcome,
     );

@@ -1,4 +1,4 @@
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { KioskId } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { History } from '../history/history';
 import type { Message } from '../log/messages';
@@ -35,8 +35,7 @@ export class HistoryExchange {
 
   /** Handles a message about the archive and returns true. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
-    if (message.t === 'history-request') void this.sendPage(from, () => this.history.readPage(message.to, message.bytes));
-    else if (message.t === 'archive-request') void this.sendPage(from, () => this.readLogPage(message.fromSlot));
+    if (message.t === 'history-request') void this.sendPage(from, message);
     else if (message.t !== 'history-page') return false;
     else if (this.request?.kiosk === from && this.request.to === message.to) void this.receivePage(message);
     return true;
@@ -53,17 +52,11 @@ export class HistoryExchange {
     this.links.send(kiosk, { t: 'history-request', to, bytes: this.sizer.bytes });
   }
 
-  private async readLogPage(from: Slot): Promise<Message | null> {
-    const entries = (await this.history.readForward(from)).map(({ slot, ballot, value }) => ({ slot, ballot, value }));
-    const { commitIndex, generation, recovery } = this.driver.view();
-    return entries.length === 0 ? null : { t: 'log-page', entries, commitIndex, generation, recovery };
-  }
-
-  private async sendPage(to: KioskId, read: () => Promise<Message | null>): Promise<void> {
+  private async sendPage(to: KioskId, request: Extract<Message, { t: 'history-request' }>): Promise<void> {
     if (this.isSending) return;
     this.isSending = true;
     try {
-      const page = await read();
+      const page = await this.history.readPage(request.to, request.bytes);
       if (page !== null) this.links.send(to, page);
     } catch (error) {
       // A read error must not stop this kiosk. The requester will ask again, or try another kiosk.

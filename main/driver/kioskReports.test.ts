@@ -37,5 +37,5 @@ it('keeps incidents out of the reports that every clerk sees, and lists only tho
   const incidents = { rows: [], marks: [{ at: 1, serial: 7 }] };
   for (const kiosk of [2, 99]) reports.onMessage(kiosk, { t: 'report', report: { ...GOOD_REPORT, incidents } });
   expect(reports.get(2)).toEqual(GOOD_REPORT);
-  expect([...reports.listIncidents([{ node: 2 }, { node: 3 }])]).toEqual([[2, incidents]]);
+  expect([...reports.listIncidents([2, 3])]).toEqual([[2, incidents]]);
 });

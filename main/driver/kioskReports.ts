@@ -29,9 +29,9 @@ export class KioskReports {
   }
 
   /** Returns the incidents that these kiosks last reported, except this kiosk's own. */
-  listIncidents(kiosks: readonly { readonly node: KioskId }[]): ReadonlyMap<KioskId, IncidentReport> {
+  listIncidents(kiosks: readonly KioskId[]): ReadonlyMap<KioskId, IncidentReport> {
     return new Map(
-      kiosks.flatMap(({ node: kiosk }) => {
+      kiosks.flatMap((kiosk) => {
         const incidents = this.reports.get(kiosk)?.incidents;
         return kiosk === this.deps.self || incidents === undefined ? [] : [[kiosk, incidents] as const];
       }),

@@ -14,7 +14,6 @@ import { Mesh } from '../mesh/mesh';
 import type { DynamicHello, LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from '../mesh/options';
 import type { Identity } from '../paxos';
 import type { SiteFiles } from '../site/siteFiles';
-import { isBeforeRecovery } from '../tickets';
 import { APP_VERSION } from '../version';
 import type { Driver } from './driver';
 import { HistoryExchange } from './historyExchange';
@@ -117,7 +116,7 @@ export class Links {
       believes: (kiosk, type) => engine.peers.believes(kiosk, type),
       getLogStatus: () => engine.guard.logStatus,
       // The call is deferred, because the mesh is in the middle of a handshake.
-      onLogStatus: (kiosk, status) => void setImmediate(() => driver.dispatch({ type: 'log-status', kiosk, status })),
+      onGreeting: (link, greeting) => void setImmediate(() => driver.dispatch({ type: 'greeting', link, greeting })),
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
       onRefusedBy: (kiosk, notice) => this.onRefusedBy(kiosk, notice),
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
@@ -151,7 +150,8 @@ export class Links {
 
   get linkError(): LocalizedMessage | null {
     const { engine, self } = this.deps;
-    return engine.fences.reason ?? (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ?? this.mesh?.linkError ?? null;
+    const doubled = this.hasDuplicateId ? localized('runs_twice', self.id) : null;
+    return engine.fences.reason ?? doubled ?? (engine.guard.isShutOut ? localized('shut_out') : null) ?? this.mesh?.linkError ?? null;
   }
 
   /** Returns the milliseconds since a disconnected kiosk was last heard from, or null if it has not been heard from since startup. */
@@ -170,8 +170,7 @@ export class Links {
 
   /** Ends the links and the dialling that are no longer allowed. Called regularly, and whenever the keyring changes. */
   tick(): void {
-    const { files, self } = this.deps;
-    if (this.closePromise === null && files.keyring.trustLevel(self.id) === 'stolen') this.onReportedStolen();
+    const { files } = this.deps;
     this.mesh?.closeDisallowedLinks();
     this.mesh?.setPeers(this.addresses.peers(files.keyring));
   }
@@ -276,43 +275,24 @@ export class Links {
   private findLinkRefusal(hello: Hello): LinkRefusal | null {
     const { self, engine } = this.deps;
     const { kiosk } = hello;
-    if (areOtherLogs(hello, engine.guard.logStatus) && engine.peers.believes(kiosk, 'log-status'))
+    if (areOtherLogs(hello, engine.guard.logStatus))
       return { reason: 'other-log', message: `since a recovery, kiosks ${kiosk} and ${self.id} have different logs of the site` };
-    const bar = engine.peers.findBar(toIdentity(hello), hello);
-    if (bar === null) return this.refuseDuplicate(hello);
-    const { standing, notice } = bar;
-    if (standing === 'stolen')
-      return { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen, so its keys are refused`, ...notice };
-    if (standing !== 'vouched') {
-      const remedy =
-        standing === 'dropped' || isBeforeRecovery(engine.tickets, kiosk)
-          ? 'start over on that machine'
-          : `add it again with add_kiosk ${kiosk}`;
-      return { reason: 'retired', message: `kiosk ${kiosk} was removed from the site; ${remedy}`, ...notice };
-    }
-    this.addresses.noteCaller(hello);
-    this.deps.onChange();
-    return {
-      reason: 'unlisted',
-      message: `kiosk ${kiosk} is neither in the site file nor in the log: add it at a member, with add_kiosk ${kiosk}`,
-    };
+    // The mesh has checked the peer's key, so it is this kiosk's own that is revoked.
+    if (!engine.peers.believes(kiosk, 'hello', hello))
+      return { reason: 'retired', message: `kiosk ${self.id} no longer belongs to the site` };
+    if (!engine.peers.isReplaced(toIdentity(hello))) return this.refuseDuplicate(hello);
+    const message = `the site has gone on with another copy of kiosk ${kiosk}: start over on that machine`;
+    return { reason: 'replaced', message, ...(engine.peers.mayTell(kiosk, 'refusal', hello) && { isReplaced: true }) };
   }
 
-  private onRefusedBy(kiosk: KioskId, { removedFrom, isStolen, isDouble }: RefusalNotice): void {
+  private onRefusedBy(kiosk: KioskId, { isReplaced, isDouble }: RefusalNotice): void {
     const { engine, driver, onChange } = this.deps;
-    if (engine.peers.believes(kiosk, 'you-are-barred')) {
-      if (removedFrom !== undefined) driver.dispatch({ type: 'fence', kind: 'removed', cause: { removedFrom } });
-      if (isStolen) this.onReportedStolen();
-    }
-    if (isDouble && engine.peers.believes(kiosk, 'you-run-twice')) {
+    if (!engine.peers.believes(kiosk, 'refusal')) return;
+    if (isReplaced) driver.dispatch({ type: 'replaced' });
+    if (isDouble) {
       this.hasDuplicateId = true;
       onChange();
     }
-  }
-
-  private onReportedStolen(): void {
-    const { driver, self } = this.deps;
-    driver.dispatch({ type: 'fence', kind: 'revoked', cause: { reason: localized('own_certificate_revoked', self.id) } });
   }
 
   private async shutDown(): Promise<void> {
@@ -335,19 +315,17 @@ export class Links {
   }
 
   private onConnected(hello: Hello, address: string): void {
-    const { self, files, engine, driver, slowMotion } = this.deps;
+    const { self, engine, driver, slowMotion } = this.deps;
     // The previous link must end before this one begins.
     slowMotion.flush(hello.kiosk);
     const { incarnation } = engine.config.self;
     this.hasDuplicateId = false;
     this.trace.onConnected(hello.kiosk);
-    // One key can vouch for hundreds of others, and each address would be dialled until the next restart.
-    if (engine.peers.standing(hello.kiosk, hello) === 'vouched') this.addresses.noteCaller(hello);
-    else this.addresses.learnFromLink(hello, address);
+    this.addresses.learnFromLink(hello, address);
     const observedVote = hello.remembers.find((vote) => vote.node === self.id && vote.incarnation === incarnation) ?? null;
     driver.dispatch({
       type: 'connected',
-      peer: { ...hello, node: hello.kiosk, keys: files.keyring.get(hello.kiosk), observedVote },
+      peer: { ...hello, node: hello.kiosk, observedVote },
       epochs: hello,
     });
     this.reports.onConnected(hello.kiosk);
@@ -358,7 +336,7 @@ export class Links {
   /** Sends each linked kiosk the addresses of the others. Otherwise two kiosks that have both moved might never find each other. */
   private shareAddresses(): void {
     const linkedPeers = [...this.linkedPeers.values()];
-    const trustedPeers = linkedPeers.filter(({ hello }) => this.deps.files.keyring.isInGoodStanding(hello.kiosk));
+    const trustedPeers = linkedPeers.filter(({ hello }) => this.deps.files.keyring.stateOf(hello.kiosk) === 'known');
     const addresses = trustedPeers.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
       [...new Set([host, address])].map((candidate) => ({ kiosk, host: candidate, port })),
     );

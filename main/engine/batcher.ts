@@ -5,7 +5,7 @@ import type { ChangeCommand } from '../../shared/commands/change';
 import type { RequestId } from '../../shared/domain/ids';
 import { isOverdue } from '../../shared/domain/updates';
 import { commandsIn, type Shop, type Value } from '../log/values';
-import { ALPHA, isSameIdentity, type Leadership, type Millis, type Proposal } from '../paxos';
+import { isSameIdentity, type Leadership, type Proposal } from '../paxos';
 import { type ChangeDeps, type Plan, planChange } from './changes';
 
 const BATCH_COMMANDS_MAX = 256;
@@ -38,8 +38,6 @@ export class Batcher {
    */
   private recent = new Map<RequestId, Attempt & { readonly slot: Slot }>();
   private older = new Map<RequestId, Attempt & { readonly slot: Slot }>();
-  /** When this kiosk first had a free slot as leader. Null while it does not lead. */
-  private leadsSince: Millis | null = null;
 
   /** @param onProposed called when a command has entered this kiosk's log, and so may take effect */
   constructor(
@@ -72,7 +70,6 @@ export class Batcher {
   onLeadershipLost(): void {
     this.commands.clear();
     this.changes.clear();
-    this.leadsSince = null;
   }
 
   onCommitted(slot: Slot, value: Value): void {
@@ -85,16 +82,8 @@ export class Batcher {
     this.recent = new Map();
   }
 
-  /** Returns the membership changes that this leader has queued or proposed. */
-  listChanges(): readonly Command[] {
-    const { replica } = this.deps;
-    const proposed = replica.leadership === null ? [] : replica.listEntries(replica.commitIndex + 1, replica.commitIndex + ALPHA);
-    return [...this.changes.values(), ...proposed.flatMap(({ value }) => (value.kind === 'configuration' ? [value.command] : []))];
-  }
-
   /** The replica calls this when it has a free slot, and proposes the result at once. */
   nextProposal(): Proposal<Shop> | null {
-    this.leadsSince ??= this.deps.now();
     for (const [id, command] of this.changes) if (!this.isStillBelieved(command)) this.changes.delete(id);
     const value = this.nextValue(this.deps.replica.leadership!);
     if (value === null) return null;
@@ -152,9 +141,8 @@ export class Batcher {
 
   /** Returns the plan for the first queued change that need not wait, or null. */
   private planNextChange(leadership: Leadership<Shop>): Plan | null {
-    const queued = [...this.changes.values()];
-    for (const command of queued) {
-      const plan = planChange(this.deps, { leadership, leadsSince: this.leadsSince!, queued }, command);
+    for (const command of this.changes.values()) {
+      const plan = planChange(this.deps, leadership, command);
       if (plan !== null) return plan;
     }
     return null;

@@ -2,17 +2,16 @@ import type { KioskId } from '../../shared/ballot';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { isOutOfEpochs } from '../log/epochs';
 import { type ConfigurationEntry, MEMBERS_MAX, type Member, type Shop } from '../log/values';
-import { isSameIdentity, type Leadership, type Millis } from '../paxos';
-import { findSignerStanding, isBeforeRecovery } from '../tickets';
+import { isSameIdentity, type Leadership } from '../paxos';
 import type { EngineDeps } from './effects';
-import { RETRY_MS } from './retry';
+import type { Keys } from './keys';
 
-/** How long a new leader waits for other kiosks to resend their pending `add` commands. */
-const ADDITIONS_GRACE_MS = 2 * RETRY_MS;
 /** A kiosk can become a member once it is at most this many slots behind the leader. */
 const JOIN_LAG_SLOTS_MAX = 64;
 
-export type ChangeDeps = Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'now' | 'enqueueInput'>;
+export interface ChangeDeps extends Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'enqueueInput'> {
+  readonly keys: Pick<Keys, 'hasAll' | 'listVotersWithoutKey'>;
+}
 
 /**
  * What the leader proposes for a change command. If the membership changes, this is a new configuration. Otherwise it is the command
@@ -20,61 +19,49 @@ export type ChangeDeps = Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'no
  */
 export type Plan = ConfigurationEntry | ChangeCommand;
 
-interface LeaderState {
-  readonly leadership: Leadership<Shop>;
-  readonly leadsSince: Millis;
-  /** All change commands that wait at the leader. */
-  readonly queued: readonly ChangeCommand[];
-}
-
 /**
  * Decides what the leader proposes for a change command. Returns null if the command has to stay queued, for example until the new kiosk
  * has caught up. Only one configuration may be pending at a time.
  */
-export function planChange(deps: ChangeDeps, leader: LeaderState, command: ChangeCommand): Plan | null {
+export function planChange(deps: ChangeDeps, { isChangePending }: Leadership<Shop>, command: ChangeCommand): Plan | null {
   const { config, replica } = deps;
   const tickets = deps.tickets();
   const { members } = replica.configurations.newest!;
-  const { isChangePending } = leader.leadership;
   const withOutcome = (outcome: ChangeCommand['outcome']): Plan => ({ ...command, outcome });
   // This request has already been applied, and the state machine will respond with the stored result. Do not change the members again.
   if (tickets.findKnownResult(command) !== null) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ node: kiosk }) => kiosk === change.kiosk);
-  // The state machine withdraws a joining kiosk whatever the outcome is, so that stays possible too.
-  const isAlwaysAllowed = change.kind === 'leader' || (change.kind === 'remove' && member !== undefined);
+  const others = members.filter((other) => other !== member);
+  const key = tickets.roster.stateOf(change.kiosk);
+  const isAlwaysAllowed = change.kind === 'leader' || change.kind === 'retire' || (change.kind === 'remove' && member !== undefined);
   if (isOutOfEpochs(tickets) && !isAlwaysAllowed) return withOutcome('not_allowed');
+  if (key === 'unknown') return withOutcome('unknown_kiosk');
   switch (change.kind) {
     case 'add': {
-      if (member !== undefined) {
-        if (isChangePending) return null;
-        const neighbour = replica.peers.neighbour(change.kiosk);
-        const hasLostData = neighbour !== undefined && !isSameIdentity(neighbour.peer, member);
-        return withOutcome(hasLostData ? 'not_allowed' : 'already');
+      if (key !== 'known' || others.length >= MEMBERS_MAX) return withOutcome('not_allowed');
+      if (member === undefined && tickets.roster.isWithdrawn(command)) return withOutcome('withdrawn');
+      if (isChangePending) return null;
+      // A member that is linked under another incarnation has lost its data, and gets its vote back.
+      if (member !== undefined && isSameIdentity(replica.peers.neighbour(change.kiosk)?.peer ?? member, member))
+        return withOutcome('already');
+      const newcomer = findReadyKiosk(deps, change.kiosk);
+      return newcomer !== null && mayVote(deps, newcomer) ? toConfigurationEntry(command, [...others, newcomer]) : null;
+    }
+    case 'remove':
+    case 'retire': {
+      if (member === undefined) {
+        // The members that are in force may still need its vote, and so its link.
+        if (change.kind === 'retire' && isChangePending) return null;
+        return withOutcome(key === 'known' || (key === 'left_behind' && change.kind === 'retire') ? 'done' : 'already');
       }
-      if (tickets.roster.isWithdrawn(command)) return withOutcome('withdrawn');
-      if (members.length >= MEMBERS_MAX || tickets.roster.isStolen(change.kiosk) || isBeforeRecovery(tickets, change.kiosk))
-        return withOutcome('not_allowed');
-      const newcomer = findReadyKiosk(deps, change.kiosk);
-      return isChangePending || newcomer === null ? null : toConfigurationEntry(command, [...members, newcomer]);
-    }
-    case 'remove': {
-      if (member === undefined) return planWithdrawal(deps, leader, command);
       if (isChangePending) return withOutcome('change_pending');
-      if (members.length === 1) return withOutcome('not_allowed');
-      const remainingMembers = members.filter((other) => other !== member);
-      // Nothing can be fetched from a stolen kiosk, so there is no point in waiting.
-      if (!tickets.roster.isStolen(change.kiosk) && !majorityHasFullHistory(deps, remainingMembers)) return null;
+      if (others.length === 0) return withOutcome('not_allowed');
+      // A stolen kiosk neither votes nor serves its history any more, so there is nothing to lose.
+      if (key !== 'stolen' && !isMajorityRunning(deps, others)) return withOutcome('needed');
+      if (key !== 'stolen' && !majorityHasFullHistory(deps, others)) return null;
       const holdsReserve = tickets.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !command.without?.includes(id));
-      return holdsReserve ? withOutcome('lent') : toConfigurationEntry(command, remainingMembers);
-    }
-    case 'readmit': {
-      if (member === undefined) return withOutcome('unknown_kiosk');
-      if (tickets.roster.isStolen(change.kiosk)) return withOutcome('not_allowed');
-      const newcomer = findReadyKiosk(deps, change.kiosk);
-      if (newcomer !== null && newcomer.incarnation === member.incarnation) return withOutcome('already');
-      if (isChangePending || newcomer === null) return member.node === config.self.node ? withOutcome('already') : null;
-      return toConfigurationEntry(command, [...members.filter((other) => other !== member), newcomer]);
+      return holdsReserve ? withOutcome('lent') : toConfigurationEntry(command, others);
     }
     case 'leader': {
       if (member === undefined) return withOutcome('unknown_kiosk');
@@ -86,23 +73,19 @@ export function planChange(deps: ChangeDeps, leader: LeaderState, command: Chang
       if (member === undefined) return withOutcome('unknown_kiosk');
       if (member.host === change.host && member.port === change.port) return withOutcome('already');
       if (isChangePending) return withOutcome('change_pending');
-      return toConfigurationEntry(command, [
-        ...members.filter((other) => other !== member),
-        { ...member, host: change.host, port: change.port },
-      ]);
+      return toConfigurationEntry(command, [...others, { ...member, host: change.host, port: change.port }]);
     }
   }
 }
 
-/**
- * Plans the removal of a kiosk that is not a member, which withdraws all earlier requests to add it. For a retired kiosk it succeeds even
- * if no request is queued, because a kiosk that is off may hold such a request. It retires a kiosk that was left behind.
- */
-function planWithdrawal({ now, tickets }: ChangeDeps, { queued, leadsSince }: LeaderState, command: ChangeCommand): Plan | null {
-  const { kiosk } = command.change;
-  const isRetired = findSignerStanding(tickets(), kiosk) === 'retired';
-  if (isRetired || queued.some(({ change }) => change.kind === 'add' && change.kiosk === kiosk)) return { ...command, outcome: 'done' };
-  return now() - leadsSince < ADDITIONS_GRACE_MS ? null : { ...command, outcome: 'unknown_kiosk' };
+/** Voters must know each other, so that any majority can link. */
+function mayVote({ keys, tickets }: ChangeDeps, newcomer: Member): boolean {
+  return keys.hasAll(newcomer.node) && keys.listVotersWithoutKey(newcomer.node).length === 0 && !tickets().isReplaced(newcomer);
+}
+
+function isMajorityRunning({ config, replica: { peers } }: ChangeDeps, members: readonly Member[]): boolean {
+  const isLinked = (member: Member) => peers.findLinkedNeighbour(member) !== undefined && !peers.isSilent(member.node);
+  return 2 * members.filter((member) => isSameIdentity(member, config.self) || isLinked(member)).length > members.length;
 }
 
 /**
@@ -116,8 +99,8 @@ function findReadyKiosk({ replica, tickets }: ChangeDeps, id: KioskId): Member |
   // A kiosk whose software is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < tickets().commandsVersion) return null;
   if (neighbour.status.commitIndex + JOIN_LAG_SLOTS_MAX < replica.commitIndex || neighbour.status.commitIndex === 0) return null;
-  const { node: kiosk, incarnation, name, host, port, priority, keys } = neighbour.peer;
-  return { node: kiosk, incarnation, name, host, port, priority, ...(keys === undefined ? {} : { keys }) };
+  const { node: kiosk, incarnation, name, host, port, priority } = neighbour.peer;
+  return { node: kiosk, incarnation, name, host, port, priority };
 }
 
 /**

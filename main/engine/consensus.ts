@@ -13,7 +13,7 @@ import type { BootstrapStatus, ReplicaView } from '../paxos';
 /** The state of the replica, as status responses and screens show it. */
 export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap' | 'faults'> {
   readonly faults: readonly Fault[];
-  readonly role: Exclude<Role, 'faulty'>;
+  readonly role: Exclude<Role, 'faulty' | 'removed'>;
   /** Why the kiosk does not have the site's first log entry (slot 1) yet; null once it has that entry. */
   readonly bootstrap: BootstrapWait | null;
   /** Whether the log makes no progress in time; see `ProgressMonitor`. */

@@ -1,21 +1,21 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { ChangeCommand } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
-import type { Enrolment, TrustLevel } from '../../shared/domain/enrolment';
-import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
+import type { Enrolment } from '../../shared/domain/enrolment';
+import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
+import type { KeyRecord, KeyState } from '../../shared/domain/keys';
 import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
-import type { Epoch, EpochList } from '../log/epochs';
+import type { EpochList, LogMark } from '../log/epochs';
 import type { JournalRecord } from '../log/journal';
 import type { LedgerRecord } from '../log/ledger';
-import type { LogStatus, Message } from '../log/messages';
+import type { Greeting, Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
 import type { Identity, Input, Millis, Peer, Replica, ReplicaConfig } from '../paxos';
-import type { Departures, Tickets } from '../tickets';
+import type { Tickets } from '../tickets';
 import type { ProgressMonitor } from './progress';
 
 export interface EngineConfig
@@ -25,23 +25,22 @@ export interface EngineConfig
   readonly events: readonly EventSpec[];
   readonly venueSettings: VenueSettings;
   readonly manager?: FirstManager | undefined;
-  /** The initial members' keys, by ascending number. */
-  readonly enrolments?: Enrolment[];
+  /** The keys in the site file, by ascending number. */
+  readonly enrolments: Enrolment[];
   /** Returns a new id for each command that the kiosk issues by itself. A thief who could guess it could use it first. */
   readonly createId: () => string;
   /** The number of slots after which a snapshot is taken. This limits how much a restart has to replay. */
   readonly snapshotIntervalSlots: number;
   /** The number of commands after which a snapshot is taken, even if `snapshotIntervalSlots` has not been reached. */
   readonly snapshotIntervalCommands: number;
-  /** What this kiosk knows of the others' keys. It is kept outside the data folder, and may know more than the log. */
-  readonly keyring: Departures & {
-    trustLevel(kiosk: KioskId): TrustLevel;
-    isRetired(kiosk: KioskId): boolean;
-    isDropped(kiosk: KioskId): boolean;
-    /** The epochs as of which `isRetired` and `isDropped` answer. */
-    readonly epochs: readonly Epoch[];
-    /** The thefts that a manager reported at this kiosk. */
-    readonly reportedThefts: readonly KioskId[];
+  /** What this kiosk knows of the others' keys. It is kept outside the data folder, and may know more than the log. The engine adds the log's keys to it. */
+  readonly keyring: {
+    readonly keys: readonly KeyRecord[];
+    readonly savedCount: number;
+    log: LogMark | null;
+    stateOf(kiosk: KioskId): KeyState | 'unknown';
+    findByLink(link: string): KeyRecord | undefined;
+    add(keys: readonly KeyRecord[]): void;
   };
   /** The path of the data folder. The engine uses it only in messages. */
   readonly dataFolder: string;
@@ -75,7 +74,7 @@ export type CommandInput =
 export type LogInput = Input<Shop> | CommandInput;
 
 export type Event =
-  | Exclude<LogInput, { readonly type: InternalInput | 'message' | 'connected' }>
+  | Exclude<LogInput, { readonly type: InternalInput | 'message' | 'connected' | 'recover' }>
   | { readonly type: 'connected'; readonly peer: Peer; readonly epochs: EpochList }
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
   | RequestEvent
@@ -88,10 +87,12 @@ export type Event =
   | { readonly type: 'snapshot-saved' }
   /** The `save-fences` effect has completed: these fences (reasons not to sell) are now on disk. */
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
-  /** This kiosk has learned that it was removed from the site or reported as stolen, so it must stop selling. */
-  | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
-  /** A key of this site has said which log it has. */
-  | { readonly type: 'log-status'; readonly kiosk: KioskId; readonly status: LogStatus }
+  /** A peer has refused a link, because this incarnation's vote has gone to another. */
+  | { readonly type: 'replaced' }
+  /** Somebody has completed a TLS handshake with the link key `link`, which may be unknown. */
+  | { readonly type: 'greeting'; readonly link: string; readonly greeting: Greeting }
+  /** Starts a new log at this kiosk; see `forceRecovery`. */
+  | Omit<Extract<LogInput, { readonly type: 'recover' }>, 'keys' | 'replacements'>
   /** The kiosk is about to shut down gracefully, and should return its offline reserve to the pool. */
   | { readonly type: 'stopping' }
   /** The kiosk has failed, or is shutting down if `failure` is null. All pending and future requests and reads end immediately. */
@@ -117,8 +118,8 @@ export type Effect =
   | { readonly type: 'response'; readonly handle: number; readonly outcome: Outcome }
   /** The response to a `read` event. If `confirmed` is true, this kiosk has applied every entry that was chosen before the read began. */
   | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
-  /** The log has news about who is enrolled, stolen or retired, which the keyring should learn. */
-  | { readonly type: 'standings' }
+  /** The log's keys were copied into the keyring. Save it if it has changed, and then update its `savedCount`. */
+  | { readonly type: 'save-keyring' }
   /** A peer has forwarded a command that it had no right to, or has a log that contradicts this kiosk's. */
   | { readonly type: 'refused-message'; readonly kiosk: KioskId }
   | { readonly type: 'log'; readonly line: string }
@@ -150,8 +151,8 @@ export type StopReason =
   | { readonly kind: 'amnesia'; readonly why: LocalizedMessage }
   /** This kiosk's application state differs from the majority's, so its data must not be used again. */
   | { readonly kind: 'divergence'; readonly why: string }
-  /** A stolen or retired kiosk has given this one false entries. Its data are unusable, and its keyring must forget these kiosks. */
-  | { readonly kind: 'deceived'; readonly falseEnrolments: readonly KioskId[]; readonly falseThefts: readonly KioskId[] }
+  /** A stolen or retired kiosk has given this one false entries. Its keyring may be false too, so it has to start over. */
+  | { readonly kind: 'deceived' }
   /** The log contains commands that require a newer version of the app. */
   | { readonly kind: 'too_old'; readonly version: number };
 
@@ -161,10 +162,7 @@ export interface EngineDeps {
   /** The components may only read the replica. */
   readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
   /** What the components may ask the `Forwarder`. */
-  readonly forwarder: {
-    isSending(id: RequestId): boolean;
-    listAdditions(kiosk: KioskId): readonly ChangeCommand[];
-  };
+  readonly forwarder: { isSending(id: RequestId): boolean };
   readonly progress: Readonly<Omit<ProgressMonitor, 'update'>>;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
   readonly tickets: () => Tickets;

@@ -26,13 +26,14 @@ import {
   type RoundTripEstimate,
   type StateSummary,
 } from '../paxos';
-import { listDepartures, Tickets, toShiftView } from '../tickets';
+import { Tickets, toShiftView } from '../tickets';
 import { Batcher } from './batcher';
 import { type EngineView, toEngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
 import { Forwarder } from './forwarder';
+import { Keys } from './keys';
 import { Peers } from './peers';
 import { PendingRequests } from './pendingRequests';
 import { ProgressMonitor } from './progress';
@@ -63,6 +64,7 @@ export class Engine {
   readonly guard: SplitBrainGuard;
   readonly escrow: Escrow;
   readonly peers: Peers;
+  readonly keys: Keys;
   private readonly reconciler: Reconciler;
   private readonly replica: Replica<Shop>;
   private readonly forwarder: Forwarder;
@@ -102,7 +104,7 @@ export class Engine {
     const replica = new Replica<Shop>(
       {
         ...config,
-        bootstrapFields: { locality: venueSettings, events: [...events], ...(manager && { manager }), ...(enrolments && { enrolments }) },
+        bootstrapFields: { locality: venueSettings, events: [...events], ...(manager && { manager }), enrolments },
         nextProposal: () => this.batcher.nextProposal(),
         canRestore: (snapshot, from) => this.canRestore(snapshot, from),
         affectsPeers: (value) => commandsIn(value).some(mayStartEpoch),
@@ -123,18 +125,19 @@ export class Engine {
       submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
-    this.requests = new PendingRequests(logDeps, this, (command) => this.peers.onNoMajority(command));
-    this.batcher = new Batcher({ ...logDeps, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, (command) =>
+    this.requests = new PendingRequests(logDeps, this);
+    this.keys = new Keys(logDeps);
+    this.batcher = new Batcher({ ...logDeps, keys: this.keys, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, (command) =>
       this.forwarder.onProposed(command),
     );
     this.forwarder = new Forwarder(logDeps, this.batcher, persisted.records, this.requests);
     const deps: EngineDeps = { ...logDeps, forwarder: this.forwarder };
-    this.peers = new Peers(deps);
+    this.peers = new Peers(deps, this.keys);
     this.reads = new Reads(deps);
     this.fences = new Fences(deps, persisted.fences ?? {});
     this.guard = new SplitBrainGuard(deps, this.fences, this.peers);
     this.escrow = new Escrow(deps, persisted.ledger ?? [], this.requests, this.guard, this.fences);
-    this.reconciler = new Reconciler(deps);
+    this.reconciler = new Reconciler(deps, this.keys);
   }
 
   /** How many `append` effects it takes until everything that has been journaled so far is durable, including the one in flight. */
@@ -278,8 +281,8 @@ export class Engine {
       case 'snapshot-saved':
         this.onSnapshotSaved();
         return;
-      case 'fence':
-        this.fences.raise(event.kind, event.cause);
+      case 'replaced':
+        this.fences.raise('revoked', localized('own_vote_replaced', this.config.self.node));
         return;
       case 'fences-saved':
         this.fences.onSaved(event.fences);
@@ -291,8 +294,8 @@ export class Engine {
       case 'disconnected':
         this.peers.onDisconnected(event.node);
         return;
-      case 'log-status':
-        this.guard.onPeerLogStatus(event.kiosk, event.status);
+      case 'greeting':
+        this.guard.onGreeting(event.link, event.greeting);
         return;
       case 'message': {
         const message = this.peers.receive(event.from, event.message);
@@ -306,11 +309,7 @@ export class Engine {
         return;
       }
       case 'recover':
-        this.enqueueInput({
-          ...event,
-          ...listDepartures(this.tickets, this.config.keyring, this.config.self.node),
-          replacements: this.forwarder.planRecovery(),
-        });
+        this.enqueueInput({ ...event, keys: this.config.keyring.keys, replacements: this.forwarder.planRecovery() });
         return;
       case 'leave':
         this.guard.onLeave();
@@ -328,8 +327,7 @@ export class Engine {
     this.stepLog(...this.inputs.splice(0));
     this.drain(checkpoint);
     if (!this.stopped && this.escrow.isLedgerLost) this.stop({ kind: 'amnesia', why: localized('ledger_gone') });
-    const deception = this.stopped ? null : this.peers.update();
-    if (deception !== null) this.stop(deception);
+    if (!this.stopped && !this.peers.update()) this.stop({ kind: 'deceived' });
     if (this.stopped) return;
     // The guard has the last word before the kiosk goes offline.
     if (this.progress.isStalled && !this.wasStalled) this.guard.reevaluate();
@@ -554,7 +552,7 @@ export class Engine {
     if (toInstall === null && (!isDue || application.applied === this.snapshotSlot)) return;
     this.commandsSinceSnapshot = 0;
     const snapshot = toInstall ?? application.snapshot();
-    // Another kiosk's snapshot is installed only once it is saved. Otherwise this kiosk could vouch for slots that a crash takes from it.
+    // Another kiosk's snapshot is installed only once it is saved. Otherwise this kiosk could answer for slots that a crash takes from it.
     this.activeSave = { snapshot, installs: toInstall !== null };
     this.effects.push({ type: 'save-snapshot', snapshot });
   }

@@ -10,12 +10,10 @@ import { FENCE_MIN_DURATION_MS, Fences } from './fences';
 const reason = localized('own_certificate_revoked', 3);
 
 async function start(commitIndex = 10) {
-  const log = { now: 0, commitIndex, peers: [{ commitIndex }], isMember: true };
+  const log = { now: 0, commitIndex, peers: [{ commitIndex }] };
   const writes: FencesByKind[] = [];
   const deps = {
-    config: { self: {} },
     replica: { view: () => log },
-    tickets: () => ({ isMember: () => log.isMember }),
     now: () => log.now,
     emit: (effect: { fences: FencesByKind }) => writes.push(effect.fences),
   };
@@ -27,20 +25,26 @@ async function start(commitIndex = 10) {
   return { fences, log, writes, flush };
 }
 
+it('the fence for another log bars sales, but gives no reason, because that log may be gone', async () => {
+  const { fences, flush } = await start();
+  fences.raise('other_log', localized('other_log_sells', 2));
+  await flush();
+  expect([fences.isFenced, fences.reason]).toEqual([true, null]);
+});
+
 it('a fence applies at once, is shown when it is durable, and survives a restart', async () => {
   const { fences, flush } = await start();
   expect(fences.isFenced).toBe(false);
-  fences.raise('removed', { removedFrom: 30 });
-  fences.raise('revoked', { reason });
-  expect([fences.isFenced, fences.removedFrom, fences.reason]).toEqual([true, null, null]);
+  fences.raise('revoked', reason);
+  expect([fences.isFenced, fences.reason]).toEqual([true, null]);
   await flush();
-  for (const run of [fences, (await start()).fences]) expect([run.isFenced, run.removedFrom, run.reason]).toEqual([true, 30, reason]);
+  for (const run of [fences, (await start()).fences]) expect([run.isFenced, run.reason]).toEqual([true, reason]);
 });
 
 it('a fence stays, without further writes, while one kiosk refuses this one and another links with it', async () => {
   const { fences, log, writes } = await start();
   for (let refusal = 0; refusal < 5; refusal += 1) {
-    fences.raise('revoked', { reason });
+    fences.raise('revoked', reason);
     log.now += FENCE_MIN_DURATION_MS / 2;
     fences.lift();
   }
@@ -48,22 +52,18 @@ it('a fence stays, without further writes, while one kiosk refuses this one and 
   log.now += FENCE_MIN_DURATION_MS;
   fences.lift();
   expect(fences.isFenced).toBe(false);
-  fences.raise('revoked', { reason });
+  fences.raise('revoked', reason);
   expect(fences.isFenced).toBe(true);
 });
 
-it('a removal ends when the kiosk is a member again and has caught up, unless a power cut takes those entries', async () => {
+it('a fence ends when the kiosk has caught up, unless a power cut takes those entries', async () => {
   const { fences, log, flush } = await start();
-  fences.raise('removed', { removedFrom: 30 });
-  for (const step of [{}, { commitIndex: 35, isMember: false }, { commitIndex: 40, isMember: true, peers: [{ commitIndex: 42 }] }]) {
-    Object.assign(log, step);
-    fences.lift();
-    expect(fences.isFenced).toBe(true);
-  }
+  fences.raise('revoked', reason);
+  Object.assign(log, { now: FENCE_MIN_DURATION_MS, commitIndex: 40, peers: [{ commitIndex: 42 }] });
+  fences.lift();
+  expect(fences.isFenced).toBe(true);
   log.commitIndex = 42;
   fences.lift();
-  // The kiosk has been added again, but a peer that does not know this yet reports the old removal once more.
-  fences.raise('removed', { removedFrom: 30 });
   await flush();
   expect(fences.isFenced).toBe(false);
   expect((await start(42)).fences.isFenced).toBe(false);
@@ -72,7 +72,7 @@ it('a removal ends when the kiosk is a member again and has caught up, unless a 
 
 it('a peer that claims a false commit index keeps a fence only for as long as it is heard', async () => {
   const { fences, log } = await start();
-  fences.raise('revoked', { reason });
+  fences.raise('revoked', reason);
   log.now += FENCE_MIN_DURATION_MS;
   const isFencedWith = (commitIndex: number) => {
     log.peers = [{ commitIndex }];

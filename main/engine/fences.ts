@@ -1,4 +1,3 @@
-import type { Slot } from '../../shared/ballot';
 import type { Fence, FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { Millis } from '../paxos';
@@ -12,10 +11,10 @@ export const FENCE_MIN_DURATION_MS = 5_000;
 
 /**
  * Tracks this kiosk's fences. A fence bars the kiosk from selling for a reason that is not in its own log, for example because a peer says
- * that the kiosk was removed.
+ * that the kiosk was retired.
  *
  * A fence stops offline sales immediately and survives restarts, but is shown to the user only once it is on disk. It is lifted when the
- * kiosk is a member and has caught up with a leader. From then on, the log determines whether the kiosk's reserve is still valid.
+ * kiosk has caught up with a leader. From then on, the log determines whether the kiosk's reserve is still valid.
  */
 export class Fences {
   private fencesByKind: FencesByKind;
@@ -35,15 +34,12 @@ export class Fences {
     return Object.values(this.fencesByKind).some((fence) => this.isActive(fence));
   }
 
-  /** The slot at which this kiosk's removal takes effect, as reported by another kiosk; null if no such fence is active. */
-  get removedFrom(): Slot | null {
-    const { removed } = this.durable;
-    return removed !== undefined && this.isActive(removed) ? (removed.removedFrom ?? null) : null;
-  }
-
-  /** The message that explains an active fence, or null if there is none. The fence for a removal has no message: see `removedFrom`. */
+  /**
+   * The message that explains an active fence, or null if there is none. The fence for another log has none, because it outlasts its
+   * cause: once that log is gone, a kiosk without a majority must be told to recover. `SplitBrainGuard` names the log while it is in sight.
+   */
   get reason(): LocalizedMessage | null {
-    return Object.values(this.durable).find((fence) => fence.reason !== undefined && this.isActive(fence))?.reason ?? null;
+    return Object.entries(this.durable).find(([kind, fence]) => kind !== 'other_log' && this.isActive(fence))?.[1].reason ?? null;
   }
 
   /** Returns the reason for the fence of this kind, or null if there is no such fence on disk or it has been lifted. */
@@ -57,20 +53,18 @@ export class Fences {
   }
 
   /** Raises a fence. Call it every time that the cause is seen. Raising the same fence again does not write to the disk. */
-  raise(kind: FenceKind, fence: { reason: LocalizedMessage } | { removedFrom: Slot }): void {
-    if (this.wasReaddedAfterRemoval(fence)) return;
+  raise(kind: FenceKind, reason: LocalizedMessage): void {
     this.raisedAt.set(kind, this.deps.now());
     const previous = this.fencesByKind[kind];
-    const isKnown = 'reason' in fence ? fence.reason.code === previous?.reason?.code : fence.removedFrom <= (previous?.removedFrom ?? -1);
-    if (!isKnown || previous?.liftedAt !== undefined) this.save(kind, fence);
+    if (reason.code !== previous?.reason.code || previous.liftedAt !== undefined) this.save(kind, { reason });
   }
 
   /** Lifts the fences whose cause is gone. Call it only while this kiosk is online: a leader whose log is stalled proves nothing. */
   lift(): void {
     for (const [kind, fence] of Object.entries(this.fencesByKind) as [FenceKind, Fence][]) {
-      if (fence.liftedAt !== undefined || !this.isMember) continue;
+      if (fence.liftedAt !== undefined) continue;
       const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MIN_DURATION_MS;
-      if (isRecent && !this.wasReaddedAfterRemoval(fence)) continue;
+      if (isRecent) continue;
       const { commitIndex, peers } = this.replicaView;
       // A peer's commit index is never saved, because a false one would keep the fence after that peer is barred.
       if (peers.every((peer) => peer.commitIndex <= commitIndex)) this.save(kind, { ...fence, liftedAt: commitIndex });
@@ -85,10 +79,6 @@ export class Fences {
     return liftedAt === undefined || this.replicaView.commitIndex < liftedAt;
   }
 
-  private wasReaddedAfterRemoval({ removedFrom }: Fence): boolean {
-    return removedFrom !== undefined && this.replicaView.commitIndex >= removedFrom && this.isMember;
-  }
-
   private save(kind: FenceKind, fence: Fence): void {
     this.fencesByKind = { ...this.fencesByKind, [kind]: fence };
     this.deps.emit({ type: 'save-fences', fences: this.fencesByKind });
@@ -96,10 +86,5 @@ export class Fences {
 
   private get replicaView() {
     return this.deps.replica.view(this.deps.now());
-  }
-
-  /** Whether this kiosk is a member, according to its own log. */
-  private get isMember(): boolean {
-    return this.deps.tickets().isMember(this.deps.config.self.incarnation);
   }
 }

@@ -1,6 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { ChangeCommand } from '../../shared/commands/change';
 import type { RequestId } from '../../shared/domain/ids';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
@@ -68,15 +67,6 @@ export class Forwarder {
   get oldestCommand(): Mark | null {
     for (const { command, submitted } of this.outgoing.values()) if (command.op !== 'change') return submitted;
     return null;
-  }
-
-  /** Returns the commands in flight that may still add or readmit a kiosk: this kiosk's own and, at the leader, everybody's. */
-  listAdditions(kiosk: KioskId): readonly ChangeCommand[] {
-    const own = [...this.outgoing.values()].flatMap(({ command, isInFlight }) => (isInFlight ? [command] : []));
-    return [...own, ...this.batcher.listChanges()]
-      .filter((command) => command.op === 'change')
-      .filter(({ change }) => change.kiosk === kiosk && ['add', 'readmit'].includes(change.kind))
-      .filter((command) => !this.deps.tickets().roster.isWithdrawn(command) && !this.requests.isBeingCancelled(command.requestId));
   }
 
   /** Starts sending a command. Proposing it twice is harmless. */

@@ -86,7 +86,6 @@ export class PendingRequests {
   constructor(
     private readonly deps: Pick<EngineDeps, 'now' | 'tickets' | 'submit' | 'enqueueInput' | 'emit'>,
     private readonly results: ResultLookup,
-    private readonly onNoMajority: (command: Command) => void,
   ) {}
 
   get(id: RequestId): PendingRequest | undefined {
@@ -363,7 +362,6 @@ export class PendingRequests {
     const continues = command.op === 'cancel' || (isAddMember(command) && outcome.kind === 'timeout');
     const othersWait = this.byId.get(command.requestId)!.clients.length > 1;
     if (!continues && !othersWait) this.deps.submit({ type: 'withdraw', requestId: command.requestId });
-    if (outcome.kind === 'no_majority') this.onNoMajority(command);
     this.respond(client, outcome);
   }
 

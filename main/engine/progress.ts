@@ -10,10 +10,8 @@ const TRICKLE_COMMANDS = 64;
 /** A majority that was too slow counts as such for this long, unless it becomes fast. Near the limit, the verdict would otherwise flicker. */
 const TOO_SLOW_MEMORY_MS: Millis = 5_000;
 
-/** A kiosk that reaches no majority is cut off once it has had no leader for this long. Its links open sooner after a restart. */
+/** A kiosk is cut off once it has had no leader for this long. Its links open sooner after a restart. */
 export const CUT_OFF_MS: Millis = 3_000;
-/** The same for a kiosk that does reach a majority, which may be half broken. It outlasts a campaign and the longest back-off. */
-const CUT_OFF_WITH_MAJORITY_MS: Millis = 10_000;
 
 /** A moment, as a reading of `Health.runningMs` and of `ProgressMonitor.committedCount`. */
 export interface Mark {
@@ -26,7 +24,7 @@ export interface Mark {
  *
  * The kiosk waits for the log while it has no route to a leader, and while a slot or one of its own commands is uncommitted. The log is
  * stalled if meanwhile it commits nothing, or only a trickle. Everybody's commands count, so a long queue is not a stall. Safety never
- * depends on `isStalled`. `isCutOff` does decide who may give this kiosk a log.
+ * depends on `isStalled`.
  */
 export class ProgressMonitor {
   /** Whether a new command can't be expected to commit in time. */
@@ -52,16 +50,8 @@ export class ProgressMonitor {
     return !this.isStalled && this.replica.canPropose;
   }
 
-  /** Whether this kiosk has been without a leader for too long to rely on the members that it knows. It then believes more peers. */
   get isCutOff(): boolean {
-    const { route, health, peers } = this.replica;
-    if (route !== null || this.leaderlessSince === null) return false;
-    return health.runningMs - this.leaderlessSince >= (peers.reachesMajority() ? CUT_OFF_WITH_MAJORITY_MS : CUT_OFF_MS);
-  }
-
-  /** Restarts the time without a leader, because a peer has sent history. */
-  onHelped(): void {
-    this.leaderlessSince = null;
+    return this.leaderlessSince !== null && this.replica.health.runningMs - this.leaderlessSince >= CUT_OFF_MS;
   }
 
   mark(): Mark {

@@ -1,4 +1,5 @@
 import type { Command } from '../../shared/commands';
+import { takesVote } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve } from '../../shared/domain/reserves';
@@ -102,6 +103,6 @@ export class Recalls {
 }
 
 function mayTriggerRecall(command: Command): command is RecallingCommand {
-  if (command.op === 'change') return command.change.kind === 'remove';
+  if (command.op === 'change') return takesVote(command.change);
   return command.op === 'buy' || command.op === 'hold' || (command.op === 'event' && 'capacity' in command.action);
 }

@@ -1,9 +1,11 @@
 import type { Command } from '../../shared/commands';
+import { listKiosksIn } from '../../shared/domain/keys';
 import { MEMBERS_MAX } from '../log/values';
 import type { Millis } from '../paxos';
 import { checkTheftReport } from '../tickets';
 import { type CommandBody, createAutomaticCommand } from './automatic';
 import type { EngineDeps } from './effects';
+import type { Keys } from './keys';
 
 /** The exponential backoff for proposing a step again. The delay starts at `first` and doubles with every attempt, up to `max`. */
 const RETRY_MS = { first: 2_000, max: 60_000 };
@@ -16,10 +18,10 @@ interface Attempt {
 }
 
 /**
- * Proposes the commands that must follow an enrolment or a theft. There are three independent kinds of steps:
+ * Proposes the commands that must follow an enrolment, a theft or a loss of data. There are three independent kinds of steps:
  * - If a theft was reported at this kiosk but the log lacks it, record it in the log.
  * - If a member is stolen, remove it.
- * - If this kiosk is enrolled but is not a member yet, add it.
+ * - If this kiosk was paired to vote, or its vote belongs to an incarnation whose data are lost, ask for that vote.
  *
  * The steps are derived from the applied log and the keyring alone, so they resume after a crash.
  */
@@ -27,7 +29,10 @@ export class Reconciler {
   /** The latest attempt at each outstanding step. The key is the step's command body as JSON. */
   private readonly attempts = new Map<string, Attempt>();
 
-  constructor(private readonly deps: EngineDeps) {}
+  constructor(
+    private readonly deps: EngineDeps,
+    private readonly keys: Pick<Keys, 'isLogCurrent'>,
+  ) {}
 
   tick(): void {
     const now = this.deps.now();
@@ -51,11 +56,12 @@ export class Reconciler {
     const { node: self, host, port } = config.self;
     const tickets = this.deps.tickets();
     const { roster, members } = tickets;
-    if (!replica.canPropose || roster.isStolen(self)) return [];
+    if (!replica.canPropose || !this.keys.isLogCurrent || roster.stateOf(self) !== 'known' || tickets.isReplaced(config.self)) return [];
     const steps: CommandBody[] = [];
-    const kiosks = config.keyring.reportedThefts.filter((kiosk) => kiosk !== self && !roster.isStolen(kiosk));
+    const kiosks = listKiosksIn(config.keyring.keys, 'stolen').filter((kiosk) => !['stolen', 'unknown'].includes(roster.stateOf(kiosk)));
     if (kiosks.length > 0 && checkTheftReport(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
-    if (roster.isJoining(self) && members.length < MEMBERS_MAX)
+    const hasLostVote = members.some(({ node }) => node === self) && !tickets.isMember(config.self.incarnation);
+    if (hasLostVote || (roster.isJoining(self) && members.length < MEMBERS_MAX))
       steps.push({ op: 'change', change: { kind: 'add', kiosk: self, host, port } });
     const stolenMember = members.find(({ node: kiosk }) => roster.isStolen(kiosk));
     if (stolenMember !== undefined) {

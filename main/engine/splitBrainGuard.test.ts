@@ -1,26 +1,32 @@
 import { expect, it } from 'vitest';
 import type { FencesByKind } from '../../shared/domain/fences';
 import { localized } from '../../shared/i18n/messages';
+import type { LogStatus } from '../log/messages';
+import { Keyring } from '../site/keyring';
+import { fakeEnrolment } from '../tickets/fixtures';
 import type { Effect, EngineDeps } from './effects';
 import { Fences } from './fences';
 import { OTHER_LOG_TTL_MS, SplitBrainGuard } from './splitBrainGuard';
 
 const OTHER_LOG = '0123456789abcdef';
+const enrol = (kiosk: number) => fakeEnrolment(kiosk, `machine${kiosk}`, null).enrolment;
 
 /** Creates the guard of kiosk 1, which has just started with the given fences and can't reach any peer. */
 function startGuard(savedFences: FencesByKind = {}, generation = 1) {
   const clock = { now: 0 };
   const view = { commitIndex: 5, disputedBy: [] as number[], diskDelayMs: 0 };
   const effects: Effect[] = [];
-  const believed = new Set([2, 3]);
+  const keyring = new Keyring('uid00000', [1, 2, 3, 4].map(enrol));
+  keyring.markStolen([4]);
   const deps = {
-    config: { self: { node: 1 }, uid: 'uid00000' },
+    config: { self: { node: 1 }, uid: 'uid00000', keyring },
+    tickets: () => ({ isReplaced: () => false }),
     replica: { view: () => view, logId: { generation, recovery: '' }, canPropose: false },
     now: () => clock.now,
     emit: (effect: Effect) => effects.push(effect),
   } as unknown as EngineDeps;
   const fences = new Fences(deps, savedFences);
-  const guard = new SplitBrainGuard(deps, fences, { believes: (kiosk) => believed.has(kiosk) });
+  const guard = new SplitBrainGuard(deps, fences, { hasDissenterWithLeader: false });
   guard.start();
   const wait = (ms: number) => {
     clock.now += ms;
@@ -30,7 +36,8 @@ function startGuard(savedFences: FencesByKind = {}, generation = 1) {
     for (const effect of effects) if (effect.type === 'save-fences') fences.onSaved(effect.fences);
     guard.reevaluate();
   };
-  return { guard, view, believed, wait, save };
+  const greet = (kiosk: number, status: LogStatus) => guard.onGreeting(enrol(kiosk).link, { ...status, yourKey: 'known' });
+  return { guard, view, keyring, wait, save, greet };
 }
 
 it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', () => {
@@ -50,10 +57,11 @@ it.each([
   ['another log without a leader', 2, OTHER_LOG, false, false],
   ['a leader on this log', 2, startGuard().guard.logStatus.log, true, false],
   ['no log', 2, null, true, false],
-  ['a leader on another log, if it is not believed', 4, OTHER_LOG, true, false],
+  ['a leader on another log, if it is stolen', 4, OTHER_LOG, true, false],
+  ['a leader on another log, if it is unknown', 5, OTHER_LOG, true, false],
 ])('a peer reports %s', (_, kiosk, log, hasLeader, stops) => {
-  const { guard, save } = startGuard();
-  guard.onPeerLogStatus(kiosk, { log, hasLeader });
+  const { guard, save, greet } = startGuard();
+  greet(kiosk, { log, hasLeader });
   // The stop is shown only once it would survive a restart.
   expect([guard.otherLog, guard.maySellOffline]).toEqual([null, !stops]);
   save();
@@ -61,22 +69,22 @@ it.each([
 });
 
 it('a kiosk without a log is stopped by none', () => {
-  const { guard } = startGuard({}, 0);
-  guard.onPeerLogStatus(2, { log: OTHER_LOG, hasLeader: true });
+  const { guard, greet } = startGuard({}, 0);
+  greet(2, { log: OTHER_LOG, hasLeader: true });
   expect(guard.maySellOffline).toBe(true);
 });
 
-it('the stop ends 15 s after the last report or a restart, or once its kiosk is no longer believed', () => {
-  const { guard, wait, believed } = startGuard({ other_log: { reason: localized('other_log_sells', 2) } });
+it('the stop ends 15 s after the last report or a restart, or once its kiosk is stolen', () => {
+  const { guard, wait, keyring, greet } = startGuard({ other_log: { reason: localized('other_log_sells', 2) } });
   wait(OTHER_LOG_TTL_MS);
   expect(guard.otherLog?.values).toEqual([2]);
-  guard.onPeerLogStatus(3, { log: OTHER_LOG, hasLeader: true });
+  greet(3, { log: OTHER_LOG, hasLeader: true });
   wait(OTHER_LOG_TTL_MS);
   expect(guard.otherLog?.values).toEqual([3]);
   wait(1_000);
   expect(guard.otherLog).toBeNull();
-  guard.onPeerLogStatus(3, { log: OTHER_LOG, hasLeader: true });
-  believed.delete(3);
+  greet(3, { log: OTHER_LOG, hasLeader: true });
+  keyring.markStolen([3]);
   wait(100);
   // The reserve stays out of sale until this kiosk has a leader.
   expect([guard.otherLog, guard.maySellOffline]).toEqual([null, false]);

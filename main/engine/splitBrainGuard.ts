@@ -1,9 +1,10 @@
 import type { KioskId } from '../../shared/ballot';
 import { formatClockTime } from '../../shared/domain/day';
 import type { FenceKind } from '../../shared/domain/fences';
+import type { KeyState } from '../../shared/domain/keys';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { sha256 } from '../hash';
-import { areOtherLogs, LOG_ID_LENGTH, type LogStatus } from '../log/messages';
+import { areOtherLogs, type Greeting, LOG_ID_LENGTH, type LogStatus } from '../log/messages';
 import type { Millis } from '../paxos';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
@@ -21,6 +22,7 @@ const REEVALUATE_INTERVAL_MS = 100;
  * - The members disagree on the application's state.
  * - No clock shows a possible time.
  * - The disk is not responding.
+ * - Its vote has gone to another incarnation.
  *
  * Two logs don't sell in sight of each other. While a known or left-behind key reports a leader on another log, this kiosk sells nothing,
  * but its log goes on. Only a manager can tell which log is to be kept, so both sides stop. All times are on the monotonic clock.
@@ -32,18 +34,26 @@ export class SplitBrainGuard {
   otherLog: LocalizedMessage | null = null;
   /** When each kiosk has last reported a leader on another log. */
   private readonly rivals = new Map<KioskId, Millis>();
+  /** When somebody with whom this kiosk can't link has last reported a leader. */
+  private outsiderLedAt: Millis = Number.NEGATIVE_INFINITY;
   private evaluatedAt: Millis = 0;
   private isLeaving = false;
 
   constructor(
     private readonly deps: EngineDeps,
     private readonly fences: Fences,
-    private readonly peers: Pick<Peers, 'believes'>,
+    private readonly peers: Pick<Peers, 'hasDissenterWithLeader'>,
   ) {}
 
   /** Whether this kiosk may work from its ledger, which requires that it has no `problem` and no fence. */
   get maySellOffline(): boolean {
     return this.problem === null && !this.fences.isFenced;
+  }
+
+  /** Whether this kiosk has no leader, while kiosks that it can't follow have one. Anybody can claim that, so it only changes the advice. */
+  get isShutOut(): boolean {
+    const { progress, now } = this.deps;
+    return progress.isCutOff && (now() - this.outsiderLedAt <= OTHER_LOG_TTL_MS || this.peers.hasDissenterWithLeader);
   }
 
   /** Strangers are told it too, so the id is a hash. */
@@ -66,9 +76,16 @@ export class SplitBrainGuard {
     this.isLeaving = true;
   }
 
-  onPeerLogStatus(kiosk: KioskId, status: LogStatus): void {
-    if (!status.hasLeader || !areOtherLogs(status, this.logStatus)) return;
-    this.rivals.set(kiosk, this.deps.now());
+  onGreeting(link: string, greeting: Greeting): void {
+    const { config, replica, now } = this.deps;
+    const { hasLeader, yourKey } = greeting;
+    const key = config.keyring.findByLink(link);
+    if (hasLeader && (key?.state !== 'known' || yourKey !== 'known')) this.outsiderLedAt = now();
+    // One kiosk's word does not count against a kiosk that the majority still sells with.
+    if (key?.state === 'known' && (yourKey === 'retired' || yourKey === 'stolen') && !replica.canPropose)
+      this.fences.raise('revoked', localized(yourKey === 'stolen' ? 'own_certificate_revoked' : 'own_key_retired', config.self.node));
+    if (key === undefined || !isHeeded(key.state) || !hasLeader || !areOtherLogs(greeting, this.logStatus)) return;
+    this.rivals.set(key.enrolment.kiosk, now());
     this.reevaluate();
   }
 
@@ -88,13 +105,14 @@ export class SplitBrainGuard {
     this.evaluatedAt = now;
     // A rival's word ends as soon as it is retired or stolen.
     for (const [rival, at] of this.rivals)
-      if (now - at > OTHER_LOG_TTL_MS || !this.peers.believes(rival, 'log-status')) this.rivals.delete(rival);
+      if (now - at > OTHER_LOG_TTL_MS || !isHeeded(config.keyring.stateOf(rival))) this.rivals.delete(rival);
     // The fence keeps the reserve out of sale if this kiosk is cut off or restarted, and hears no more reports.
     const otherLog = this.rivals.size === 0 ? null : localized('other_log_sells', Math.min(...this.rivals.keys()));
     this.otherLog = this.raiseFence('other_log', otherLog);
     this.problem =
       // If the members' states differ and neither side has a majority, nobody knows whose is right, so even offline sales stop.
       this.raiseFence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??
+      (this.deps.tickets().isReplaced(config.self) ? localized('own_vote_replaced', kiosk) : null) ??
       (lacksTime ? localized('not_valid_now', kiosk, formatClock()) : null) ??
       (diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null);
     const reason = this.problem ?? this.otherLog;
@@ -105,7 +123,12 @@ export class SplitBrainGuard {
   /** Raises a fence if there is a reason. Returns that reason once the fence is durable, and otherwise null. */
   private raiseFence(kind: FenceKind, reason: LocalizedMessage | null): LocalizedMessage | null {
     if (reason === null) return null;
-    this.fences.raise(kind, { reason });
+    this.fences.raise(kind, reason);
     return this.fences.reasonFor(kind) === null ? null : reason;
   }
+}
+
+/** Reports whether a key can stop the sales. One that was left behind can, because its log may still be selling. */
+function isHeeded(state: KeyState | 'unknown'): boolean {
+  return state === 'known' || state === 'left_behind';
 }

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
+import type { Enrolment } from '../../shared/domain/enrolment';
 import { byDepth } from '../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { member } from '../paxos/fixtures';
@@ -241,14 +242,16 @@ describe('a hand-in', () => {
     const [first, second, third, missed, reused, thief] = Array.from({ length: 6 }, generateKeys);
     const enrol = (kiosk: number, keys = first!) => signEnrolment(UID, { kiosk, ...derivePublicKeys(keys), by: 1 }, first!.signing);
     const pins = [enrolRoot(UID, 1, first!), enrol(2, second), enrol(3, third)];
-    const site = new TestLog([{ ...bootstrap(event('match', 100)), members: [1, 2, 3].map((kiosk) => member(kiosk)) }]);
+    const site = new TestLog([{ ...bootstrap(event('match', 100)), members: [1, 2, 3].map((kiosk) => member(kiosk)), enrolments: pins }]);
     const common = site.sell(1)!;
     const other = site.fork();
-    site.apply({ ...recovery(), stolen: [3] });
+    site.apply({ ...recovery(), keys: [{ enrolment: pins[2]!, state: 'stolen' }] });
     site.skip(10);
     const own = site.sell(1)!;
-    site.files.keyring = new Keyring(UID, [...pins, enrol(4, reused)]);
-    for (const enrolment of [enrol(4, missed), enrol(5, thief)]) other.execute({ op: 'enrol', enrolment, name: 'x', host: 'x', port: 1 });
+    const pair = (log: TestLog, enrolment: Enrolment) =>
+      log.execute({ op: 'enrol', enrolment, name: 'x', host: 'x', port: 1, votes: true });
+    pair(site, enrol(4, reused));
+    for (const enrolment of [enrol(4, missed), enrol(5, thief)]) pair(other, enrolment);
     other.execute({ op: 'stolen', kiosks: [5] });
     const handedIn = other.sell(1)!;
     other.execute({ op: 'print', kiosk: 4, sale: common, tickets: [{ event: 'match', number: 1 }] });
@@ -256,7 +259,7 @@ describe('a hand-in', () => {
       const { tickets } = sale === own ? site : other;
       const ticket = { sale, event: 'match', number: tickets.sale(sale)!.items[0]!.tickets[0]! };
       const code = signTicketCode({ ...ticket, secret: tickets.ticketSecrets(ticket)[0]! }, { uid: UID, kiosk, key: keys.signing });
-      const result = readCode(code, site.files.keyring, site.tickets);
+      const result = readCode(code, new Keyring(UID, [], { keys: site.tickets.roster.keys, log: null }), site.tickets);
       if (!result.ok) return false;
       const { ok: _, ...scan } = result;
       return site.fork().execute({ op: 'admit', action: 'in', gate: 'match', ...scan }).ok;

@@ -3,14 +3,12 @@ import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { HandInOutcome, ImportCommand } from '../../shared/commands/import';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
-import type { HandedInKey } from '../../shared/domain/handIn';
 import { formatPlainAmount } from '../../shared/domain/money';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { sha256 } from '../hash';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import type { Keyring } from '../site/keyring';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { escapeControls } from '../terminal';
 import { findNewHistory, findTicketIndex, formatSaleId, Ledger, SaleMatcher, type Tickets } from '../tickets';
@@ -23,7 +21,7 @@ import { toHandedInSale } from './read';
 export interface Receiver {
   readonly self: { readonly id: KioskId };
   readonly engine: { readonly tickets: Tickets; readonly config: { readonly dataFolder: string } };
-  readonly files: { readonly site: { readonly uid: string }; readonly keyring: Pick<Keyring, 'export'> };
+  readonly files: { readonly site: { readonly uid: string } };
 }
 
 /** What a hand-in has that the site's log lacks. */
@@ -57,10 +55,9 @@ export async function enterHandIn(
 ): Promise<HandInReport | Refusal> {
   const { engine, self } = receiver;
   const { summary, knownSales, newSales, ledgers, notEntered } = await compare(handIn, receiver);
-  const keys = listUnknownKeys(handIn, receiver);
   const send = (command: OfflineCommand | ImportCommand) => {
     if (command.op !== 'import') return submit({ ...command, importedBy: self.id });
-    const newKeys = keys.filter(({ signing }) => !engine.tickets.handedInKeys.some((other) => other.signing === signing));
+    const newKeys = handIn.keys.filter(({ enrolment }) => engine.tickets.roster.findByKey(enrolment) === undefined);
     return submit(newKeys.length === 0 ? command : { ...command, keys: newKeys });
   };
   const toCommand = ({ sale, history }: HandedInSale): ImportCommand => ({ op: 'import', ...buildBaseFields(), sale, history });
@@ -197,14 +194,6 @@ function findOwnLog({ log }: HandIn, { files }: Receiver): HandIn['log'] {
 
 function nameSale({ sale, kiosk, clerk, at }: ReserveSale): string {
   return `sale ${formatId(sale)} (kiosk ${kiosk}, ${clerk}, ${formatTime(at)})`;
-}
-
-/** Returns the keys of a hand-in that this kiosk knows neither as a kiosk's nor as stolen. */
-function listUnknownKeys({ keys }: HandIn, { files }: Receiver): HandedInKey[] {
-  const { enrolments, stolenKeys = [] } = files.keyring.export();
-  return keys
-    .filter(({ link, signing }) => !stolenKeys.includes(link) && !enrolments.some((known) => known.signing === signing))
-    .map(({ kiosk, signing }) => ({ kiosk, signing }));
 }
 
 function listDifferences(handIn: HandIn, receiver: Receiver): string[] {

@@ -2,9 +2,9 @@ import { setImmediate } from 'node:timers/promises';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../../shared/domain/handIn';
 import { saleIdSchema, shiftNumberSchema } from '../../shared/domain/ids';
+import { keyRecordSchema } from '../../shared/domain/keys';
 import { reserveSaleSchema } from '../../shared/domain/reserves';
 import { nameIdSchema } from '../../shared/domain/site';
 import { ledgerRecordSchema } from '../log/ledger';
@@ -51,8 +51,8 @@ export const handInSchema = z.strictObject({
   log: logSchema.nullable(),
   /** Oldest first. */
   ledgers: z.array(ledgerSchema),
-  /** The keys that may have signed its tickets, without those known as stolen. */
-  keys: z.array(enrolmentSchema).max(HANDED_IN_KEYS_MAX),
+  /** The keys that may have signed its tickets. */
+  keys: z.array(keyRecordSchema).max(HANDED_IN_KEYS_MAX),
   /** The paths of the files and folders that could not be read, or only in part. */
   unread: z.array(z.string()),
 });

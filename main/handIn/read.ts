@@ -1,38 +1,25 @@
 import path from 'node:path';
 import { usesDrawer } from '../../shared/domain/clerks';
-import type { Enrolment } from '../../shared/domain/enrolment';
+import { type KeyRecord, mergeKeys } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { InvariantError } from '../../shared/invariant';
 import type { LedgerRecord } from '../log/ledger';
-import type { ExportedKeyring } from '../site/keyring';
 import { readArchive, SnapshotFolder, StorageError } from '../storage';
 import { exists, nullIfNoSuchPath } from '../storage/files';
 import { readOwner, requireFolderFormat } from '../storage/format';
 import { readChosenValues } from '../storage/journal';
 import { LEDGER_FILE, listQuarantinedLedgers } from '../storage/ledgerFile';
-import {
-  formatSaleId,
-  Ledger,
-  listMemberKeys,
-  listUnreportedAdmissions,
-  type Sale,
-  Tickets,
-  toSoldItems,
-  toTicketSaleId,
-} from '../tickets';
+import { formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toSoldItems, toTicketSaleId } from '../tickets';
 import { describeState } from './describe';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { readLedgerIfRegularFile } from './ledgers';
 
-/** What a machine knows about the site's keys, apart from its log. `Keyring.export` returns it. */
-type KnownKeys = Pick<ExportedKeyring, 'enrolments' | 'stolen'>;
-
 export interface ReadOptions {
   /** Leaves the log out, because it may be false. */
   readonly ledgersOnly?: boolean;
-  /** Adds the keys that the log may lack, such as those in the site file. */
-  readonly keyring?: KnownKeys;
+  /** The machine's keyring, which may have more than the log. */
+  readonly keys?: readonly KeyRecord[];
 }
 
 /**
@@ -40,10 +27,10 @@ export interface ReadOptions {
  * damaged is named in the result, and the rest is still read. A folder that is missing or empty gives an empty hand-in.
  * @throws StorageError if the folder has another version's format, or the system's error if it can't be listed
  */
-export async function readHandIn(dataFolder: string, { ledgersOnly = false, keyring }: ReadOptions = {}): Promise<HandIn> {
+export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys }: ReadOptions = {}): Promise<HandIn> {
   await requireFolderFormat(dataFolder).catch(nullIfNoSuchPath);
   const { uid, tickets, isWhole } = ledgersOnly ? { uid: '', tickets: new Tickets(), isWhole: true } : await readLog(dataFolder);
-  const handIn = await toHandIn(uid, tickets, keyring);
+  const handIn = await toHandIn(uid, tickets, keys);
   if (!isWhole) handIn.unread.push(dataFolder);
   const current = path.join(dataFolder, LEDGER_FILE);
   for (const file of [...(await listQuarantinedLedgers(dataFolder)), ...((await exists(current)) ? [current] : [])]) {
@@ -69,16 +56,12 @@ export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
 export async function toHandIn(
   uid: string,
   tickets: Tickets,
-  keyring?: KnownKeys,
+  keyring: readonly KeyRecord[] = [],
   offlineSales: readonly ReserveSale[] = [],
 ): Promise<HandIn> {
-  const { roster } = tickets;
-  const stolen = [...roster.stolenKiosks, ...(keyring?.stolen ?? [])];
-  const keys = [...(keyring?.enrolments ?? []), ...listMemberKeys(tickets), ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)];
-  const byKey = new Map(keys.filter(({ kiosk }) => !stolen.includes(kiosk)).map((key): [string, Enrolment] => [key.signing, key]));
   const log = tickets.applied === 0 ? null : await toLog(uid, tickets);
   for (const sale of offlineSales) log?.sales.push({ sale, history: { reversals: [], admissions: [] }, claims: [] });
-  return { log, ledgers: [], keys: [...byKey.values()], unread: [] };
+  return { log, ledgers: [], keys: [...mergeKeys(tickets.roster.keys, keyring)], unread: [] };
 }
 
 /** Applies the entries after the snapshot. Either the archive or the journal may have more of them, and each makes up for the other's damage. */

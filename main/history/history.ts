@@ -98,12 +98,6 @@ export class History {
     return previousHash === undefined ? null : { t: 'history-page', to, before: previousHash, entries: [...entries] };
   }
 
-  /** Returns a page of entries from slot `from` on. It is empty if this kiosk lacks that slot. */
-  async readForward(from: Slot): Promise<readonly AppliedEntry[]> {
-    await this.flush();
-    return this.archive.read(from, PEER_PAGE_BYTES);
-  }
-
   /** Stores a page of entries from a peer. Returns false if its slots and hashes do not connect to the oldest entry that this kiosk has. */
   async storePage(message: Extract<Message, { t: 'history-page' }>): Promise<boolean> {
     const { firstSlot } = this;

@@ -1,5 +1,6 @@
 import { type LogEntryView, toLoggedCommand } from '../../shared/api/log';
 import { formatBallot } from '../../shared/ballot';
+import { listKiosksIn } from '../../shared/domain/keys';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { ALPHA } from '../paxos';
 
@@ -15,7 +16,11 @@ export function toLogEntryView(entry: AppliedEntry): LogEntryView {
       return { ...base, commands: [] };
     case 'version':
       return { ...base, commands: [], version: value.version };
-    case 'recovery':
+    case 'recovery': {
+      const listRevoked = (state: 'retired' | 'stolen') => {
+        const kiosks = listKiosksIn(value.keys, state);
+        return kiosks.length === 0 ? {} : { [state]: kiosks };
+      };
       return {
         ...base,
         commands: [],
@@ -23,9 +28,10 @@ export function toLogEntryView(entry: AppliedEntry): LogEntryView {
         generation: value.generation,
         inForce: slot + 1,
         ...(value.unseen === undefined ? {} : { unseen: value.unseen }),
-        ...(value.retired === undefined ? {} : { retired: value.retired }),
-        ...(value.stolen === undefined ? {} : { stolen: value.stolen }),
+        ...listRevoked('retired'),
+        ...listRevoked('stolen'),
       };
+    }
     case 'batch':
       return { ...base, commands: value.commands.map((command, index) => toLoggedCommand(command, entry.results[index]!)) };
     case 'configuration':

@@ -5,6 +5,7 @@ import { DiskSite } from '../../e2e/harness/diskSite';
 import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { Namespace } from '../../e2e/harness/namespace';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { findKey, listKiosksIn } from '../../shared/domain/keys';
 import { unwrap } from '../cli/command';
 import { BACKUPS_FOLDER } from '../operator/backupFile';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
@@ -71,7 +72,9 @@ it('a site that is restored twice from nothing but a data folder still knows all
     await cp(site.dataFolder(kiosk), copy, { recursive: true });
     const options = { self: { host, port }, unseen: new Map(), data: site.dataFolder(kiosk + 1) };
     const restored = unwrap(await restoreAsNewSite(unwrap(await inspectBackup(copy, null)), options));
-    expect(restored.keyring.inherited!.map(({ link }) => link).sort()).toEqual(links.toSorted());
+    expect(listKiosksIn(restored.keyring.keys, 'left_behind').map((id) => findKey(restored.keyring.keys, id)!.enrolment.link)).toEqual(
+      links,
+    );
     links.push(restored.site.kiosks[0]!.keys!.link);
     await writeKioskFiles(site.siteFolder, restored);
     await site.start(restored.kiosk);
@@ -92,7 +95,8 @@ it('a backup follows a theft that was marked without a majority', async () => {
   await expect.poll(() => site.stderr(1).match(/made and verified the backup/g)).toHaveLength(2);
   const second = (await readdir(path.join(site.folder, BACKUPS_FOLDER))).find((name) => name !== first)!;
   const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
-  expect(unwrap(await inspectBackup(path.join(site.folder, BACKUPS_FOLDER, second), backupCode)).keyring.trustLevel(2)).toBe('stolen');
+  const { keys } = unwrap(await inspectBackup(path.join(site.folder, BACKUPS_FOLDER, second), backupCode));
+  expect(listKiosksIn(keys, 'stolen')).toEqual([2]);
 });
 
 it('a kiosk sells on while its backup drive hangs or fails, and backs up again afterwards', async (context) => {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
 
-/** Tests with real processes for backing up and restoring a site, and for recovering a site that has lost its majority. */
+/** Tests with real processes for backing up and restoring a site. */
 
 let site: LiveSite;
 beforeEach(async () => {
@@ -40,7 +40,7 @@ describe('a site that is lost', () => {
 
     // One old machine has no majority, and stops nobody.
     await site.start(2);
-    await expect.poll(() => site.stderr(restored)).toContain('it is kiosk 2, or was let in by it');
+    await expect.poll(() => site.stderr(restored)).toContain('kiosk 2 was left behind');
     expect(await site.buy(restored, 'on')).toMatchObject({ tickets: [99] });
     // Two are a majority. They don't know the new keys, so only the restored kiosk stops.
     await site.start(3);
@@ -52,43 +52,5 @@ describe('a site that is lost', () => {
     for (const kiosk of [2, 3]) await site.startOver(kiosk, restored);
     expect(await site.sellWithRetry(restored, 'after')).toEqual([98]);
     expect(await site.firstEvent(restored)).toMatchObject({ sold: 12, remaining: 88 });
-  });
-
-  it('can continue at one kiosk with recover, which does not sell what the others may have sold', async () => {
-    await site.sellWithRetry(3, 'a', 4);
-    await expect.poll(() => site.firstEvent(1)).toMatchObject({ sold: 4 });
-    // A kiosk may apply a sale before its own disk has it.
-    await site.waitUntilArchived(1);
-    // While kiosk 1 is down, the other two sell the next tickets. Then both of them are lost.
-    await site.kill(1);
-    expect(await site.sellWithRetry(2, 'unseen', 2)).toEqual([5, 6]);
-    await site.killKiosks([2, 3]);
-    await site.start(1);
-    expect(await site.runJsonCommand(1, 'buy 1 --id refused --timeout 3000')).toMatchObject({ ok: false, reason: 'no_majority' });
-    const advice = /a majority needs some of the kiosks 2, 3; only if too many are lost for good, use: recover test/;
-    expect(await site.changeMembership(1, 'remove', 2)).toMatchObject({
-      ok: false,
-      reason: 'no_majority',
-      message: expect.stringMatching(advice),
-    });
-    for (const line of ['recover other', 'recover test match=x'])
-      expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: false, reason: 'bad_request' });
-    expect(await site.runJsonCommand(1, 'recover test')).toMatchObject({
-      ok: false,
-      reason: 'bad_request',
-      message: expect.stringMatching(/say how many .*recover test match=24\. Not reached from here: kiosk 2, 3/),
-    });
-    expect(await site.runJsonCommand(1, 'recover test match=2')).toMatchObject({ ok: true, generation: 2, away: [2, 3] });
-    expect(site.stderr(1)).toMatch(/RECOVERY: generation 2/);
-    expect(await site.sellWithRetry(1, 'new')).toEqual([100]);
-    expect(await site.firstEvent(1)).toMatchObject({ sold: 5, remaining: 93, heldBack: 2 });
-    expect(await site.ask(1, { op: 'recover', site: 'test' })).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(await site.runTextCommand(1, 'show')).toMatch(/recovery: generation 2 begins, members 1, 2 of match may have been sold unseen/);
-    expect(await runTool('audit', site.dataFolder(1))).toMatchObject({ status: 0 });
-    // The recovery survives a restart.
-    await site.kill(1);
-    await site.start(1);
-    expect(await site.sellWithRetry(1, 'again')).toEqual([99]);
-    expect(await site.changeMembership(1, 'add', 2)).toMatchObject({ said: { code: 'kiosk_left_behind' } });
   });
 });

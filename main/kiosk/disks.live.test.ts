@@ -102,10 +102,6 @@ it('a kiosk sells while a read of its site file hangs', async (context) => {
   const pipe = await open(site.siteFile, 'w');
   context.onTestFinished(() => pipe.close());
   expect(await site.buy(1, 'during')).toMatchObject({ tickets: [2] });
-  // add_kiosk also reads the site file. If each of these requests started its own read, they would block all four of Node's I/O threads.
-  const responses = await Promise.all([6, 7, 8, 9].map((kiosk) => site.ask(1, { op: 'add_kiosk', kiosk })));
-  for (const response of responses) expect(response).toMatchObject({ reason: 'unknown_kiosk' });
-  expect(await site.buy(1, 'after')).toMatchObject({ tickets: [3] });
 });
 
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', async (context) => {

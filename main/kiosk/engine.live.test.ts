@@ -1,4 +1,4 @@
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
@@ -165,30 +165,28 @@ describe('a repeated request', () => {
 });
 
 describe('lost data', () => {
-  it('a kiosk whose data were deleted does not vote until it is readmitted as a new incarnation', async () => {
+  it('a kiosk whose data were deleted does not vote until a majority has given its vote to the new incarnation', async () => {
     const [leader, follower, victim] = await site.orderByRole('leader');
     const oldIncarnation = (await site.status(victim)).incarnation;
-    await site.kill(victim);
+    await site.killKiosks([victim, follower]);
     await rm(site.dataFolder(victim), { recursive: true });
     await site.start(victim);
-    await site.expectStatus(victim, { role: 'learner', applied: (await site.status(leader)).applied });
+    await site.expectStatus(victim, { role: 'learner', connected: [leader] });
     expect((await site.status(victim)).incarnation).not.toBe(oldIncarnation);
     // Two kiosks run, and only one of them votes: nothing can be sold.
-    await site.kill(follower);
     expect(await site.buy(leader, 'stranded', { timeoutMs: 1_500 })).toMatchObject({ ok: false });
-    expect(await site.changeMembership(leader, 'readmit', victim)).toMatchObject({
+    expect(await site.changeMembership(leader, 'add', victim)).toMatchObject({
       ok: false,
       reason: 'no_majority',
       message: expect.stringContaining('a majority needs'),
     });
     await site.start(follower);
-    await expect.poll(() => site.changeMembership(leader, 'readmit', victim)).toMatchObject({ ok: true });
-    await site.expectStatus(victim, { role: 'follower' });
+    await site.regainVote(leader, victim);
     await site.kill(follower);
     await site.sellWithRetry(victim, 'after');
   });
 
-  it('a journal with a flipped bit is set aside, and its kiosk does not vote', async () => {
+  it('a journal with a flipped bit is set aside, and its kiosk comes back as a new incarnation', async () => {
     const [, , victim] = await site.orderByRole('leader');
     await site.kill(victim);
     const file = path.join(site.dataFolder(victim), 'journal-000001.db');
@@ -196,11 +194,9 @@ describe('lost data', () => {
     bytes[bytes.length - 40]! ^= 4;
     await writeFile(file, bytes);
     await site.start(victim);
-    expect(site.stderr(victim)).toMatch(/is damaged at byte \d+.*put aside in .*does not vote until it is readmitted: change readmit/);
-    await site.expectStatus(victim, { role: 'learner' });
+    expect(site.stderr(victim)).toMatch(/is damaged at byte \d+.*set aside in .*as a new incarnation/);
     expect(await readdir(path.join(site.dataFolder(victim), 'aside', '1'))).toContain('journal-000001.db');
-    expect(await site.changeMembership(1, 'readmit', victim)).toMatchObject({ ok: true });
-    await site.expectStatus(victim, { role: 'follower' });
+    await site.regainVote(1, victim);
   });
 
   it('the peers notice that a journal was replaced by an older copy', async () => {
@@ -223,14 +219,31 @@ describe('lost data', () => {
     await rm(path.join(highWaterMarkFolder(), incarnation));
     await rm(path.join(site.dataFolder(victim), 'archive'), { recursive: true });
     await site.start(victim);
-    await site.expectStatus(victim, {
-      role: 'faulty',
-      problem: expect.stringMatching(/the disk has lost data, so this kiosk must not vote; restart it/),
-    });
-    await site.kill(victim);
-    await site.start(victim);
-    await site.expectStatus(victim, { role: 'learner' });
-    expect(await site.changeMembership(leader, 'readmit', victim)).toMatchObject({ ok: true });
+    await site.expectStatus(victim, { incarnation: expect.not.stringMatching(incarnation) });
+    expect(site.stderr(victim)).toMatch(/the disk has lost data, so this kiosk must not vote. The data were set aside/);
+    await site.regainVote(leader, victim);
+  });
+
+  it('a kiosk whose folder is deleted while it runs heals, and managers are told, but not for ever', async () => {
+    const [leader, , victim] = await site.orderByRole('leader');
+    const deleteFolder = async () => {
+      await rename(site.dataFolder(victim), path.join(site.folder, site.newId()));
+      await site.sellWithRetry(leader);
+    };
+    for (let count = 1; count <= 3; count += 1) {
+      const { incarnation } = await site.status(victim);
+      await deleteFolder();
+      await site.expectStatus(victim, { incarnation: expect.not.stringMatching(incarnation) });
+      await site.regainVote(leader, victim);
+      await site.expectStatus(leader, { incidents: [{ kind: 'lost-data', kiosk: victim, needsAttention: true }] });
+    }
+    await site.sellWithRetry(victim);
+    // The connection stays open, although the socket's file goes with the folder.
+    await deleteFolder();
+    await expect
+      .poll(() => site.ask(victim, { op: 'status' }))
+      .toMatchObject({ role: 'faulty', problem: expect.stringContaining('again and again'), remedy: 'start_over' });
+    expect(await site.kill(victim, 'SIGTERM')).toBe(0);
   });
 });
 
@@ -253,12 +266,11 @@ describe('members and leaders', () => {
     await expect.poll(() => site.buy(leader, 'on-waking')).toMatchObject({ ok: true, tickets: [9] });
   });
 
-  it('an addition can be withdrawn, leadership handed over, and the leader removed; a kiosk that was away is told', async () => {
+  it('an addition can be withdrawn, leadership handed over, and the leader removed; a kiosk that was away is told of its retirement', async () => {
     const addRequest = site.ask(1, { op: 'add_kiosk', kiosk: 4, timeoutMs: 20_000 });
-    // Poll, because the removal is refused with `unknown_kiosk` until the request to add kiosk 4 has arrived.
-    await expect.poll(() => site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: true });
+    // Kiosk 1 handles its requests in order.
+    expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
     expect(await addRequest).toMatchObject({ ok: false, reason: 'withdrawn' });
-    expect(await site.changeMembership(2, 'remove', 4)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
 
     await site.start(4);
     expect(await site.ask(1, { op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true, members: [1, 2, 3, 4] });
@@ -268,13 +280,13 @@ describe('members and leaders', () => {
     for (const kind of ['leader', 'remove'] as const)
       expect(await site.changeMembership(leader, kind, 9)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
     await site.kill(leader);
-    expect(await site.changeMembership(follower, 'remove', leader)).toMatchObject({ ok: true });
+    expect(await site.retire(follower, leader)).toMatchObject({ ok: true });
     await site.start(leader);
     await site.expectStatus(leader, { role: 'removed' });
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
     await site.expectStatus(follower, { leader: expect.toBeOneOf(members) });
-    // Poll, because a member that has not applied the removal yet may briefly link with the removed kiosk.
-    const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was removed from the site; /) };
+    // Poll, because a member that has not applied the retirement yet may briefly link with the retired kiosk.
+    const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was retired; /) };
     await expect.poll(() => site.buy(leader)).toMatchObject(removedRefusal);
     const [survivor = 0, lastRemoved = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
     expect(await site.changeMembership(survivor, 'remove', follower)).toMatchObject({ ok: true });
@@ -284,8 +296,8 @@ describe('members and leaders', () => {
     await site.start(survivor);
     await site.sellWithRetry(survivor, 'alone');
     // A removed kiosk can be added again.
-    await site.start(leader);
-    await expect.poll(() => site.ask(survivor, { op: 'add_kiosk', kiosk: leader })).toMatchObject({ ok: true });
-    expect(await site.buy(leader)).toMatchObject({ ok: true });
+    await site.start(follower);
+    await expect.poll(() => site.ask(survivor, { op: 'add_kiosk', kiosk: follower })).toMatchObject({ ok: true });
+    expect(await site.buy(follower)).toMatchObject({ ok: true });
   });
 });

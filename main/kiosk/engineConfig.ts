@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import { type KioskSpec, pickVenueSettings } from '../../shared/domain/site';
+import { type KioskSpec, listPinnedEnrolments, pickVenueSettings } from '../../shared/domain/site';
 import type { EngineConfig } from '../engine';
 import type { SiteFiles } from '../site/siteFiles';
 import type { Store } from '../storage';
@@ -17,12 +17,11 @@ const FIRST_ROUND_MULTIPLIER_MAX = 2 ** 20;
 export function createEngineConfig(
   files: SiteFiles,
   self: KioskSpec,
-  { incarnation, isRejoining }: Store,
+  { incarnation, mayBootstrap }: Store,
   dataFolder: string,
 ): EngineConfig {
   const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;
-  const { enrolments, inherited = [] } = files.keyring.serialize();
   return {
     self: { node: kiosk, incarnation, name, host, port, priority },
     uid: site.uid,
@@ -30,11 +29,10 @@ export function createEngineConfig(
     events: site.events,
     venueSettings: pickVenueSettings(site),
     manager: site.manager,
-    enrolments: site.members.toSorted((a, b) => a - b).flatMap((member) => files.keyring.get(member) ?? []),
+    enrolments: listPinnedEnrolments(site).toSorted((a, b) => a.kiosk - b.kiosk),
     firstRound: randomInt(FIRST_ROUND_MULTIPLIER_MAX) * ROUNDS_PER_PROCESS,
-    // A kiosk must not bootstrap a site that already has a log. Enrolments from a log, or keys from before a restore, prove that one
-    // exists, even if this kiosk has lost its data folder.
-    mayBootstrap: !isRejoining && enrolments.length + inherited.length === 0,
+    // A kiosk must not bootstrap a site that already has a log. The keyring may know of one, even if the data folder is lost.
+    mayBootstrap: mayBootstrap && files.keyring.log === null,
     random: Math.random,
     createId: () => randomBytes(8).toString('hex'),
     clock: Date.now,

@@ -4,6 +4,10 @@ import { escapeLines, writeLines } from '../terminal';
 import { KILL_AFTER_STOP_MS } from './timing';
 
 export const FATAL_STATUS = 70;
+/** The kiosk has found its data damaged or gone, and has closed. Its program must start it again at once, without exiting. */
+export const HEALING = 'healing';
+/** How a kiosk has ended: `HEALING`, or the exit status, which is 0 after a stop and `FATAL_STATUS` if the process must exit at once. */
+export type Ending = number | typeof HEALING;
 
 /** Lines logged before the log file was open. */
 const earlyLines: string[] = [];

@@ -1,11 +1,13 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { SeenMark } from '../../shared/domain/incidents';
+import { listKiosksIn } from '../../shared/domain/keys';
 import type { KioskSpec } from '../../shared/domain/site';
-import { appError, describeError, toEnglish } from '../../shared/i18n/messages';
+import { appError, describeError, localized, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Driver, type DriverListener, type KioskEffect } from '../driver/driver';
 import { Links } from '../driver/links';
@@ -16,7 +18,6 @@ import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups'
 import { Reports } from '../reports/reports';
 import { readCode, signCode } from '../requests/codes';
 import { listAddresses } from '../requests/handlers/invite';
-import { syncKeyringWithLog } from '../requests/handlers/roster';
 import type { Outbox } from '../requests/outbox';
 import { type BackOffFile, openBackOffFile, PinGuard } from '../requests/pinGuard';
 import { Requests } from '../requests/requests';
@@ -24,6 +25,7 @@ import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { hashResetCode } from '../site/backupCode';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
+import { keysFolder } from '../site/keyFiles';
 import { type Failure, toFailure } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { buildRecoverySheet } from '../site/recoverySheet';
@@ -34,13 +36,15 @@ import { type MetricsServer, startMetrics } from '../status/metrics';
 import type { MetricsAddress } from '../status/metricsAddress';
 import { getVenueSettings, Status } from '../status/status';
 import { FOLLOW_UP_VIEW_MS, ViewFeed } from '../status/viewFeed';
-import { readFences, type Store } from '../storage';
+import { isMissingFile, readFences, StorageError, type Store } from '../storage';
+import { openStateFile } from '../storage/stateFile';
 import { TimeoutError, withTimeout } from '../timeout';
 import { APP_VERSION } from '../version';
 import { createEngineConfig } from './engineConfig';
-import { FATAL_STATUS } from './failStop';
+import { type Ending, FATAL_STATUS, HEALING } from './failStop';
 import { openStore } from './openStore';
 import {
+  FINISH_BACKUP_TIMEOUT_MS,
   FINISH_WORK_TIMEOUT_MS,
   HAND_OVER_TIMEOUT_MS,
   HOUSEKEEPING_INTERVAL_MS,
@@ -50,6 +54,9 @@ import {
   STOP_TIMEOUT_MS,
 } from './timing';
 
+/** A process heals its kiosk at most this often, so that it does not go on for ever on a disk that damages everything. */
+const HEAL_COUNT_MAX = 3;
+
 /** What the command line or the installation says about the kiosk to run. */
 export interface KioskArguments {
   readonly kiosk: KioskId;
@@ -57,13 +64,13 @@ export interface KioskArguments {
   readonly sitePath: string;
   /** The data folder, or null for the default. */
   readonly dataPath: string | null;
-  /** Whether to quarantine the existing data and join the site as a new incarnation. */
-  readonly rejoin: boolean;
   /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
 }
 
 export interface KioskOptions extends KioskArguments {
+  /** How often this process has already started the kiosk again, because it had stopped with `HEALING`. */
+  readonly healCount: number;
   readonly log: (line: string) => void;
   /** Called once the data folder is locked and it is safe to open files in it. If the callback returns a promise, startup waits for it. */
   readonly onFolderLocked: (folder: string) => unknown;
@@ -76,7 +83,7 @@ export type RunningKiosk = Kiosk;
 
 /** Starts one kiosk. On failure, the result contains a one-sentence explanation for the operator. */
 export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: true; readonly kiosk: RunningKiosk } | Failure> {
-  const { kiosk: id, sitePath, rejoin, log } = options;
+  const { kiosk: id, sitePath, log } = options;
   const files = await readSiteFiles(sitePath, id);
   if (!files.ok) return files;
   const { site } = files.value;
@@ -84,7 +91,7 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
   let store: Store | null = null;
   try {
     const joinsLater = !site.members.includes(id);
-    store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin, joinsLater }, log);
+    store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, joinsLater }, log);
     await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
     const [fences, backOffFile, incidentFile] = await Promise.all([
@@ -134,9 +141,14 @@ class Kiosk implements DriverListener {
   private hasFailed = false;
   private beforeStopTask: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopPromise: Promise<void> | null = null;
-  private resolveStopped: (status: number) => void = () => {};
-  /** Resolves with the exit status: 0 once the kiosk has stopped, or `FATAL_STATUS` if the process must exit immediately. */
-  readonly stopped = new Promise<number>((resolve) => {
+  private isStopRequested = false;
+  private incarnationNoted: Promise<void> | null = null;
+  private resolveOpened = () => {};
+  private readonly opened = new Promise<void>((resolve) => {
+    this.resolveOpened = resolve;
+  });
+  private resolveStopped: (ending: Ending) => void = () => {};
+  readonly stopped = new Promise<Ending>((resolve) => {
     this.resolveStopped = resolve;
   });
 
@@ -168,7 +180,7 @@ class Kiosk implements DriverListener {
       kiosk: self.id,
       dataFolder,
       countMilestones: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount + engine.tickets.epochs.length),
-      countThefts: () => files.keyring.stolen.size,
+      countThefts: () => listKiosksIn(files.keyring.keys, 'stolen').length,
       isOnline: () => engine.isOnline,
       flush: () => history.flush(),
       runJob: createJobRunner(),
@@ -181,7 +193,7 @@ class Kiosk implements DriverListener {
       file: incidentFile,
       now,
       siteTime: () => engine.siteTime,
-      listReports: () => this.links.reports.listIncidents(engine.tickets.memberships.at(-1)?.members ?? []),
+      listReports: () => this.links.reports.listIncidents(listKiosksIn(files.keyring.keys, 'known')),
     });
     this.incidents = incidents;
     this.pins = new PinGuard({
@@ -238,14 +250,6 @@ class Kiosk implements DriverListener {
     return listAddresses({ self: this.self, files: this.files, links: this.links });
   }
 
-  /**
-   * Marks this kiosk's data as unusable. The next start quarantines the data and rejoins as a new incarnation.
-   * @throws StorageError
-   */
-  markDataUnusable(): Promise<void> {
-    return this.store.retire('a manager asked for it');
-  }
-
   /** Marks incidents as seen by a manager, here and at the other kiosks. */
   async markIncidentsSeen(marks: readonly SeenMark[], clerk: string): Promise<void> {
     this.options.log(`clerk ${clerk} marked the incidents as seen`);
@@ -297,7 +301,6 @@ class Kiosk implements DriverListener {
     const { driver } = this;
     // The first tick starts the engine, which must be running before the links open.
     driver.dispatch({ type: 'tick' });
-    this.syncRoster();
     void this.runPeriodicTasks();
     this.status.onOpen();
     try {
@@ -319,12 +322,14 @@ class Kiosk implements DriverListener {
     this.tick();
     this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_INTERVAL_MS);
     this.periodicTasksTimer = setInterval(() => void this.runPeriodicTasks(), PERIODIC_TASKS_INTERVAL_MS);
+    this.resolveOpened();
   }
 
   /** Hands over leadership and stops. Resolves within `STOP_TIMEOUT_MS`, even if the printer, the network or the disk hangs. */
   stop(): Promise<void> {
-    this.stopPromise ??= this.stopWithTimeout();
-    return this.stopPromise;
+    this.isStopRequested = true;
+    this.options.onStopping?.();
+    return this.shutDown();
   }
 
   onEffect(effect: KioskEffect): void {
@@ -341,8 +346,9 @@ class Kiosk implements DriverListener {
         this.links.historyExchange.tick();
         return;
       }
-      case 'standings':
-        this.syncRoster();
+      case 'save-keyring':
+        void this.files.saveKeyring();
+        this.links.learnEnrolledAddresses();
         return;
       case 'refused-message':
         this.links.onRefusedMessage(effect.kiosk);
@@ -358,6 +364,7 @@ class Kiosk implements DriverListener {
 
   onStep(): void {
     if (this.session.areClerksUnknown && this.engine.isOnline) this.session.checkForClerks();
+    if (this.engine.tickets.applied > 0) this.incarnationNoted ??= this.noteIncarnation();
     this.status.onStep();
     this.links.onStep();
   }
@@ -368,6 +375,7 @@ class Kiosk implements DriverListener {
     this.status.onFault(error);
     this.links.onFault();
     this.feed.scheduleUrgentUpdate();
+    if (error instanceof StorageError && (error.fault === 'damaged' || isMissingFile(error))) void this.heal(error);
   }
 
   onFatal(error: Error): void {
@@ -376,32 +384,16 @@ class Kiosk implements DriverListener {
   }
 
   private async onEngineStopped(stop: StopReason): Promise<void> {
-    const { driver, store } = this;
+    const { driver } = this;
     switch (stop.kind) {
       case 'amnesia':
-        // Mark the data as unusable before showing the error. The error asks the operator to restart, and that restart must not reuse the
-        // data.
-        await store.retire(toEnglish(stop.why)).catch((error: Error) => driver.fail(error));
-        return driver.fail(appError('start_again', stop.why, this.options.kiosk));
       case 'divergence':
-        // End the process even if the disk fails.
-        await store.retire(stop.why).catch(({ message }: Error) => this.options.log(message));
-        return this.onFatal(new Error(stop.why));
-      case 'deceived': {
-        const why = `kiosk ${this.options.kiosk} was given false entries by a stolen or retired kiosk`;
-        // The keyring comes first. After a crash in between, the false log is still there, and is found out again.
-        await this.files.updateKeyring((keyring) => keyring.forget(stop.falseEnrolments, stop.falseThefts));
-        return this.onEngineStopped({ kind: 'divergence', why });
-      }
+        return driver.fail(new StorageError('damaged', stop.why));
+      case 'deceived':
+        return driver.fail(appError('deceived'));
       case 'too_old':
         return driver.fail(appError('too_old', stop.version));
     }
-  }
-
-  /** Updates the keyring with the log's enrolments, thefts and retirements, and adds the enrolled kiosks' addresses to the address book. */
-  private syncRoster(): void {
-    void syncKeyringWithLog({ self: this.self, files: this.files, engine: this.engine });
-    this.links.learnEnrolledAddresses();
   }
 
   private tick(): void {
@@ -426,23 +418,61 @@ class Kiosk implements DriverListener {
     this.links.tick();
   }
 
+  /**
+   * The one way back for a kiosk that finds its data damaged or gone while it runs. It closes with `HEALING`, so that its program starts
+   * it again, and `Store.open` then does what it does for damage that it finds itself.
+   */
+  private async heal(error: StorageError): Promise<void> {
+    const { driver, store, options } = this;
+    try {
+      // Whether a missing file matters is for `Store.open` to say. These data may be the only copy.
+      if (error.fault === 'damaged') await store.retire(error.message);
+    } catch (writeError) {
+      options.log((writeError as Error).message);
+      return driver.halt(describeError(writeError));
+    }
+    const mayHeal = options.healCount < HEAL_COUNT_MAX;
+    const news = localized(mayHeal ? 'healing' : 'keeps_losing_data');
+    options.log(toEnglish(news));
+    driver.halt(news);
+    this.feed.scheduleUrgentUpdate();
+    if (!mayHeal) return;
+    await this.opened;
+    await this.shutDown();
+  }
+
+  /** Raises an incident if another incarnation has had the log before. The note is beside the keys, so it outlasts a deleted folder. */
+  private async noteIncarnation(): Promise<void> {
+    const { incarnation } = this.store;
+    const { sitePath, kiosk, log } = this.options;
+    const note = await openStateFile(path.join(keysFolder(path.dirname(sitePath), kiosk), 'incarnation.json'), z.string(), log);
+    if (note.saved === incarnation) return;
+    if (note.saved !== null) await this.incidents.onLostData().then(() => this.status.announce());
+    await note.save(incarnation);
+  }
+
+  private shutDown(): Promise<void> {
+    this.stopPromise ??= this.stopWithTimeout();
+    return this.stopPromise;
+  }
+
   private async stopWithTimeout(): Promise<void> {
-    this.options.onStopping?.();
     const logTimeout = (error: unknown) => {
       if (!(error instanceof TimeoutError)) throw error;
       this.options.log(`${error.message}; the kiosk stops anyway`);
     };
-    const workDone = Promise.all([
-      withTimeout(this.beforeStopTask(FINISH_WORK_TIMEOUT_MS), FINISH_WORK_TIMEOUT_MS, 'printing').catch(logTimeout),
-      withTimeout(this.backups.finish(), FINISH_WORK_TIMEOUT_MS, 'the backup').catch(logTimeout),
-    ]);
-    const closed = workDone.then(() => this.close());
-    await withTimeout(closed, STOP_TIMEOUT_MS, 'closing the links and the data folder').catch(logTimeout);
-    this.resolveStopped(0);
+    // Damaged data are not backed up.
+    const backup = this.isStopRequested ? this.backups.finish() : Promise.resolve();
+    const backedUp = withTimeout(backup, FINISH_BACKUP_TIMEOUT_MS, 'the backup').catch(logTimeout);
+    const printed = withTimeout(this.beforeStopTask(FINISH_WORK_TIMEOUT_MS), FINISH_WORK_TIMEOUT_MS, 'printing').catch(logTimeout);
+    const closed = printed.then(() => this.close(backedUp)).then(() => true);
+    const isClosed = await withTimeout(closed, STOP_TIMEOUT_MS, 'closing the links and the data folder').catch(logTimeout);
+    // This process can't open a folder again that it has not closed.
+    this.resolveStopped(this.isStopRequested ? 0 : isClosed ? HEALING : FATAL_STATUS);
   }
 
   /** Gives the offline reserve back to the site, hands over the leadership, and then closes everything. */
-  private async close(): Promise<void> {
+  private async close(backedUp: Promise<void>): Promise<void> {
     const { driver, engine } = this;
     const waitWhile = async (isBusy: () => boolean, limitMs: number) => {
       const deadline = performance.now() + limitMs;
@@ -455,12 +485,14 @@ class Kiosk implements DriverListener {
     clearInterval(this.housekeepingTimer);
     clearInterval(this.periodicTasksTimer);
     driver.halt();
-    await this.backups.abort();
     await this.endpoint?.close();
     await this.metrics?.close();
     await this.links.close();
     await this.history.flush();
+    await this.incarnationNoted;
     await Promise.all([driver.flushFences(), this.files.flushKeyring(), this.pins.flush(), this.incidents.flush()]);
+    await backedUp;
+    await this.backups.abort();
     await this.store.close().catch(({ message }: Error) => this.options.log(message));
   }
 }

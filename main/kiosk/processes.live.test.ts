@@ -44,7 +44,7 @@ describe('three headless kiosks', () => {
     expect(show).toMatchObject({ confirmed: true, firstSlot: 1, state: { members: [1, 2, 3] }, log: { length: 1 } });
   });
 
-  it('can add kiosk 4 with progress, and remove one; a dead new kiosk stops nobody', async () => {
+  it('can add kiosk 4 with progress, and retire one; a dead new kiosk stops nobody', async () => {
     const site = await LiveSite.open();
     const timedOutRun = await site.runClient(1, ['add_kiosk', '4', '--timeout', '500']);
     expect(timedOutRun.status).toBe(4);
@@ -70,6 +70,8 @@ describe('three headless kiosks', () => {
     }
     expect((await site.runClient(4, ['buy', '2'])).status).toBe(0);
     expect(await site.runJsonCommand(4, 'change remove 1')).toMatchObject({ ok: true, op: 'change', members: [2, 3, 4] });
+    await site.expectStatus(1, { role: 'learner' });
+    expect(await site.runJsonCommand(4, 'retire 1')).toMatchObject({ ok: true, op: 'retire', members: [2, 3, 4] });
     await site.expectStatus(1, { role: 'removed' });
     expect(await site.runJsonCommand(3, 'add_kiosk 99')).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });

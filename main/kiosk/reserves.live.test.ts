@@ -96,7 +96,7 @@ describe('a reserve', () => {
 
     await start(1, 2);
     await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${formatId(reserveId)}`);
-    await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
+    await site.regainVote(1, 3);
     expect(await site.runTextCommand(1, `import ${site.siteFile}`)).toContain('is not a readable data folder, backup or ledger');
     const importCommand = `import ${path.join(site.dataFolder(3), 'aside/1/ledger.db')}`;
     await expect.poll(() => site.firstEvent(1)).toMatchObject({ sold: 2 });
@@ -108,29 +108,33 @@ describe('a reserve', () => {
     await site.expectStatus(1, { warnings: [] });
   });
 
-  it('is reported once after several rejoins, before the kiosk is readmitted', async () => {
+  it('is reported once after its data were set aside several times', async () => {
     expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
-    const rejoin = async () => {
+    const loseData = async () => {
       await site.kill(3);
-      await site.start(3, { args: ['--rejoin'] });
+      await site.damageData(3);
+      await site.start(3);
     };
-    await rejoin();
+    await loseData();
     await writeFile(path.join(site.dataFolder(3), 'aside/1/ledger.db'), 'damage\n'.repeat(2), { flag: 'a' });
-    await rejoin();
+    await loseData();
     await site.expectStatus(3, { reserve: { unreported: [offlineSale.sale] } });
 
     await start(1, 2);
     await site.expectStatus(3, { reserve: { unreported: [], reported: { sales: 1, notes: [] } } });
-    expect((await site.status(1)).lost).toEqual([3]);
     expect((await site.status(3)).warnings.join()).toContain('ledger.db is damaged');
     expect(await admit(codes[0]!)).toMatchObject({ reason: 'already_used', first: { kiosk: 3 } });
     const admission = await admit(codes[1]!);
     expect(admission).toMatchObject({ ok: true, inside: 2 });
     expect(admission).not.toHaveProperty('unreported');
 
-    await rejoin();
+    // With its vote, the kiosk gets a new reserve, which it then loses too.
+    await site.expectStatus(3, { reserve: { left: [{ n: 10 }] } });
+    const unusedReserve = (await site.status(3)).reserves!.find(({ id, kiosk }) => kiosk === 3 && id !== reserveId)!;
+    await loseData();
     await expect.poll(async () => (await site.status(3)).warnings.join()).toContain('ledger.db is damaged');
-    await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
+    await site.regainVote(1, 3);
+    expect(await site.runTextCommand(1, `write-off ${unusedReserve.id} match=0`)).toMatch(/10 of match .* back/);
     expect(await site.runTextCommand(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await site.expectStatus(3, { warnings: [] });
     expect((await site.waitForConvergence([1, 2, 3])).state.events).toMatchObject([{ sold: 2, remaining: 198 }]);
@@ -199,7 +203,7 @@ describe('a reserve', () => {
     const earlierBackup = path.join(site.folder, 'earlier');
     await site.runProgram('backup', ['3', earlierBackup, '--site', site.siteFile, '--data', site.dataFolder(3)]);
     await continueWithoutThird();
-    await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
+    await site.askUntilOk(1, { op: 'retire', kiosk: 3 });
     const sale = await site.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }], id: 'later' });
     const later = { event: 'match', number: sale.tickets[0]!, sale: sale.sale, secret: await readSaleSecret(site, 1, 'later') };
     await site.kill(2);
@@ -245,26 +249,35 @@ describe('a reserve', () => {
 });
 
 describe('a kiosk that restarts without a network sells nothing', () => {
-  async function expectToSellOfflineAgain(): Promise<void> {
-    await expect.poll(async () => (await site.status(3)).reserve).toMatchObject({ unreported: [], left: [{ n: 10 }] });
-    await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
-    await Promise.all([site.kill(1), site.kill(2)]);
-    await site.kill(3, 'SIGTERM');
-    await start(3);
-    expect(await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
-  }
-
-  it('after it has heard of its removal, until it is added again', async () => {
+  it('after it has heard of its retirement', async () => {
     await continueWithoutThird();
-    await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
+    await site.askUntilOk(1, { op: 'retire', kiosk: 3 });
     expect(await site.runTextCommand(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
-    await expectToRemember(/removed/);
+    await expectToRemember(/was retired/);
     expect(await site.status(3)).toMatchObject({ role: 'removed' });
     expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
+  });
+
+  it('after it has lost its vote and returned its reserve, until it votes again', async () => {
+    const restartAlone = async () => {
+      await site.killKiosks([1, 2]);
+      await site.kill(3, 'SIGTERM');
+      await start(3);
+    };
+    await continueWithoutThird();
+    await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
+    await start(3);
+    await expect.poll(async () => (await site.status(3)).reserves!.map(({ kiosk }) => kiosk)).not.toContain(3);
+    expect(await site.firstEvent(1)).toMatchObject({ sold: 2, remaining: 198 });
+    await restartAlone();
+    expect(await site.buy(3, 'alone')).toMatchObject({ reason: 'no_majority' });
 
     await start(1, 2);
     await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
-    await expectToSellOfflineAgain();
+    await expect.poll(async () => (await site.status(3)).reserve).toMatchObject({ unreported: [], left: [{ n: 10 }] });
+    await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
+    await restartAlone();
+    expect(await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
   });
 
   it('after it has heard of another log', async () => {

@@ -5,25 +5,29 @@ import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite'
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../shared/constants';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
 import { HASH_INTERVAL_SLOTS } from '../paxos';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
-import { FATAL_STATUS } from './failStop';
 
-/** Writes the data folders of three kiosks of one site. Their logs diverge if `buyers` names different clerks for them. */
+/** Writes the data folders of a site's kiosks, one for each of `buyers`. Their logs diverge if `buyers` names different clerks for them. */
 async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Promise<void> {
-  const { uid, kiosks, events } = await site.readSite();
+  const file = await site.readSite();
+  const { uid, kiosks, events } = file;
   const stores = await Promise.all(
-    THREE_KIOSKS.map((kiosk) => Store.open({ folder: site.dataFolder(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
+    THREE_KIOSKS.slice(0, buyers.length).map((kiosk) =>
+      Store.open({ folder: site.dataFolder(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid }),
+    ),
   );
   const members = stores.map(({ incarnation }, index) => {
     const { id: node, keys: _, ...address } = kiosks[index]!;
     return { node, incarnation, ...address };
   });
-  const founding: Bootstrap = { kind: 'bootstrap', uid, locality: VENUE_SETTINGS, members, events, version: COMMANDS_VERSION };
+  const enrolments = [...listPinnedEnrolments(file)];
+  const founding: Bootstrap = { kind: 'bootstrap', uid, locality: VENUE_SETTINGS, members, enrolments, events, version: COMMANDS_VERSION };
   const ballot = { round: 1, priority: 0, node: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
     const learnRecords = Array.from({ length: HASH_INTERVAL_SLOTS }, (_, slotIndex): JournalRecord => {
@@ -37,7 +41,11 @@ async function writeDivergentLogs(site: LiveSite, buyers: readonly string[]): Pr
 
 function saleBatch(slot: number, clerk: string): Value {
   const items = [{ event: 'match', category: 'adult', n: 1 }];
-  return { kind: 'batch', at: 0, commands: [{ op: 'buy', requestId: `sale-${slot}`, kiosk: 1, clerk, issued: 1, at: 0, items }] };
+  return {
+    kind: 'batch',
+    at: 0,
+    commands: [{ op: 'buy', requestId: `sale-${slot}`, kiosk: 1, clerk, issued: 1, at: 0, items, secret: slot }],
+  };
 }
 
 async function makeLeader(site: LiveSite, kiosk: number): Promise<void> {
@@ -69,20 +77,17 @@ describe('nothing is sold twice', () => {
     await cp(copy, site.dataFolder(2), { recursive: true, preserveTimestamps: true });
 
     await site.startAll([2, 3]);
-    expect(site.process(2).lines.join()).toMatch(/was put back from a copy.*change readmit 2/);
+    expect(site.process(2).lines.join()).toMatch(/was put back from a copy.*were set aside/);
     // Kiosk 2 no longer votes, and kiosk 3 alone is not a majority.
     expect(await site.buy(3, 'too-early')).toMatchObject({ ok: false, reason: 'no_majority' });
     site.unknown.delete('too-early');
     await site.start(1);
-    expect(await site.runClient(1, ['change', 'readmit', '2'])).toMatchObject({ status: 0 });
+    await site.regainVote(1, 2);
     for (const kiosk of THREE_KIOSKS) await site.sellWithRetry(kiosk);
     await site.checkLogs();
   });
 
-  it.each([
-    ['recovered', [2, 3], 1],
-    ['old', [1], 2],
-  ])('after a mistaken recovery, if the %s site is kept and the other starts over', async (_, givenUp, kept) => {
+  it('after a mistaken recovery, if the old kiosks sell on, and then start over as they are told', async () => {
     const site = await LiveSite.open({ events: ['match=12:1200'] });
     await site.waitUntilArchived(1);
     await site.killKiosks(THREE_KIOSKS);
@@ -98,29 +103,12 @@ describe('nothing is sold twice', () => {
       await site.expectStatus(kiosk, { remedy: 'start_over', majority: true });
       expect(await site.buy(kiosk, `in-sight-${kiosk}`)).toMatchObject({ ok: false, said: { code: 'other_log_sells' } });
     }
-    await site.killKiosks(givenUp, 'SIGTERM');
-    for (const kiosk of givenUp) await site.startOver(kiosk, kept);
-    await site.sellWithRetry(kept, 'rest', 2);
-    expect(await site.firstEvent(kept)).toMatchObject({ sold: 12, remaining: 0 });
+    await site.killKiosks([2, 3], 'SIGTERM');
+    for (const kiosk of [2, 3]) await site.startOver(kiosk, 1);
+    await site.sellWithRetry(1, 'rest', 2);
+    expect(await site.firstEvent(1)).toMatchObject({ sold: 12, remaining: 0 });
     expectNoTicketSoldTwice(site);
-    expect((await site.status(kept)).warnings.join()).not.toContain('twice');
-  });
-
-  it('by two kiosks that were recovered separately, which keep their stop over a restart', async () => {
-    const site = await LiveSite.open();
-    await site.killKiosks(THREE_KIOSKS);
-    for (const kiosk of [1, 2]) {
-      await site.start(kiosk);
-      await site.askUntilOk(kiosk, { op: 'recover', site: 'test', nothingSince: true });
-      // The sale shows that the recovery is on disk.
-      await site.sellWithRetry(kiosk);
-      if (kiosk === 1) await site.kill(1);
-    }
-    await site.start(1);
-    for (const kiosk of [1, 2]) await site.expectStatus(kiosk, { remedy: 'start_over', connected: [], members: [kiosk] });
-    await site.killKiosks([1, 2], 'SIGTERM');
-    await site.start(2);
-    expect(await site.buy(2, 'restarted')).toMatchObject({ ok: false, said: { code: 'other_log_sells' } });
+    expect((await site.status(1)).warnings.join()).not.toContain('twice');
   });
 
   it('after a recovery at a leader whose disk was slower than those of the others', async (context) => {
@@ -155,21 +143,43 @@ describe('nothing is sold twice', () => {
     await expect
       .poll(() => site.buy(1, 'lost'))
       .toMatchObject({ ok: false, message: expect.stringMatching(/neither here nor at a kiosk that is reached/) });
+    await site.expectStatus(1, { remedy: 'restore' });
     await site.kill(1, 'SIGTERM');
     const restored = await site.restore(`${site.dataFolder(3)}-old`, 1, 3);
     await site.sellWithRetry(restored);
     expectNoTicketSoldTwice(site);
   });
 
-  it('by kiosks with different states: the wrong one stops, also after a restart', async () => {
+  it('by the only kiosk of a site, whose data are damaged: it is restored from what it has set aside', async () => {
+    const site = await LiveSite.open({ kiosks: 1 });
+    await site.kill(1, 'SIGTERM');
+    await site.damageData(1);
+    await site.start(1);
+    await site.expectStatus(1, { remedy: 'restore' });
+    await site.kill(1, 'SIGTERM');
+    const restored = await site.restore(path.join(site.dataFolder(1), 'aside', '1'), 1);
+    await site.sellWithRetry(restored);
+    expect(await site.firstEvent(restored)).toMatchObject({ sold: 2 });
+  });
+
+  it('by two kiosks with different states: both stop, until one recovers and the other starts over', async () => {
+    const site = await LiveSite.create({ kiosks: 2 });
+    await writeDivergentLogs(site, ['ann', 'ben']);
+    await site.startAll([1, 2]);
+    await site.expectStatus(1, { problem: expect.stringContaining('different sales'), remedy: 'start_over' });
+    await site.kill(1, 'SIGTERM');
+    await site.expectStatus(2, { remedy: 'recover' });
+    await site.askUntilOk(2, { op: 'recover', site: 'test', nothingSince: true });
+    await site.sellWithRetry(2);
+    await site.sellWithRetry(await site.startOver(1, 2));
+  });
+
+  it('by kiosks with different states: the wrong one heals by itself', async () => {
     const site = await LiveSite.create({ kiosks: 3 });
     await writeDivergentLogs(site, ['ann', 'ben', 'ben']);
     await site.startAll(THREE_KIOSKS);
-    expect(await site.process(1).ended).toBe(FATAL_STATUS);
-    expect(site.stderr(1)).toMatch(/a majority of the members holds another state at slot 64/);
-    await site.start(1);
-    expect(site.stderr(1)).toMatch(/The data were put aside in .*change readmit 1/);
-    await expect.poll(() => site.changeMembership(2, 'readmit', 1)).toMatchObject({ ok: true });
+    await expect.poll(() => site.stderr(1)).toMatch(/a majority of the members holds another state at slot 64.*The data were set aside/);
+    await site.regainVote(2, 1);
     await site.sellWithRetry(1);
     for (const kiosk of THREE_KIOSKS) await site.waitUntilArchived(kiosk);
     const folders = THREE_KIOSKS.map((kiosk) => site.dataFolder(kiosk));

@@ -17,8 +17,10 @@ export const RESERVE_RETURN_TIMEOUT_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_TIMEOUT_MS = 2_000;
 export const STOP_POLL_MS = 20;
-/** How long `stop` waits for printing and for a due backup to finish, before it hands over leadership. */
+/** How long `stop` waits for printing to finish, before it hands over leadership. */
 export const FINISH_WORK_TIMEOUT_MS = 4_000;
+/** How long `stop` waits for a due backup. The kiosk hands over and closes its links meanwhile. */
+export const FINISH_BACKUP_TIMEOUT_MS = 7_000;
 /** The time limit for a graceful shutdown. When it expires, the kiosk exits without waiting for anything else. */
 export const STOP_TIMEOUT_MS = 8_000;
 /** The process is killed if it is still running this long after `stop`. The docs promise that it ends within 10 s. */

@@ -4,73 +4,93 @@ import { describe, expect, it } from 'vitest';
 import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { ChangeResponse } from '../../shared/commands/change';
-import { listPinnedEnrolments } from '../../shared/domain/site';
+import { findKey } from '../../shared/domain/keys';
 import { unwrap } from '../cli/command';
 import { keysFolder, readKeyring, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
-/** Tests which machines can link with a running site, and what other local users can read. */
+/** Tests how keys and votes come and go on real kiosks, and what other local users can read. */
 
-describe('a kiosk that has left the site', () => {
-  it('is excluded, with or without its data: by change remove until it is added again, and by stolen for good', async () => {
-    const site = await LiveSite.open({ kiosks: 3 });
-    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
-    // Kiosk 3 is told of its removal over its links, which are then closed.
-    await site.expectStatus(1, { connected: [2] });
-    await site.expectStatus(3, { role: 'removed', connected: [], majority: false });
-    const appliedSlot = (await site.status(3)).applied;
-    expect(await site.buy(3, 'removed')).toMatchObject({ ok: false, reason: 'no_majority' });
-    expect(await site.buy(2, 'after')).toMatchObject({ ok: true });
+const readKeyState = (site: LiveSite, at: number, kiosk: number) => findKey(unwrap(readKeyring(site.siteFolder, at)).keys, kiosk)?.state;
 
-    // With its data wiped, kiosk 3 is a new incarnation that appears in no log, but it still has its keys.
-    await site.kill(3);
-    await rm(site.dataFolder(3), { recursive: true });
-    await site.start(3);
-    await expect.poll(() => site.stderr(1) + site.stderr(2)).toMatch(/kiosk 3 was removed from the site; add it again with add_kiosk 3/);
-    await site.expectStatus(3, { role: 'removed', connected: [], applied: 0 });
-    expect(appliedSlot).toBeGreaterThan(0);
-    expect(await site.buy(3, 'wiped', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'no_majority' });
+it('a vote can be taken and given again, which is no incident; a key is revoked for good, with or without its data', async () => {
+  const site = await LiveSite.open({ kiosks: 3 });
+  const [leader, one, other] = await site.orderByRole('leader');
+  const isUntroubled = { notSelling: null, remedy: null, warnings: [] };
+  expect(await site.changeMembership(one, 'remove', leader)).toMatchObject({ ok: true, members: [one, other] });
+  await site.expectStatus(leader, { role: 'learner', ...isUntroubled });
+  await site.sellWithRetry(leader);
+  expect(await site.changeMembership(leader, 'add', leader)).toMatchObject({ ok: true, members: [1, 2, 3] });
+  for (const kiosk of [1, 2, 3]) {
+    await site.expectStatus(kiosk, isUntroubled);
+    expect((await site.status(kiosk)).incidents).toBeUndefined();
+  }
 
-    expect(await site.changeMembership(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
-    await site.sellWithRetry(3);
-    expect(await site.firstEvent(1)).toMatchObject({ sold: 5 });
+  await site.kill(2);
+  await expect.poll(() => site.retire(1, 3)).toMatchObject({ said: { code: 'needed_for_majority' } });
+  await site.start(2);
+  await expect.poll(() => site.retire(1, 3)).toMatchObject({ ok: true, members: [1, 2] });
+  // Kiosk 3 is told of its retirement over its links, which are then closed.
+  await site.expectStatus(1, { connected: [2] });
+  await site.expectStatus(3, { role: 'removed', connected: [], majority: false, remedy: 'start_over' });
+  expect(await site.buy(3, 'retired')).toMatchObject({ ok: false, reason: 'no_majority' });
+  expect(await site.changeMembership(2, 'add', 3)).toMatchObject({ said: { code: 'kiosk_retired' } });
 
-    await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });
-    await site.expectStatus(1, { connected: [2], members: [1, 2] });
-    await site.expectStatus(3, { connected: [], notSelling: expect.stringMatching(/as stolen/) });
-
+  // Without its data and its keyring, kiosk 3 is a new incarnation that appears in no log, but it still has its keys.
+  const expectAfterWipe = async (reason: RegExp) => {
     await site.kill(3);
     await rm(site.dataFolder(3), { recursive: true });
     await writeKeyring(site.siteFolder, 3, EMPTY_KEYRING);
     await site.start(3);
-    await site.expectStatus(3, { applied: 0, notSelling: expect.stringMatching(/as stolen/) });
-    expect(await site.changeMembership(2, 'add', 3)).toMatchObject({ ok: false });
-  });
+    await site.expectStatus(3, {
+      role: 'removed',
+      connected: [],
+      applied: 0,
+      notSelling: expect.stringMatching(reason),
+      remedy: 'start_over',
+    });
+  };
+  await expectAfterWipe(/was retired/);
+  await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });
+  await site.waitForConvergence([1, 2]);
+  await expectAfterWipe(/as stolen/);
+  expect(await site.changeMembership(2, 'add', 3)).toMatchObject({ said: { code: 'kiosk_stolen' } });
+  await site.sellWithRetry(2);
+  await site.checkLogs([1, 2]);
 });
 
-describe('a kiosk that was off while a retired one was added again', () => {
-  it('forms a majority with that one after add_kiosk, even if it is behind a snapshot', async () => {
-    const site = await LiveSite.create({ kiosks: 4, members: 4 });
-    await site.startSelling();
-    expect(await site.changeMembership(1, 'remove', 3)).toMatchObject({ ok: true });
-    await site.expectStatus(2, { connected: [1, 4] });
-    await site.kill(2);
-    await site.sellUpTo(1, KEPT_SLOTS, 1);
-    await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
-    expect(await site.changeMembership(1, 'add', 3)).toMatchObject({ ok: true });
-    expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
-    await site.killKiosks([1, 3, 4]);
-    await site.startAll([2, 3]);
-    await expect.poll(() => site.stderr(2)).toContain('kiosk 3 was removed from the site');
-    await site.changeMembership(2, 'add', 3);
-    for (const kiosk of [2, 3]) await site.sellWithRetry(kiosk);
-  });
+it('a kiosk that was off while another got its vote back forms a majority with that one, even from behind a snapshot', async () => {
+  const site = await LiveSite.open({ kiosks: 4, members: 4 });
+  expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
+  await site.expectStatus(2, { members: [1, 2, 3] });
+  await site.kill(2);
+  await site.sellWithRetry(1);
+  await site.sellUpTo(1, KEPT_SLOTS, 1);
+  await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
+  expect(await site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
+  expect(await site.retire(4, 3)).toMatchObject({ ok: true, members: [1, 2, 4] });
+  await site.killKiosks([1, 3, 4]);
+  await site.startAll([2, 4]);
+  for (const kiosk of [2, 4]) await site.sellWithRetry(kiosk);
+});
+
+it('while a voter is off, a kiosk of the site file gets a vote at once, and a paired one sells until its vote comes by itself', async () => {
+  const site = await LiveSite.open({ kiosks: 4 });
+  await site.kill(3);
+  await site.start(4);
+  await expect.poll(() => site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
+  const kiosk = await site.pair(4);
+  await site.sellWithRetry(kiosk);
+  for (const at of [1, kiosk]) await site.expectStatus(at, { members: [1, 2, 3, 4], awaitingVote: [{ kiosk, awaited: [3] }] });
+  await site.start(3);
+  await site.expectStatus(1, { members: [1, 2, 3, 4, kiosk] });
+  expect(readKeyState(site, 3, kiosk)).toBe('known');
 });
 
 it.for([
-  { line: 'change remove 3', off: [3], response: { ok: true }, saved: { retired: [3] } },
-  { line: 'stolen 3', off: [2, 3], response: { said: { code: 'stolen_not_saved' } }, saved: { stolen: [3] } },
+  { line: 'retire 3', off: [3], response: { ok: true }, saved: 'retired' },
+  { line: 'stolen 3', off: [2, 3], response: { said: { code: 'stolen_not_saved' } }, saved: 'stolen' },
 ])('$line warns while the keyring is not saved, and saves it once the disk allows', async ({ line, off, response, saved }) => {
   const site = await LiveSite.open({ kiosks: 3 });
   await site.killKiosks(off);
@@ -80,10 +100,10 @@ it.for([
   await expect.poll(() => site.runJsonCommand(1, line)).toMatchObject(response);
   await site.expectStatus(1, { warnings: expect.arrayContaining([expect.stringContaining("can't save which kiosks")]) });
   await rm(obstacle, { recursive: true });
-  await expect.poll(() => unwrap(readKeyring(site.siteFolder, 1))).toMatchObject(saved);
+  await expect.poll(() => readKeyState(site, 1, 3)).toBe(saved);
 });
 
-it('`change remove` is answered only once the journal and the keyring have it, even on a slow disk', async (context) => {
+it('`retire` is answered only once the journal and the keyring have it, even on a slow disk', async (context) => {
   valueOrSkip(context, await whyNoStrace());
   const site = await LiveSite.create({ kiosks: 4, members: 4 });
   // With the single disk thread of `withSlowFile`, the keyring would wait for the journal anyway.
@@ -91,66 +111,33 @@ it('`change remove` is answered only once the journal and the keyring have it, e
   await Promise.all([site.start(1, slowJournal), site.startAll([2, 3, 4])]);
   await site.sellWithRetry(1);
   await site.askUntilOk(2, { op: 'change', change: 'leader', kiosk: 2, id: 'lead' });
-  const { inForce } = await site.askUntilOk<ChangeResponse>(1, { op: 'change', change: 'remove', kiosk: 4, id: 'retire' });
+  const { inForce } = await site.askUntilOk<ChangeResponse>(1, { op: 'retire', kiosk: 4, id: 'retire' });
   await site.killKiosks([1, 2, 3, 4]);
-  expect(unwrap(readKeyring(site.siteFolder, 1)).retired).toEqual([4]);
+  expect(readKeyState(site, 1, 4)).toBe('retired');
   // The archive is not synced, so a power cut may take it.
   await rm(path.join(site.dataFolder(1), 'archive'), { recursive: true });
   await site.start(1);
   expect((await site.status(1)).applied).toBeGreaterThanOrEqual(inForce!);
 });
 
-it('`change remove` is not answered with the success of an earlier request while the kiosk is being added, or is a member', async () => {
+it('`change remove` is not answered with the success of an earlier request while the kiosk is a member again', async () => {
   const site = await LiveSite.open({ kiosks: 3 });
-  const request = { op: 'change', change: 'remove', kiosk: 3, id: 'retire' } as const;
+  const request = { op: 'change', change: 'remove', kiosk: 3, id: 'remove' } as const;
   await site.askUntilOk(1, request);
-  await site.kill(3);
-  const addition = site.changeMembership(1, 'add', 3);
-  await expect.poll(() => site.runJsonCommand(1, 'change remove 3 --id retire')).toMatchObject({ reason: 'id_reused' });
-  await site.start(3);
-  expect(await addition).toMatchObject({ ok: true });
+  expect(await site.changeMembership(1, 'add', 3)).toMatchObject({ ok: true });
   expect(await site.ask(1, request)).toMatchObject({ reason: 'id_reused' });
-});
-
-describe('kiosks that are missing from the site file', () => {
-  it('link only once they are added, and form a majority with a kiosk that was off meanwhile, even after their signer is retired', async () => {
-    const site = await LiveSite.create();
-    const withOldFile = { args: ['--site', await site.writeOldSiteFile(3)] };
-    await site.startAll([1, 2, 3], withOldFile);
-    await site.sellWithRetry(3);
-    await site.kill(3);
-    await site.sellWithRetry(1);
-
-    await site.startAll([4, 5]);
-    for (const kiosk of [4, 5]) {
-      await expect.poll(() => site.stderr(1)).toContain(`kiosk ${kiosk} is neither in the site file nor in the log`);
-      // Its address is not learned from a hello that was refused.
-      const refusal = await site.ask(1, { op: 'add_kiosk', kiosk: 99 });
-      expect(refusal).toMatchObject({ said: { values: [99, 'add_kiosk', [1, 2, 3, 4].filter((other) => other < kiosk)] } });
-      expect(await site.changeMembership(1, 'add', kiosk)).toMatchObject({ ok: true });
-    }
-    expect(await site.changeMembership(2, 'remove', 1)).toMatchObject({ ok: true });
-    // Kiosk 3 falls behind a snapshot, which it must not take from a kiosk that it does not know.
-    await site.sellUpTo(2, KEPT_SLOTS, 1);
-    await site.sellUpTo(2, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
-    await site.kill(4);
-    await site.start(4);
-    await site.sellWithRetry(4);
-    await site.killKiosks([1, 2]);
-    await site.start(3, withOldFile);
-    for (const kiosk of [3, 4]) await site.sellWithRetry(kiosk);
-    // The log has pinned their keys, so they no longer depend on their signer.
-    await site.kill(3);
-    await site.start(3, withOldFile);
-    await site.sellWithRetry(3);
-  });
 });
 
 describe('the only member of a site', () => {
   it('does not found it again after losing its data, once it has enrolled a kiosk', async () => {
-    const site = await LiveSite.create({ kiosks: 2, members: 1 });
-    await writeKeyring(site.siteFolder, 1, { ...EMPTY_KEYRING, enrolments: listPinnedEnrolments(await site.readSite()).slice(1, 2) });
-    await site.start(1);
+    const site = await LiveSite.create({ kiosks: 1 });
+    await site.startSelling();
+    await site.enrol(1);
+    await site.kill(1);
+    await rm(site.dataFolder(1), { recursive: true });
+    // Only the keyring is left to tell that the site has been opened.
+    await rm(path.join(keysFolder(site.siteFolder, 1), 'data-folder.txt'));
+    await site.start(1, { env: { XDG_STATE_HOME: path.join(site.folder, 'state') } });
     expect(await site.buy(1, 'again')).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(await site.status(1)).toMatchObject({ applied: 0 });
   });

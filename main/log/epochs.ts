@@ -1,14 +1,15 @@
 /**
- * An epoch starts at each entry that changes who is believed: an enrolment, a theft, a change of members, and the slot at which new members
+ * An epoch starts at each entry that changes who is believed: a new key, a revocation, a change of members, and the slot at which new members
  * take over. Kiosks compare their epochs to find out whether one of them has missed such an entry, or was given a false one.
  */
 import { z } from 'zod';
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { MembershipEntry } from '../paxos';
 
 /** A site needs about four epochs for each kiosk that it ever has, and two for each change of an address. */
 export const EPOCHS_MAX = 3_000;
-/** A log may use this many for any change. The rest suffice to withdraw every number and mark it as stolen, and for recoveries. */
+/** A log may use this many for any change. The rest suffice to retire every number and mark it as stolen, and for recoveries. */
 export const FREE_EPOCHS = 2_400;
 
 export const epochSchema = z.strictObject({
@@ -22,12 +23,28 @@ export type Epoch = z.infer<typeof epochSchema>;
 export const epochListSchema = z.object({ applied: z.int().min(0), epochs: z.array(epochSchema).max(EPOCHS_MAX).readonly() });
 export type EpochList = z.infer<typeof epochListSchema>;
 
+/** Says which log a keyring was copied from, and how far. */
+export const logMarkSchema = z.strictObject({
+  /** When that log was last recovered, in ms since 1970, or 0. Its generation would not do, because a restore can set that back. */
+  recoveredAt: z.int().min(0),
+  epochs: epochListSchema.shape.epochs,
+});
+export type LogMark = z.infer<typeof logMarkSchema>;
+
+/** Returns a log's mark, or null if it has no epoch. */
+export function markLog({ epochs, memberships }: Pick<EpochList, 'epochs'> & { memberships: readonly MembershipEntry[] }): LogMark | null {
+  const recoveredAt = memberships.findLast(({ kind }) => kind === 'recovery')?.at ?? 0;
+  // A false log can have too many. The keyring could then not be saved, and a restart would forget its thefts.
+  return epochs.length === 0 ? null : { recoveredAt, epochs: epochs.slice(0, EPOCHS_MAX).map(({ slot, hash }) => ({ slot, hash })) };
+}
+
 /** Reports whether a command may start an epoch. It does if it changes what the log says about the kiosks. */
 export function mayStartEpoch(command: Command): boolean {
+  if (command.op === 'import') return command.keys !== undefined;
   return command.op === 'enrol' || command.op === 'stolen' || (command.op === 'change' && command.change.kind !== 'leader');
 }
 
-/** Reports whether a log may only bar kiosks from now on. With more than `EPOCHS_MAX` epochs, no kiosk could read another's hello. */
+/** Reports whether a log may only revoke keys from now on. With more than `EPOCHS_MAX` epochs, no kiosk could read another's hello. */
 export function isOutOfEpochs({ epochs }: Pick<EpochList, 'epochs'>): boolean {
   return epochs.length >= FREE_EPOCHS;
 }
@@ -43,11 +60,6 @@ export function countCommonEpochs(ours: Pick<EpochList, 'epochs'>, theirs: Pick<
   return index === -1 ? ours.epochs.length : index;
 }
 
-/** Returns the slot of the last epoch that two logs have in common, or 0. A restore sets the slots back, so slots alone say nothing. */
-export function findCommonSlot(ours: Pick<EpochList, 'epochs'>, theirs: Pick<EpochList, 'epochs'>): Slot {
-  return ours.epochs[countCommonEpochs(ours, theirs) - 1]?.slot ?? 0;
-}
-
 /** Two logs have diverged if one has an epoch in a slot that the other has applied without it. */
 export function compareEpochs(ours: EpochList, theirs: EpochList): Relation {
   const common = countCommonEpochs(ours, theirs);
@@ -57,9 +69,4 @@ export function compareEpochs(ours: EpochList, theirs: EpochList): Relation {
   if (ourNext <= theirs.applied || theirNext <= ours.applied) return { kind: 'diverged', slot };
   if (common < ours.epochs.length) return { kind: 'behind', slot };
   return { kind: common < theirs.epochs.length ? 'ahead' : 'equal', slot };
-}
-
-/** Reports whether a log is only an earlier part of the one that had these epochs. */
-export function isBehindEpochs(log: EpochList, epochs: readonly Epoch[]): boolean {
-  return compareEpochs(log, { applied: epochs.at(-1)?.slot ?? 0, epochs }).kind === 'ahead';
 }

@@ -3,6 +3,7 @@ import { kioskReportSchema } from '../../shared/api/kioskReport';
 import { ballotSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { commandSchema } from '../../shared/commands';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
+import type { KeyState } from '../../shared/domain/keys';
 import { hostSchema, portSchema } from '../../shared/domain/site';
 import { createMessageSchema } from '../paxos';
 import { epochListSchema } from './epochs';
@@ -18,12 +19,14 @@ export const messageSchema = z.discriminatedUnion('t', [
   ...paxosMessageSchema.options,
   /** Commands on their way to the leader. `applied` is their origin's last applied slot. A relay sets `origin` to their sender. */
   z.object({ t: z.literal('forward'), commands: z.array(commandSchema).min(1), applied: slotSchema, origin: kioskIdSchema.optional() }),
-  /** The sender's epochs. They are sent when they change, and for as long as they differ from the receiver's. */
-  epochListSchema.extend({ t: z.literal('epochs'), wantsResponse: z.boolean() }),
-  /** The retired kiosks that are linked to the sender, and that it has been asked to add again. It is repeated while there are any. */
-  z.object({ t: z.literal('invited'), kiosks: z.array(kioskIdSchema).max(KIOSK_ID_MAX) }),
-  /** Requests a `log-page` with compacted entries, starting at `fromSlot`. The peer reads them from its archive. */
-  z.object({ t: z.literal('archive-request'), fromSlot: z.int().min(1) }),
+  /** The sender's epochs. They are sent when they change, and for as long as they differ from the receiver's or it lacks keys. */
+  epochListSchema.extend({
+    t: z.literal('epochs'),
+    /** How many of its log's first keys the sender has on disk. */
+    savedKeyCount: z.int().min(0),
+    hasLeader: z.boolean(),
+    wantsResponse: z.boolean(),
+  }),
   /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. */
   z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
   /** The response to `history-request`: consecutive entries ending at slot `to`. `before` is the state hash before the first entry. */
@@ -57,6 +60,11 @@ export interface LogStatus {
   /** The log's id, of `LOG_ID_LENGTH` hexadecimal digits. It is null for a kiosk without a log. */
   readonly log: string | null;
   readonly hasLeader: boolean;
+}
+
+/** A `LogStatus`, and what its sender's keyring says about the receiver's key. */
+export interface Greeting extends LogStatus {
+  readonly yourKey: KeyState | 'unknown';
 }
 
 /** Reports whether two kiosks have different logs. A kiosk without a log can take any. */

@@ -2,10 +2,9 @@ import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { newKioskFields } from '../../shared/commands/enrol';
 import { clerkRecordSchema } from '../../shared/domain/clerks';
-import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { holdSchema } from '../../shared/domain/events';
-import { handedInKeySchema } from '../../shared/domain/handIn';
 import { clerkSchema, logTagSchema, saleSecretSchema } from '../../shared/domain/ids';
+import { KEY_STATES, keyListSchema } from '../../shared/domain/keys';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { centsSchema } from '../../shared/domain/payment';
 import { resetCodeHashSchema } from '../../shared/domain/pinHash';
@@ -115,18 +114,16 @@ const enrolledKioskSchema = z.strictObject({
 });
 export type EnrolledKiosk = Readonly<z.infer<typeof enrolledKioskSchema>>;
 
-/** The kiosks that were enrolled or marked as stolen. This is not the list of voting members, which is in `membership`. */
+/** The log's keys; see `Roster`. This is not the list of voting members, which is in `membership`. */
 const rosterSchema = z.strictObject({
+  keys: keyListSchema,
+  /** When each key was revoked, and each time that its reason was sharpened. */
+  revocations: z.array(z.strictObject({ kiosk: kioskIdSchema, reason: z.enum(KEY_STATES).exclude(['known']), slot: z.int().min(1) })),
   enrolled: z.array(enrolledKioskSchema),
-  /** The enrolled kiosks that are still waiting to become members. */
+  /** The enrolled kiosks that are still waiting for their first vote. */
   joining: z.array(kioskIdSchema),
-  /** The kiosks that were members or joining at a recovery, and have not been added again. They may still be using the old log. */
-  dropped: z.array(kioskIdSchema),
-  /** The kiosks that a recovery has named as retired or missed, and that have not been added again. */
-  retired: z.array(kioskIdSchema),
-  /** The keys of the kiosks whose enrolments a restore has lost. Omitted if there are none. */
-  missed: z.array(enrolmentSchema).optional(),
-  stolen: z.array(kioskIdSchema),
+  /** The kiosk that is retired once the newest configuration is in force. */
+  retiring: kioskIdSchema.nullable(),
   /** For each kiosk, the last slot in which `change remove` withdrew the requests to add it. */
   withdrawals: z.array(z.strictObject({ kiosk: kioskIdSchema, slot: z.int().min(1) })),
 });
@@ -134,14 +131,11 @@ export type RosterState = z.infer<typeof rosterSchema>;
 
 /** An epoch, with what its hash stands for. */
 const epochRecordSchema = epochSchema.extend({
-  /** The digests of the log and the clerks, and of the enrolments and members, when the epoch started. */
+  /** The digests of the log and the clerks, and of the keys and members, when the epoch started. */
   seed: z.string().max(64),
   kiosks: z.string().max(64),
-  /** The kiosks that were stolen then, or retired and no longer needed for a vote. */
-  barred: z.array(kioskIdSchema).readonly(),
-  /** The lengths that the roster's lists had. */
-  enrolledCount: z.int().min(0),
-  stolenCount: z.int().min(0),
+  /** The kiosks whose keys were revoked in its slot. */
+  revoked: z.array(kioskIdSchema).readonly(),
 });
 export type EpochRecord = z.infer<typeof epochRecordSchema>;
 
@@ -203,10 +197,7 @@ export const snapshotHeaderSchema = z.strictObject({
   reserves: reservesSchema.optional(),
   /** The totals of offline sales that reached the log after their shift was closed, by shift number. Omitted if there are none. */
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
-  /** The enrolled, dropped, retired and stolen kiosks. Omitted if there are none. */
   roster: rosterSchema.optional(),
-  /** The keys that hand-ins have brought. Omitted if there are none. */
-  handedInKeys: z.array(handedInKeySchema).readonly().optional(),
   epochs: z.array(epochRecordSchema).readonly(),
   /** The tickets that were replaced. Omitted if there are none. */
   replacements: z.array(replacementSchema).readonly().optional(),

@@ -1,16 +1,18 @@
 /** The values that the kiosks put into the replicated log. This folder adapts the generic formats of main/paxos to ticket sales. */
+
 import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { type ChangeCommand, change } from '../../shared/commands/change';
 import { unseenSchema } from '../../shared/commands/recover';
-import { KIOSK_ID_MAX } from '../../shared/constants';
+import { MEMBERS_MAX } from '../../shared/constants';
 import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { logTagSchema, requestIdSchema } from '../../shared/domain/ids';
+import { KNOWN_KEYS_MAX, keyListSchema } from '../../shared/domain/keys';
 import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
 
-export const MEMBERS_MAX = 9;
+export { MEMBERS_MAX };
 
 /** A voting member, identified by its kiosk id and its incarnation. */
 export const memberSchema = z.strictObject({
@@ -20,8 +22,6 @@ export const memberSchema = z.strictObject({
   host: hostSchema,
   port: portSchema,
   priority: z.int().min(0).max(255),
-  /** The member's enrolment. Those of the initial members are in the bootstrap entry's `enrolments` instead. */
-  keys: z.unknown().optional(),
 });
 export type Member = paxos.Member;
 
@@ -32,8 +32,8 @@ export const bootstrapSchema = z.strictObject({
   /** The venue settings: currency, time zone and name. */
   locality: venueSettingsSchema,
   members: z.array(memberSchema).min(1).max(MEMBERS_MAX),
-  /** The members' keys. A kiosk takes them from its site file, but a restore may have only the log. */
-  enrolments: z.array(enrolmentSchema).max(MEMBERS_MAX).optional(),
+  /** The keys in the site file, including those of the kiosks that have no vote. */
+  enrolments: z.array(enrolmentSchema).max(KNOWN_KEYS_MAX),
   events: z.array(eventSchema).min(1).max(200),
   manager: firstManagerSchema.optional(),
   /** The version of the command set that all initial members support. */
@@ -51,11 +51,8 @@ const recoverySchema = z.strictObject({
   members: z.array(memberSchema).length(1),
   /** Nothing is held back of an event that is not listed, not even the margin for unknown reserves. */
   unseen: unseenSchema.optional(),
-  /** The kiosks that the recovered kiosk knows as retired or stolen. The entries that said so may be among the lost ones. */
-  retired: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  stolen: z.array(kioskIdSchema).max(KIOSK_ID_MAX).optional(),
-  /** The keys of the kiosks that the restored kiosk knows, but its backup does not. */
-  missed: z.array(enrolmentSchema).max(KIOSK_ID_MAX).optional(),
+  /** The keyring of the recovered kiosk. */
+  keys: keyListSchema,
   /** The time of the recovery, in milliseconds since 1970. */
   at: z.int().min(0),
 });

@@ -1,15 +1,18 @@
 import { expect, it, vi } from 'vitest';
+import type { KeyState } from '../../shared/domain/keys';
 import type { SiteFile } from '../../shared/domain/site';
 import { helloSchema } from '../log/messages';
-import { EMPTY_KEYRING, Keyring } from '../site/keyring';
+import { Keyring } from '../site/keyring';
+import { fakeKey } from '../tickets/fixtures';
 import { AddressBook, chooseListenHost } from './addresses';
 
 const spec = (id: number, host: string) => ({ id, name: `Gate ${id}`, host, port: 7_400 + id, priority: 0 });
 const site = (...hosts: readonly string[]) => ({ kiosks: hosts.map((host, index) => spec(index + 1, host)) }) as unknown as SiteFile;
 const member = (kiosk: number, host: string) => ({ ...spec(kiosk, host), kiosk, incarnation: 'i' });
 
-const NO_KEYS = new Keyring('uid', []);
-const listDialled = (addresses: AddressBook, keyring = NO_KEYS) => addresses.peers(keyring).map(({ host }) => host);
+const withSecondKey = (state: KeyState) => new Keyring('uid', [], { keys: [fakeKey(1), fakeKey(2, state)], log: null });
+const KEYRING = withSecondKey('known');
+const listDialled = (addresses: AddressBook, keyring = KEYRING) => addresses.peers(keyring).map(({ host }) => host);
 
 /** Returns the address book of kiosk 1 in a site of two, and a function that lists the hosts to dial as of the last `onChange`. */
 function createBook() {
@@ -39,17 +42,16 @@ it('each source has one address for a kiosk, and all are dialled, best proof fir
   for (let index = 0; index < 100; index += 1) addresses.addUnverified(member(2, `${index}`));
   addresses.learn('log', [member(2, 'thief')]);
   expect(listHosts()).toEqual(['link', 'site', 'enrolment', 'operator', 'hello', 'thief', '99', '98', '97', '96']);
-  for (const barred of [{ stolen: [2] }, { retired: [2] }]) {
-    const keyring = new Keyring('uid', [], { ...EMPTY_KEYRING, ...barred });
-    expect(listDialled(addresses, keyring)).toEqual(['link', 'site', 'operator', '99', '98', '97', '96']);
-  }
+  expect(listDialled(addresses, withSecondKey('left_behind'))).toEqual(listHosts());
+  for (const state of ['retired', 'stolen'] as const)
+    expect(listDialled(addresses, withSecondKey(state))).toEqual(['99', '98', '97', '96']);
 });
 
 it('an address heard on the network is dialled, but not shown', () => {
   const { addresses, onChange } = createBook();
   for (let count = 0; count < 2; count += 1) addresses.learnFromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 });
   expect(onChange).toHaveBeenCalledOnce();
-  expect(addresses.peers(NO_KEYS).map(({ kiosk, isUnverified }) => [kiosk, isUnverified === true])).toEqual([
+  expect(addresses.peers(KEYRING).map(({ kiosk, isUnverified }) => [kiosk, isUnverified === true])).toEqual([
     [2, false],
     [3, true],
   ]);
@@ -61,6 +63,14 @@ it("a peer can't make a kiosk dial unknown kiosks, or a port that would make the
   addresses.learnFromPeer([1, 2, 3].map((kiosk) => ({ kiosk, host: `10.0.9.${kiosk}`, port: 1 })));
   expect(listHosts()).toEqual(['10.0.0.2', '10.0.9.2']);
   expect([7_400, 70_000].map((port) => helloSchema.shape.port.safeParse(port).success)).toEqual([true, false]);
+});
+
+it('the addresses that a large site shares and announces do not push out that of a kiosk that has moved', () => {
+  const hosts = Array.from({ length: 32 }, (_, index) => `10.0.0.${1 + index}`);
+  const addresses = new AddressBook(site(...hosts), 1);
+  addresses.learnFromNetwork(member(2, '10.0.1.2'));
+  for (const [index, host] of hosts.entries()) addresses.learnFromNetwork(member(1 + index, host));
+  expect(listDialled(addresses)).toEqual(['10.0.0.2', '10.0.1.2']);
 });
 
 it('a kiosk listens on all addresses, unless the whole site is on one machine', () => {
@@ -80,11 +90,4 @@ it('announcements make a kiosk dial few addresses, and those of one host leave r
   for (let index = 0; index < 1_000; index += 1, vi.advanceTimersByTime(1_000)) announce(index, `10.6.${index >> 8}.${index & 255}`);
   expect(onChange.mock.calls.length).toBeLessThan(500);
   expect(listHosts()).toHaveLength(1 + 32);
-});
-
-it('the last few kiosks that ask to be added are shown, but not dialled', () => {
-  const { addresses } = createBook();
-  for (const kiosk of [3, 4, 5, 6, 7, 7, 2]) addresses.noteCaller(member(kiosk, '10.0.9.9'));
-  expect(addresses.allWithCallers().map(({ kiosk }) => kiosk)).toEqual([1, 2, 5, 6, 7]);
-  expect(listDialled(addresses)).toEqual(['10.0.0.2']);
 });

@@ -13,8 +13,6 @@ import type { Address, PeerAddress } from './options';
  */
 const SOURCES = ['link', 'site', 'enrolment', 'operator', 'hello', 'log'] as const;
 type Source = (typeof SOURCES)[number];
-/** The sources at which a retired or stolen kiosk is still dialled. In the others, a thief can leave hundreds of names to look up. */
-const SOURCES_FOR_BARRED: readonly Source[] = ['link', 'site', 'operator'];
 
 interface NamedAddress extends PeerAddress {
   readonly name: string;
@@ -23,8 +21,6 @@ interface NamedAddress extends PeerAddress {
 /** How many unverified addresses are dialled, for one kiosk and in all. */
 const UNVERIFIED_PER_KIOSK_MAX = 4;
 const UNVERIFIED_ADDRESSES_MAX = 32;
-/** How many kiosks that ask to be added are shown. One key can vouch for hundreds of others. */
-const CALLERS_MAX = 4;
 /** How many new addresses one host may announce. Each makes this kiosk dial, and may push out a true one. */
 const ANNOUNCEMENTS_PER_SECOND = 0.2;
 const ANNOUNCEMENTS_BURST = 16;
@@ -39,8 +35,6 @@ export class AddressBook {
   private readonly addresses = new Map<KioskId, readonly (NamedAddress & { readonly source: Source })[]>();
   /** What mDNS and other kiosks say about all kiosks, newest first. */
   private unverifiedAddresses: readonly PeerAddress[] = [];
-  /** The vouched kiosks that have called this one, newest first. They are shown to the operator, but never dialled. */
-  private callers: readonly NamedAddress[] = [];
   private readonly announcements = new Budget(ANNOUNCEMENTS_PER_SECOND, ANNOUNCEMENTS_BURST);
 
   /** @param onChange called when the result of `peers` may have changed */
@@ -95,7 +89,8 @@ export class AddressBook {
   /** Adds an address that is dialled, but not shown. Returns false if it is known already. */
   addUnverified({ kiosk, host, port }: PeerAddress): boolean {
     const address = { kiosk, host, port, isUnverified: true };
-    if (this.unverifiedAddresses.some((other) => isSameAddress(other, address))) return false;
+    // The addresses of a large site would otherwise fill the list, and push out those of the kiosks that have moved.
+    if ([...(this.addresses.get(kiosk) ?? []), ...this.unverifiedAddresses].some((other) => isSameAddress(other, address))) return false;
     const replaced = this.unverifiedAddresses.filter((other) => other.kiosk === kiosk)[UNVERIFIED_PER_KIOSK_MAX - 1];
     this.unverifiedAddresses = [address, ...this.unverifiedAddresses.filter((other) => other !== replaced)].slice(
       0,
@@ -103,11 +98,6 @@ export class AddressBook {
     );
     this.onChange();
     return true;
-  }
-
-  /** Notes a vouched kiosk that has called, so that the operator can add it. */
-  noteCaller({ kiosk, name, host, port }: NamedAddress): void {
-    this.callers = [{ kiosk, name, host, port }, ...this.callers.filter((other) => other.kiosk !== kiosk)].slice(0, CALLERS_MAX);
   }
 
   /** Returns a kiosk's newest address. */
@@ -120,17 +110,13 @@ export class AddressBook {
     return [...this.addresses.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
   }
 
-  /** Returns `all()` and the other kiosks that have called, ordered by id. */
-  allWithCallers(): readonly NamedAddress[] {
-    return [...this.all(), ...this.callers.filter(({ kiosk }) => !this.addresses.has(kiosk))].sort((a, b) => a.kiosk - b.kiosk);
-  }
-
   /** Returns the addresses at which the other kiosks should be dialled, best proof first. An address may occur more than once. */
   peers(keyring: Keyring): readonly PeerAddress[] {
-    const isBarred = (kiosk: KioskId) => keyring.isRetired(kiosk) || keyring.trustLevel(kiosk) === 'stolen';
+    // A kiosk that was left behind is dialled to see whether its log has a leader.
+    const isWanted = (kiosk: KioskId) => kiosk !== this.self && ['known', 'left_behind'].includes(keyring.stateOf(kiosk));
     const known = [...this.addresses.values()]
       .flat()
-      .filter(({ kiosk, source }) => kiosk !== this.self && (SOURCES_FOR_BARRED.includes(source) || !isBarred(kiosk)))
+      .filter(({ kiosk }) => isWanted(kiosk))
       .sort((a, b) => SOURCES.indexOf(a.source) - SOURCES.indexOf(b.source));
     return [...known, ...this.unverifiedAddresses];
   }

@@ -1,51 +1,44 @@
 import type { KioskId } from '../../shared/ballot';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { LinkReason } from '../../shared/domain/incidents';
+import type { Revocation } from '../../shared/domain/keys';
 import { type Hello, helloSchema } from '../log/messages';
-import type { PeerKey } from './meteredTls';
 import type { LinkRefusal, MeshOptions } from './options';
 import { createQuickCheck } from './quickCheck';
 import { sanitizeTexts } from './refusals';
-import { UNTRUSTED_BYTES_MAX } from './settings';
 
 const isHello = createQuickCheck(helloSchema);
 
 type RefusalResult = { readonly ok: false } & LinkRefusal;
 
-/** The result of `checkKey`. `kiosk` is the owner of the key. A refusal has it only if the key was left behind. */
+/** The result of `checkKey`. `kiosk` is the owner of the key. A refusal has it only if the key is revoked. */
 export type KeyCheck = { readonly ok: true; readonly kiosk: KioskId } | (RefusalResult & { readonly kiosk?: KioskId });
 
 export type Admission = { readonly ok: true; readonly hello: Hello } | RefusalResult;
 
 type KeyOptions = Pick<MeshOptions, 'keyring'>;
 
-/** Checks a peer's key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
-export function checkKey({ keyring }: KeyOptions, peer: PeerKey | null): KeyCheck {
-  if (peer === null) return refuse('no-key', 'it is not a kiosk: it shows no key');
-  const identity = keyring.identify(peer.link, peer.chain);
-  if (identity === null) {
-    return refuse(
-      peer.chain.length === 0 ? 'no-key' : 'unknown-key',
-      peer.chain.length === 0
-        ? 'it is not a kiosk: its key has no enrolment'
-        : 'its key is not known here: it belongs to another site, or a stolen or retired kiosk has enrolled it',
-    );
-  }
-  keyring.markVouched(identity);
-  const { kiosk } = identity;
-  if (!identity.isFormer) return { ok: true, kiosk };
-  const message = `it is kiosk ${kiosk}, or was let in by it, before the site was restored or recovered: start over on that machine`;
-  return { ...refuse('before-restore', message), kiosk };
-}
+const REVOCATION_TEXTS: Readonly<Record<Revocation, string>> = {
+  left_behind: 'was left behind by a recovery or a restore: start over on that machine',
+  retired: 'was retired: start over on that machine',
+  stolen: 'was marked as stolen, so its keys are refused',
+};
 
-/** Returns how many bytes a kiosk may send between the TLS handshake and the link. */
-export function findHelloBytesMax({ keyring }: KeyOptions, kiosk: KioskId): number {
-  return keyring.trustLevel(kiosk) === 'pinned' && !keyring.isRetired(kiosk) ? Number.POSITIVE_INFINITY : UNTRUSTED_BYTES_MAX;
+/** Checks a peer's link key against the keyring. It is first called right after the TLS handshake, before any data is exchanged. */
+export function checkKey({ keyring }: KeyOptions, link: string | null): KeyCheck {
+  if (link === null) return refuse('no-key', 'it is not a kiosk: it shows no key');
+  const record = keyring.findByLink(link);
+  if (record === undefined) return refuse('unknown-key', 'its key is not known here: it belongs to another site, or is new to this one');
+  const {
+    state,
+    enrolment: { kiosk },
+  } = record;
+  return state === 'known' ? { ok: true, kiosk } : { ...refuse(state, `kiosk ${kiosk} ${REVOCATION_TEXTS[state]}`), kiosk };
 }
 
 /**
  * Validates a peer's hello. The peer must have the same protocol version and belong to the same site,
- * and its key must match the kiosk id that it claims. Its standing is checked afterwards, by `findLinkRefusal`.
+ * and its key must match the kiosk id that it claims. Its log and its incarnation are checked afterwards, by `findLinkRefusal`.
  */
 export function admit({ hello: self }: Pick<MeshOptions, 'hello'>, value: unknown, check: KeyCheck): Admission {
   if (!check.ok) return check;
@@ -57,7 +50,7 @@ export function admit({ hello: self }: Pick<MeshOptions, 'hello'>, value: unknow
       'other-version',
       `kiosk ${kiosk} speaks protocol version ${protocol}, kiosk ${self.kiosk} version ${PROTOCOL_VERSION}: update the older one`,
     );
-  if (!isHello(value)) return refuse('bad-hello', `the greeting of kiosk ${kiosk} could not be read`);
+  if (!isHello(value)) return refuse('bad-hello', `the hello of kiosk ${kiosk} could not be read`);
   const hello = sanitizeTexts(helloSchema.parse(value));
   if (hello.kiosk !== kiosk) return refuse('bad-hello', `kiosk ${kiosk} claims to be kiosk ${hello.kiosk}, but its key says otherwise`);
   if (hello.kiosk === self.kiosk) return refuse('runs-twice', `kiosk ${self.kiosk} runs twice: end one of the two`);
@@ -70,15 +63,10 @@ export function admit({ hello: self }: Pick<MeshOptions, 'hello'>, value: unknow
   return { ok: true, hello };
 }
 
-/** Reports whether a linked peer gets only a small share of this kiosk's time. That is every peer that may not propose commands. */
-export function isThrottled({ believes }: Pick<MeshOptions, 'believes'>, kiosk: KioskId): boolean {
-  return !believes(kiosk, 'forward');
-}
-
 /** Checks again a peer that was admitted earlier. Returns why it may not be linked now, or null if it may. */
 export function findRefusal(
   options: KeyOptions & Pick<MeshOptions, 'findLinkRefusal'>,
-  key: PeerKey | null,
+  key: string | null,
   hello: Hello,
 ): LinkRefusal | null {
   const check = checkKey(options, key);

@@ -80,10 +80,10 @@ export class ConnectionLimiter {
   }
 
   /** Lifts all limits from a connection, and refunds its cost. `socket` is the one that was passed to `admit`. */
-  markAuthenticated(socket: Socket, isThrottled?: () => boolean): void {
+  markAuthenticated(socket: Socket): void {
     const connection = this.connections.get(socket);
     clearTimeout(connection?.timer);
-    connection?.meter?.onAuthenticated(isThrottled);
+    connection?.meter?.onAuthenticated();
     this.connections.delete(socket);
   }
 

@@ -2,11 +2,12 @@ import net from 'node:net';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import type { Greeting } from '../log/messages';
 import { formatAddress } from './addresses';
-import { admit, checkKey, findHelloBytesMax, isThrottled, type KeyCheck } from './admission';
+import { admit, checkKey, type KeyCheck } from './admission';
 import { peerAddress } from './connectionLimiter';
+import { readGreeting, sendGreeting } from './greeting';
 import { HostResolver } from './hostResolver';
-import { readLogStatus, sendLogStatus } from './logStatus';
 import { type AddressGroup, createWorkBudget, Meter } from './meter';
 import type { LinkCallbacks, LinkSocket, MeshOptions, PeerAddress } from './options';
 import { describeOversizedMessage, isOversizedMessageError, sanitizeForLog } from './refusals';
@@ -14,10 +15,10 @@ import {
   CONNECT_TIMEOUT_MS,
   DIAL_TIMEOUT_MAX_MS,
   DIAL_TIMEOUT_MS,
-  HANG_UPS_BEFORE_LOG,
   HELLO_EVENT,
   HIGHER_ID_DELAY_MS,
   LINK_REFUSED_EVENT,
+  LONG_OUTAGE_MS,
   MESSAGE_BYTES_MAX,
   PROBE_INTERVAL_MS,
   PROBE_TIMEOUT_MS,
@@ -71,10 +72,10 @@ export class Dialer {
   private readonly probes = new Set<net.Socket>();
   private probeCount = 0;
   private wasLinked = false;
+  /** When the dialling began, or a probe last succeeded. */
+  private answeredAt = 0;
   private timer: NodeJS.Timeout | undefined;
   private failureCount = 0;
-  /** The number of consecutive connections that the peer closed right after the TLS handshake. */
-  private hangUpCount = 0;
 
   constructor(
     /** The mesh replaces it if the same address becomes verified or unverified. */
@@ -87,7 +88,7 @@ export class Dialer {
   /** The group whose budget pays for the connections to and from this address. */
   get group(): AddressGroup {
     const { kiosk, host, port, isUnverified } = this.peer;
-    return isUnverified === true || !this.options.keyring.isInGoodStanding(kiosk) ? 'unverified' : `${host}:${port}`;
+    return isUnverified === true || this.options.keyring.stateOf(kiosk) !== 'known' ? 'unverified' : `${host}:${port}`;
   }
 
   /** An error message if the peer's host name can't be resolved, and otherwise null. */
@@ -100,19 +101,19 @@ export class Dialer {
   start(): void {
     this.stop();
     this.failureCount = 0;
+    this.answeredAt = performance.now();
     this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_ID_DELAY_MS);
   }
 
   /** Stops dialling once there is a link. If the link uses this dialer's socket, the socket stays open and the mesh takes it over. */
   onLinked(socket: LinkSocket): void {
     if (this.activeSocket === socket) {
-      this.meter?.onAuthenticated(() => isThrottled(this.options, this.peer.kiosk));
+      this.meter?.onAuthenticated();
       this.activeSocket = null;
       this.attempt = null;
     }
     this.stop();
     this.wasLinked = true;
-    this.hangUpCount = 0;
   }
 
   stop(): void {
@@ -155,7 +156,7 @@ export class Dialer {
 
   private probe(): void {
     const { kiosk, host, port, isUnverified } = this.peer;
-    this.dialAfter(PROBE_INTERVAL_MS);
+    this.dialAfter(performance.now() - this.answeredAt < LONG_OUTAGE_MS ? PROBE_INTERVAL_MS : PROBE_TIMEOUT_MS);
     // Probe with one socket at a time if the address may be forged, or if there are very many. An attacker could otherwise exhaust our file
     // descriptors.
     if (this.probes.size > 0 && ((isUnverified === true && !this.wasLinked) || this.shared.probes.size >= PROBES_MAX)) return;
@@ -181,6 +182,7 @@ export class Dialer {
       // The socket's form of the address is used, because an IPv6 address can be written in many ways.
       const target = `${peerAddress(probe)} ${port}`;
       this.stop();
+      this.answeredAt = performance.now();
       this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failureCount));
       void this.connect(address, target);
     });
@@ -205,36 +207,37 @@ export class Dialer {
   }
 
   private onHandshake(connection: TlsConnection, address: string, target: string, signal: AbortSignal): void {
-    const { socket } = connection;
-    const check = checkKey(this.options, connection.peer);
-    const proceed = () => this.onKeyChecked(connection, check, address, target);
-    if (socket.alpnProtocol !== LINK_PROTOCOL) return void proceed();
-    // The status takes another round trip, which may be slow.
+    const { socket, peer: key } = connection;
+    const check = checkKey(this.options, key);
+    if (key === null || socket.alpnProtocol !== LINK_PROTOCOL) return void this.logAndFail(NOT_A_KIOSK_MESSAGE);
+    // The greeting takes another round trip, which may be slow.
     if (check.kiosk !== undefined) this.failAfter(CONNECT_TIMEOUT_MS);
     const onClose = () => signal.aborted || this.fail();
     socket.once('close', onClose);
-    sendLogStatus(socket, this.options.getLogStatus());
-    readLogStatus(socket, (status) => {
+    sendGreeting(socket, this.options, key);
+    readGreeting(socket, (greeting) => {
       socket.off('close', onClose);
       if (signal.aborted) return;
-      if (check.kiosk !== undefined) this.callbacks.onLogStatus(check.kiosk, status);
-      proceed();
+      this.callbacks.onGreeting(key, greeting);
+      this.onGreeted(connection, checkKey(this.options, key), greeting, address, target);
     });
   }
 
-  private onKeyChecked(connection: TlsConnection, check: KeyCheck, address: string, target: string): void {
+  private onGreeted(connection: TlsConnection, check: KeyCheck, { yourKey }: Greeting, address: string, target: string): void {
     const { kiosk } = this.peer;
     if (check.ok && check.kiosk !== kiosk) this.shared.noteWrongAnswer(target, check.kiosk);
-    if (!check.ok) this.logAndFail(check.message);
-    // This kiosk's own number is dialled only to see whether a key from before a restore answers.
+    if (!check.ok) this.logAndFail(check.message, check.kiosk === undefined ? undefined : REFUSED_RETRY_MS);
+    // This kiosk's own number is dialled only to see whether a clone, or a key from before a restore, answers.
     else if (kiosk === this.options.hello.kiosk) this.fail(REFUSED_RETRY_MS);
     // It gets no link, or a stranger at the address of a kiosk that is off could pass the call on, and then slow that link.
     else if (check.kiosk !== kiosk)
       this.logAndFail(`kiosk ${check.kiosk} answers there, so one of the two has moved or has a wrong address`);
+    // A kiosk that was off during this one's pairing gets the key with the log.
+    else if (yourKey === 'unknown') this.logAndFail("it does not know this kiosk's key yet");
+    else if (yourKey !== 'known') this.logAndFail(`it holds this kiosk's key as ${yourKey.replace('_', ' ')}`, REFUSED_RETRY_MS);
     else {
       // The expected kiosk has answered, so extend the timeout in case the network is slow.
       this.failAfter(CONNECT_TIMEOUT_MS);
-      connection.limitBytes(findHelloBytesMax(this.options, kiosk));
       this.sendHello(connection, address);
     }
   }
@@ -266,7 +269,7 @@ export class Dialer {
       if (this.activeSocket !== socket) return;
       // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
       if (socket.active) return this.logAndFail(this.describeFailure(error));
-      // Check the key again, because the log may have given its number to another key since the handshake.
+      // Check the key again, because it may have been revoked since the handshake.
       if (checkKey(options, key).ok) this.callbacks.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       this.logAndFail(`it refused: ${sanitizeForLog(error.message)}`, REFUSED_RETRY_MS);
     });
@@ -274,7 +277,7 @@ export class Dialer {
     socket.connect();
   }
 
-  private onHello(socket: Socket, value: unknown, { socket: tlsSocket, peer: key, limitBytes }: TlsConnection, address: string): void {
+  private onHello(socket: Socket, value: unknown, { socket: tlsSocket, peer: key }: TlsConnection, address: string): void {
     if (this.activeSocket !== socket) return;
     const { options, callbacks } = this;
     const admission = admit(options, value, checkKey(options, key));
@@ -286,8 +289,7 @@ export class Dialer {
       this.fail(REFUSED_RETRY_MS);
       return;
     }
-    limitBytes(Number.POSITIVE_INFINITY);
-    guardConnection(socket, socket.io.engine, tlsSocket, () => isThrottled(options, this.peer.kiosk));
+    guardConnection(socket, socket.io.engine, tlsSocket);
     if (options.hello.kiosk < this.peer.kiosk) socket.emit(SELECT_LINK_EVENT);
     callbacks.onLink(socket, admission.hello, address, key);
   }
@@ -296,11 +298,7 @@ export class Dialer {
   private describeFailure(error: Error): string | null {
     // engine.io wraps errors from the `ws` library. The original error is in `description.error`.
     const { description } = error as { readonly description?: { readonly error?: Error } };
-    if (isNonKioskError(description?.error ?? error)) return NOT_A_KIOSK_MESSAGE;
-    // The peer checks our key after the handshake, so a rejection looks like a lost connection.
-    this.hangUpCount += 1;
-    if (this.hangUpCount < HANG_UPS_BEFORE_LOG) return null;
-    return "it closes the connection at once, perhaps because it refuses this kiosk's key: look at its log";
+    return isNonKioskError(description?.error ?? error) ? NOT_A_KIOSK_MESSAGE : null;
   }
 }
 

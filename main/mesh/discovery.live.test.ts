@@ -6,10 +6,6 @@ import { expect, it } from 'vitest';
 import { PACKET_FLOODS } from '../../e2e/harness/floods';
 import { LiveSite, openHosts } from '../../e2e/harness/liveSite';
 import { execOutput } from '../../e2e/harness/process';
-import { unwrap } from '../cli/command';
-import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
-import { writeKioskFiles } from '../site/create';
-import { siteFilePath } from '../site/load';
 
 const MDNS = [5_353, '224.0.0.251'] as const;
 const OPEN_SOCKET = `
@@ -83,25 +79,4 @@ it('a site is found on a second network card, whether the default route is missi
   expect(await searchFrom(1)).toBe('null');
   await site.start(2);
   await site.sellWithRetry(2);
-});
-
-it('a restored kiosk finds an old one that has got the same number after the backup', async (context) => {
-  const site = await LiveSite.create({ kiosks: 2, members: 1 });
-  const hosts = await openHosts(context, [1, 2]);
-  await site.placeOn(hosts);
-  await site.start(1);
-  await site.sellWithRetry(1);
-  await site.waitUntilArchived(1);
-  await site.kill(1);
-  const file = await site.readSite();
-  const oldFile = await site.writeOldSiteFile(1);
-  const [backup, restored] = [path.join(site.folder, 'backup'), path.join(site.folder, 'restored')];
-  await site.runProgram('backup', ['1', backup, '--site', oldFile, '--data', site.dataFolder(1)]);
-  const self = { id: 2, host: hosts.address(1), port: file.kiosks[1]!.port + 1 };
-  const options = { self, unseen: new Map(), data: path.join(restored, 'data') };
-  await writeKioskFiles(restored, unwrap(await restoreAsNewSite(unwrap(await inspectBackup(backup, null)), options)));
-  await site.start(2);
-  site.wrapper = () => hosts.on(1);
-  await site.start(2, { args: ['--site', siteFilePath(restored), '--data', options.data] });
-  await expect.poll(() => site.process(2).stderr).toMatch(/no link with kiosk 2 .* before the site was restored/);
 });

@@ -76,7 +76,11 @@ export class Discovery {
     // A flood is only logged. Checking a packet costs less than receiving it, and dropping packets would drop those of the kiosks too.
     if (this.traffic.balance(host) > 0) this.traffic.spend(1 + packet.length / PACKET_BYTES, host);
     else this.refusals.add(`this network is flooded with mDNS packets, for example from ${host}`, 'flood');
-    if (isQuery(packet)) this.announceSoon();
+    if (isQuery(packet)) {
+      // Everybody hears the answers, so one kiosk asks for all (RFC 6762, 7.3).
+      this.queryTimer.refresh();
+      this.announceSoon();
+    }
     const address = readAnnouncement(packet, host, this.options.uid);
     if (address === null) return;
     // Another machine may have this kiosk's number: one that joined after the backup from which this one was restored.

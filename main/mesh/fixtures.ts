@@ -1,17 +1,19 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { Transform } from 'node:stream';
+import type tls from 'node:tls';
 import { afterAll, afterEach, expect } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { MeshIncident } from '../../shared/domain/incidents';
-import type { Hello, LogStatus, Message } from '../log/messages';
+import type { KeyState } from '../../shared/domain/keys';
+import type { Greeting, Hello, Message } from '../log/messages';
 import { createCertificate } from '../site/certificate';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, type PrivateKeys, signEnrolment } from '../site/keys';
 import { Mesh } from './mesh';
-import type { LinkRefusal, MeshOptions, PairingHandler, PeerAddress, RefusalNotice } from './options';
-import type { LinkKeys } from './tls';
+import type { LinkRefusal, PairingHandler, PeerAddress, RefusalNotice } from './options';
+import { LINK_PROTOCOL, type LinkKeys } from './tls';
 
 export const UID = 'uid00000';
 export const LOG_ID = '0123456789abcdef';
@@ -19,6 +21,7 @@ const HOST = '127.0.0.1';
 
 export interface TestKeys extends PrivateKeys, LinkKeys {
   readonly uid: string;
+  readonly enrolment: Enrolment;
   /** The enrolments that the kiosk's site file pins. */
   readonly pins: readonly Enrolment[];
 }
@@ -26,11 +29,11 @@ export interface TestKeys extends PrivateKeys, LinkKeys {
 /** Makes the keys of kiosks 1 to 3 of a site, which pin each other. */
 export async function generateSiteKeys(uid = UID): Promise<readonly [TestKeys, TestKeys, TestKeys]> {
   const keys = generateKeys();
-  const chain = [enrolRoot(uid, 1, keys)];
-  const one = { ...keys, uid, chain, pins: chain, certificate: await createCertificate(keys.link) };
+  const enrolment = enrolRoot(uid, 1, keys);
+  const one = { ...keys, uid, enrolment, pins: [enrolment], certificate: await createCertificate(keys.link) };
   const two = await enrol(2, one);
   const three = await enrol(3, one);
-  const pins = [one, two, three].map((kiosk) => kiosk.chain[0]!);
+  const pins = [one, two, three].map((kiosk) => kiosk.enrolment);
   return [
     { ...one, pins },
     { ...two, pins },
@@ -42,9 +45,29 @@ export async function generateSiteKeys(uid = UID): Promise<readonly [TestKeys, T
 export async function enrol(kiosk: number, signer: TestKeys): Promise<TestKeys> {
   const { uid } = signer;
   const keys = generateKeys();
-  const enrolment = signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: signer.chain[0]!.kiosk }, signer.signing);
-  const chain = [enrolment, ...signer.chain];
-  return { ...keys, uid, chain, pins: [...signer.pins, enrolment], certificate: await createCertificate(keys.link) };
+  const enrolment = signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: signer.enrolment.kiosk }, signer.signing);
+  return { ...keys, uid, enrolment, pins: [...signer.pins, enrolment], certificate: await createCertificate(keys.link) };
+}
+
+/** Returns a keyring that has one key of a site in `state`, and knows the others. */
+export function makeKeyring({ uid, pins, enrolment }: TestKeys, state: KeyState | 'unknown'): Keyring {
+  const others = pins.filter((pin) => pin !== enrolment);
+  return new Keyring(uid, others, { keys: state === 'unknown' ? [] : [{ enrolment, state }], log: null });
+}
+
+/** Makes a TLS server that offers `LINK_PROTOCOL` answer a greeting before it does anything else. Returns the server. */
+export function poseAsKiosk<S extends tls.Server>(server: S, greeting = `${LOG_ID} 0 known`): S {
+  const listeners = server.listeners('secureConnection');
+  return server.removeAllListeners('secureConnection').on('secureConnection', (socket: tls.TLSSocket) => {
+    const serve = () => listeners.map((listener) => listener.call(server, socket));
+    if (socket.alpnProtocol !== LINK_PROTOCOL) return void serve();
+    socket
+      .on('error', () => socket.destroy())
+      .once('data', () => {
+        socket.write(greeting);
+        serve();
+      });
+  });
 }
 
 export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello {
@@ -82,8 +105,8 @@ export class TestMesh {
   readonly incidents: MeshIncident[] = [];
   /** What other kiosks have told this one when they refused a link. */
   readonly notices: RefusalNotice[] = [];
-  /** What other kiosks have said about their logs. */
-  readonly logStatuses: ({ readonly kiosk: number } & LogStatus)[] = [];
+  /** The greetings that this kiosk has got, each with the link key of its sender. */
+  readonly greetings: ({ readonly link: string } & Greeting)[] = [];
   private readonly waiters = new Set<() => void>();
 
   /** Resolves when the condition holds. It is checked after each callback, until the test times out. */
@@ -137,7 +160,6 @@ export class TestNetwork {
       port?: number;
       host?: string;
       findLinkRefusal?: (hello: Hello) => LinkRefusal | null;
-      believes?: MeshOptions['believes'];
       keyring?: Keyring;
       onPairing?: PairingHandler;
     } = {},
@@ -147,9 +169,9 @@ export class TestNetwork {
       hello: makeHello(kiosk, options.hello),
       buildDynamicHello: () => makeHello(kiosk, options.hello),
       findLinkRefusal: options.findLinkRefusal ?? (() => null),
-      believes: options.believes ?? (() => true),
+      believes: () => true,
       getLogStatus: () => ({ log: LOG_ID, hasLeader: kiosk === 1 }),
-      onLogStatus: (other, status) => node.record(node.logStatuses, { kiosk: other, ...status }),
+      onGreeting: (link, greeting) => node.record(node.greetings, { link, ...greeting }),
       onPairing: options.onPairing ?? ((socket) => socket.destroy()),
       onRefusedBy: (_other, notice) => node.record(node.notices, notice),
       listen: { host: options.host ?? HOST, port: options.port ?? 0 },

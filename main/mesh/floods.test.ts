@@ -3,20 +3,18 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
 import { type ConnectionFlood, connectFlood, createTlsFloods, forgeCostlyKeys, PLAIN_FLOODS } from '../../e2e/harness/floods';
-import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import type { SiteFile } from '../../shared/domain/site';
-import { EPOCHS_MAX } from '../log/epochs';
 import { Keyring } from '../site/keyring';
 import { AddressBook } from './addresses';
 import { SharedByDialers } from './dialer';
-import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork, UID } from './fixtures';
+import { at, generateSiteKeys, listen, makeKeyring, type TestMesh, TestNetwork, UID } from './fixtures';
 import { HostResolver } from './hostResolver';
-import { createWorkBudget, Meter } from './meter';
-import { PROBE_TIMEOUT_MS, PROBES_MAX, REFUSED_RETRY_MS, UNAUTHENTICATED_BURST_MS, UNTRUSTED_BYTES_MAX } from './settings';
+import { Meter } from './meter';
+import { LONG_OUTAGE_MS, PROBE_INTERVAL_MS, PROBE_TIMEOUT_MS, PROBES_MAX, REFUSED_RETRY_MS, UNAUTHENTICATED_BURST_MS } from './settings';
 import { connectTls, tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
-const { link, barred, pairing } = await createTlsFloods(UID, keys[2]);
+const { link, barred, pairing } = await createTlsFloods(keys[2]);
 const { 'idle connections': _idle, ...plain } = PLAIN_FLOODS;
 const costlyKeys = await forgeCostlyKeys(1);
 const network = new TestNetwork();
@@ -50,26 +48,31 @@ async function flood(node: TestMesh, kind: ConnectionFlood, count: number): Prom
 async function isServedAfterFlood(node: TestMesh, localAddress: string): Promise<boolean> {
   fixCosts(STEP_MS);
   vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
-  await flood(node, link['handshakes with forged enrolments'], 40);
-  const socket = connectFlood(link['handshakes with forged enrolments'], { host: '127.0.0.1', port: node.mesh.port, localAddress });
+  await flood(node, link['handshakes with an unknown key'], 40);
+  const socket = connectFlood(link['handshakes with an unknown key'], { host: '127.0.0.1', port: node.mesh.port, localAddress });
   await closed(socket);
   return socket.bytesRead > 0;
 }
 
 describe.runIf(process.platform === 'linux')('a flood at the link port from many addresses', () => {
-  it.each(Object.entries({ ...plain, ...link, ...pairing }))('%s: few answers, a short log, and kiosks still link', async (_name, kind) => {
-    // The kiosk has moved, and its address is known only from mDNS.
-    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: 1, isUnverified: true }] });
-    fixCosts(STEP_MS);
-    vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
-    const answers = await flood(one, kind, 40);
-    expect(answers.filter((bytes) => bytes > 0).length).toBeLessThanOrEqual(UNAUTHENTICATED_BURST_MS / STEP_MS);
-    expect(Math.max(...answers)).toBeLessThan(2_000);
-    expect(one.refusals).toHaveLength(1);
-    fixCosts(0);
-    const two = await network.startMesh(2, keys[1], { peers: [at(1, one)] });
-    await two.waitForLinks('+1');
-  });
+  it.each(Object.entries({ ...plain, ...link, ...barred, ...pairing }))(
+    '%s: few answers, a short log, and kiosks still link',
+    async (name, kind) => {
+      // The kiosk has moved, and its address is known only from mDNS.
+      const peers = [{ kiosk: 2, host: '127.0.0.1', port: 1, isUnverified: true }];
+      const one = await network.startMesh(1, keys[0], { peers, keyring: makeKeyring(keys[2], 'stolen') });
+      fixCosts(STEP_MS);
+      vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);
+      const answers = await flood(one, kind, 40);
+      expect(answers.filter((bytes) => bytes > 0).length).toBeLessThanOrEqual(UNAUTHENTICATED_BURST_MS / STEP_MS);
+      expect(Math.max(...answers)).toBeLessThan(2_000);
+      // A revoked key is named, and so gets a line of its own.
+      expect(one.refusals).toHaveLength(name in barred ? 2 : 1);
+      fixCosts(0);
+      const two = await network.startMesh(2, keys[1], { peers: [at(1, one)] });
+      await two.waitForLinks('+1');
+    },
+  );
 
   it.each([
     ['kiosk 2', 2],
@@ -86,13 +89,13 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
     expect(await isServedAfterFlood(one, '127.0.0.2')).toBe(true);
   });
 
-  it('shuts out the address of a kiosk that is no longer in good standing, or never was', async () => {
+  it('shuts out the address of a kiosk whose key is revoked or unknown', async () => {
     const keyring = new Keyring(UID, keys[0].pins);
     const peers = [2, 3, 10].map((kiosk) => ({ kiosk, host: `127.0.0.${kiosk}`, port: 1 }));
     const heard = Array.from({ length: 40 }, (_, index) => ({ kiosk: 2, host: `127.44.0.${1 + index}`, port: 1, isUnverified: true }));
     const one = await network.startMesh(1, keys[0], { keyring, peers: [...peers, ...heard] });
     expect(await isServedAfterFlood(one, '127.0.0.3')).toBe(true);
-    keyring.reportStolen([3]);
+    keyring.markStolen([3]);
     const results: boolean[] = [];
     for (const { host } of peers) results.push(await isServedAfterFlood(one, host));
     expect(results).toEqual([true, false, false]);
@@ -105,60 +108,6 @@ describe.runIf(process.platform === 'linux')('a flood at the link port from many
   });
 });
 
-it('the largest hello that a retired kiosk can have is read', async () => {
-  vi.spyOn(Keyring.prototype, 'isRetired').mockReturnValue(true);
-  const epochs = Array.from({ length: EPOCHS_MAX }, (_, index) => ({ slot: 100_000_000 + index, hash: 'f'.repeat(32) }));
-  const one = await network.startMesh(1, keys[0]);
-  await network.startMesh(2, keys[1], { peers: [at(1, one)], hello: { epochs } });
-  await one.waitForLinks('+2');
-});
-
-it.each(['stolen', 'retired'])('a huge hello with a %s key is not read', async (standing) => {
-  const one = await network.startMesh(1, keys[0]);
-  if (standing === 'stolen') vi.spyOn(Keyring.prototype, 'trustLevel').mockReturnValue('stolen');
-  else vi.spyOn(Keyring.prototype, 'isRetired').mockReturnValue(true);
-  const parse = vi.spyOn(JSON, 'parse');
-  const socket = connectFlood(barred['hellos of 1 MB with a stolen key'], {
-    host: '127.0.0.1',
-    port: one.mesh.port,
-    localAddress: '127.0.0.1',
-  });
-  await closed(socket);
-  expect(parse).toHaveBeenCalledWith(JSON.stringify(keys[2].chain));
-  expect(Math.max(...parse.mock.calls.map(([text]) => text.length))).toBeLessThan(UNTRUSTED_BYTES_MAX);
-});
-
-it('a linked peer that may not propose commands is throttled, and a member is not', async () => {
-  const one = await network.startMesh(1, keys[0], { believes: (kiosk, type) => kiosk === 2 || type !== 'forward' });
-  const [two, three] = await Promise.all([2, 3].map((kiosk) => network.startMesh(kiosk, keys[kiosk - 1]!)));
-  one.mesh.setPeers([at(2, two!), at(3, three!)]);
-  await Promise.all([two!.waitForLinks('+1'), three!.waitForLinks('+1')]);
-  // The first message uses up the budget for minutes.
-  fixCosts(20_000);
-  for (const node of [three!, two!]) {
-    const count = one.messages.length;
-    node.mesh.send(1, makeMessage(0));
-    await one.waitForMessages(count + 1);
-  }
-  three!.mesh.send(1, makeMessage(3));
-  for (const count of [3, 4, 5]) {
-    two!.mesh.send(1, makeMessage(2));
-    await one.waitForMessages(count);
-  }
-  expect(one.messages.slice(2)).toEqual([2, 2, 2].map(makeMessage));
-});
-
-it.each([
-  [1, 200],
-  [2_000, 0],
-])('a throttled peer has to pause after %i records that take %i ms each', (count, ms) => {
-  const meter = new Meter(createWorkBudget(), '10.0.0.1', 'unknown');
-  meter.onAuthenticated(() => true);
-  fixCosts(ms);
-  for (let index = 0; index < count; index += 1) meter.startThrottledWork()!();
-  expect(meter.pauseMs).toBeGreaterThan(0);
-});
-
 describe('a chain of certificates is not read', () => {
   it('by the listener', async () => {
     const one = await network.startMesh(1, keys[0]);
@@ -169,7 +118,7 @@ describe('a chain of certificates is not read', () => {
   });
 
   it('by a kiosk that dials', async () => {
-    const server = poseAsKiosk(tls.createServer(tlsOptions(costlyKeys)), costlyKeys);
+    const server = tls.createServer(tlsOptions(costlyKeys));
     network.onCleanup(() => server.close());
     const target = { host: '127.0.0.1', port: await listen(server), keys: keys[0], signal: new AbortController().signal };
     await expect(connectTls(target)).rejects.toMatchObject({ code: 'ERR_SSL_PACKET_LENGTH_TOO_LONG' });
@@ -188,11 +137,25 @@ it('many addresses that never answer take a bounded number of sockets', async ()
   expect(connect.mock.calls.length).toBe(PROBES_MAX);
 });
 
+it('an address that has not answered for long is probed seldom', async () => {
+  const one = await network.startMesh(1, keys[0]);
+  const connect = vi.spyOn(net, 'connect').mockImplementation(() => new net.Socket());
+  vi.useFakeTimers();
+  one.mesh.setPeers([{ kiosk: 2, host: '127.0.0.1', port: 1 }]);
+  vi.advanceTimersByTime(LONG_OUTAGE_MS);
+  expect(connect.mock.calls.length).toBeGreaterThanOrEqual(LONG_OUTAGE_MS / PROBE_INTERVAL_MS);
+  connect.mockClear();
+  vi.advanceTimersByTime(10 * PROBE_TIMEOUT_MS);
+  one.mesh.setPeers([]);
+  vi.useRealTimers();
+  expect(connect.mock.calls.length).toBe(10);
+});
+
 it('a kiosk stops shaking hands with forged addresses, and still dials the true one', async () => {
   const [foreignKeys] = await generateSiteKeys('uid11111');
   const server = tls.createServer(tlsOptions(foreignKeys), (socket) => socket.on('error', () => undefined));
   network.onCleanup(() => server.close());
-  const forged = { kiosk: 2, host: '127.0.0.1', port: await listen(poseAsKiosk(server, foreignKeys)), isUnverified: true };
+  const forged = { kiosk: 2, host: '127.0.0.1', port: await listen(server), isUnverified: true };
   const one = await network.startMesh(1, keys[0]);
   fixCosts(UNAUTHENTICATED_BURST_MS);
   vi.spyOn(Meter.prototype, 'pauseMs', 'get').mockReturnValue(0);

@@ -3,13 +3,14 @@ import http from 'node:http';
 import net, { type AddressInfo, type Socket as TcpSocket } from 'node:net';
 import tls, { type TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
+import type { KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import type { Hello } from '../log/messages';
-import { admit, checkKey, findHelloBytesMax, findRefusal, isThrottled } from './admission';
+import type { Greeting, Hello } from '../log/messages';
+import { admit, checkKey, findRefusal } from './admission';
 import { ConnectionLimiter, peerAddress } from './connectionLimiter';
-import { readLogStatus, sendLogStatus } from './logStatus';
+import { readGreeting, sendGreeting } from './greeting';
 import type { Meter } from './meter';
-import { encodeChainRecord, isFirstByteOfKiosk, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
+import { HANDSHAKE_RECORD, type MeteredTls, startMeteredTls } from './meteredTls';
 import type { LinkCallbacks, LinkRefusal, MeshOptions } from './options';
 import { describeOversizedMessage, isOversizedMessageError } from './refusals';
 import {
@@ -30,11 +31,11 @@ import { guardConnection } from './transport';
 /** All refusals of strangers share this key, so a flood gets one line in the log, whatever it sends and wherever it comes from. */
 const STRANGER = 'stranger';
 
-/** A connection whose key belongs to the site. */
-interface Caller extends Pick<MeteredTls, 'limitBytes'> {
-  readonly key: PeerKey | null;
+/** A connection whose key is known. */
+interface Caller {
+  readonly key: string;
   readonly tcpSocket: TcpSocket;
-  hasGreeted: boolean;
+  hasSentHello: boolean;
 }
 
 /**
@@ -45,7 +46,6 @@ export class Listener {
   private readonly tcpServer = net.createServer({ noDelay: true }, (socket) => this.onConnection(socket));
   private readonly limiter: ConnectionLimiter;
   private readonly secureContext: tls.SecureContext;
-  private readonly chainRecord: Buffer;
   /** Gets the connections of the site's kiosks after their TLS handshake. */
   private readonly http: http.Server;
   private readonly socketIoServer: Server;
@@ -65,7 +65,6 @@ export class Listener {
     };
     this.limiter = new ConnectionLimiter(onFlood, callbacks.findGroup);
     this.secureContext = tls.createSecureContext({ ...tlsOptions(options.keys), sessionIdContext: PAIRING_PROTOCOL });
-    this.chainRecord = encodeChainRecord(options.keys.chain);
     this.http = http.createServer(
       { maxHeaderSize: REQUEST_HEADER_BYTES_MAX },
       // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
@@ -146,7 +145,7 @@ export class Listener {
   private startHandshake(socket: TcpSocket, meter: Meter): void {
     const refuse = (cause: string) => this.refuse(socket, { reason: 'no-key', message: `it is not a kiosk: it shows no key (${cause})` });
     const firstBytes: Buffer = socket.read();
-    if (!isFirstByteOfKiosk(firstBytes[0])) return void refuse('no TLS');
+    if (firstBytes[0] !== HANDSHAKE_RECORD) return void refuse('no TLS');
     socket.unshift(firstBytes);
     const connection = startMeteredTls(
       socket,
@@ -159,7 +158,6 @@ export class Listener {
           rejectUnauthorized: false,
           ALPNProtocols: [LINK_PROTOCOL, HTTP_PROTOCOL, PAIRING_PROTOCOL],
         }),
-      () => socket.write(this.chainRecord),
     );
     const onHandshakeError = ({ code }: NodeJS.ErrnoException) => {
       // Log only TLS protocol errors. Any other error just means that the connection was lost.
@@ -171,34 +169,35 @@ export class Listener {
     });
   }
 
-  private onSecureConnection({ socket, readPeerKey, limitBytes }: MeteredTls, tcpSocket: TcpSocket): void {
-    const peer = readPeerKey();
-    if (peer !== null && socket.alpnProtocol === PAIRING_PROTOCOL) {
-      this.options.onPairing(socket, peer, () => this.limiter.markAuthenticated(tcpSocket));
+  private onSecureConnection({ socket, readPeerKey }: MeteredTls, tcpSocket: TcpSocket): void {
+    const key = readPeerKey();
+    if (key !== null && socket.alpnProtocol === PAIRING_PROTOCOL) {
+      this.options.onPairing(socket, key, () => this.limiter.markAuthenticated(tcpSocket));
       return;
     }
-    const check = checkKey(this.options, peer);
-    const { kiosk } = check;
-    const serve = () => {
-      if (!check.ok) return this.refuse(socket, check);
-      limitBytes(findHelloBytesMax(this.options, check.kiosk));
-      this.callers.set(socket, { key: peer, tcpSocket, limitBytes, hasGreeted: false });
-      this.http.emit('connection', socket);
+    const serve = (greeting?: Greeting) => {
+      const check = checkKey(this.options, key);
+      if (check.ok) {
+        this.callers.set(socket, { key: key!, tcpSocket, hasSentHello: false });
+        this.http.emit('connection', socket);
+      }
+      // A kiosk that was paired while this one was off is no incident. Its key comes with the log.
+      else if (check.reason === 'unknown-key' && greeting?.yourKey === 'known') socket.destroySoon();
+      else this.refuse(socket, check);
     };
-    if (socket.alpnProtocol !== LINK_PROTOCOL) return void serve();
-    sendLogStatus(socket, this.options.getLogStatus());
-    if (kiosk === undefined) return void serve();
-    readLogStatus(socket, (status) => {
-      this.callbacks.onLogStatus(kiosk, status);
-      serve();
+    if (key === null || socket.alpnProtocol !== LINK_PROTOCOL) return void serve();
+    sendGreeting(socket, this.options, key);
+    readGreeting(socket, (greeting) => {
+      this.callbacks.onGreeting(key, greeting);
+      serve(greeting);
     });
   }
 
-  private refuse(socket: TcpSocket, { reason, message }: LinkRefusal): void {
+  private refuse(socket: TcpSocket, { reason, message, kiosk }: LinkRefusal & { readonly kiosk?: KioskId }): void {
     const address = peerAddress(socket);
-    this.callbacks.onRefused(`refused a link from ${address}: ${message}`, reason === 'before-restore' ? reason : STRANGER);
-    this.callbacks.onIncident({ kind: 'refused-link', reason, address });
-    // The status of the log may still have to go out.
+    this.callbacks.onRefused(`refused a link from ${address}: ${message}`, kiosk === undefined ? STRANGER : message);
+    this.callbacks.onIncident({ kind: 'refused-link', reason, kiosk, address });
+    // The greeting may still have to go out.
     socket.destroySoon();
   }
 
@@ -206,8 +205,8 @@ export class Listener {
     const tlsSocket = socket.request.socket as TLSSocket;
     // socket.io would take any number of hellos on one connection, and the meter does not see the work that they cause here.
     const caller = this.callers.get(tlsSocket)!;
-    if (caller.hasGreeted) return void tlsSocket.destroy();
-    caller.hasGreeted = true;
+    if (caller.hasSentHello) return void tlsSocket.destroy();
+    caller.hasSentHello = true;
     // Check the key again, because the keyring may have changed since the handshake.
     const check = checkKey(this.options, caller.key);
     const admission = admit(this.options, socket.handshake.auth, check);
@@ -216,7 +215,7 @@ export class Listener {
     if (refusal === null) next();
     else {
       this.callbacks.onRefused(`refused a link: ${refusal.message}`);
-      const kiosk = check.ok ? check.kiosk : undefined;
+      const { kiosk } = check;
       this.callbacks.onIncident({ kind: 'refused-link', reason: refusal.reason, kiosk, address: peerAddress(tlsSocket) });
       next(Object.assign(new Error(refusal.message), { data: refusal }));
     }
@@ -235,7 +234,7 @@ export class Listener {
       this.callbacks.onUnlink(hello.kiosk, socket);
     });
     const tlsSocket = socket.request.socket as TLSSocket;
-    const { key, tcpSocket, limitBytes } = this.callers.get(tlsSocket)!;
+    const { key, tcpSocket } = this.callers.get(tlsSocket)!;
     // A peer can leave this connection pending for a while before choosing it as the link, and may be marked as stolen meanwhile. The mesh
     // does not close pending connections, so check the key again before acting on anything that the peer sends.
     socket.once(LINK_REFUSED_EVENT, (refusal) => {
@@ -243,10 +242,8 @@ export class Listener {
     });
     socket.emit(HELLO_EVENT, { ...ownHello, ...buildDynamicHello(hello.kiosk) });
     const link = () => {
-      limitBytes(Number.POSITIVE_INFINITY);
-      const isPeerThrottled = () => isThrottled(this.options, hello.kiosk);
-      guardConnection(socket, socket.conn, tlsSocket, isPeerThrottled);
-      this.limiter.markAuthenticated(tcpSocket, isPeerThrottled);
+      guardConnection(socket, socket.conn, tlsSocket);
+      this.limiter.markAuthenticated(tcpSocket);
       this.callbacks.onLink(socket, hello, peerAddress(tlsSocket), key);
     };
     if (isDecider) link();

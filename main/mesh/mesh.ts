@@ -3,24 +3,22 @@ import { describeIssue } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { type Hello, type Message, messageSchema } from '../log/messages';
-import { findRefusal, isThrottled } from './admission';
+import { findRefusal } from './admission';
 import { Dialer, SharedByDialers } from './dialer';
 import { Listener } from './listener';
 import type { AddressGroup } from './meter';
-import type { PeerKey } from './meteredTls';
 import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
 import { createQuickCheck } from './quickCheck';
 import { RefusalLog, sanitizeForLog, sanitizeTexts } from './refusals';
-import { LINK_REFUSED_EVENT, MESSAGE_EVENT, REMOVED_GRACE_MS, VOUCHED_LINKS_MAX } from './settings';
+import { LINK_REFUSED_EVENT, MESSAGE_EVENT, RETIRED_GRACE_MS } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
-const isMessage = createQuickCheck(messageSchema);
 const isRefusalNotice = createQuickCheck(refusalNoticeSchema);
 
 interface Link {
   readonly socket: LinkSocket;
   readonly hello: Hello;
-  readonly key: PeerKey | null;
+  readonly key: string | null;
   isSilent: boolean;
 }
 
@@ -43,8 +41,8 @@ export class Mesh {
     findGroup: (address) => this.findGroup(address),
     onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
-    onLogStatus: (kiosk, status) => {
-      if (!this.closed) this.options.onLogStatus(kiosk, status);
+    onGreeting: (link, greeting) => {
+      if (!this.closed) this.options.onGreeting(link, greeting);
     },
     onRefused: (message, key) => this.refusals.add(message, key),
     onIncident: (incident) => {
@@ -52,7 +50,7 @@ export class Mesh {
     },
     onRefusedBy: (kiosk, value) => this.onRefusedBy(kiosk, value),
   };
-  /** When `closeDisallowedLinks` first saw that a link is no longer allowed. The link is closed `REMOVED_GRACE_MS` later. */
+  /** When `closeDisallowedLinks` first saw that a link is no longer allowed. The link is closed `RETIRED_GRACE_MS` later. */
   private readonly disallowedSince = new WeakMap<LinkSocket, number>();
   private closed = false;
   private closePromise: Promise<void> | undefined;
@@ -164,7 +162,7 @@ export class Mesh {
   }
 
   /**
-   * Closes the links that are no longer allowed: after `REMOVED_GRACE_MS` if the peer was retired, and otherwise at
+   * Closes the links that are no longer allowed: after `RETIRED_GRACE_MS` if the peer was retired, and otherwise at
    * once. Call it regularly, and whenever the keyring changes.
    */
   closeDisallowedLinks(): void {
@@ -173,7 +171,7 @@ export class Mesh {
       const refusal = findRefusal(this.options, key, hello);
       const since = this.disallowedSince.get(socket) ?? now;
       if (refusal === null) this.disallowedSince.delete(socket);
-      else if (refusal.reason === 'retired' && now - since < REMOVED_GRACE_MS) this.disallowedSince.set(socket, since);
+      else if (refusal.reason === 'retired' && now - since < RETIRED_GRACE_MS) this.disallowedSince.set(socket, since);
       else {
         this.refusals.add(`ended a link: ${refusal.message}`);
         socket.emit(LINK_REFUSED_EVENT, refusal);
@@ -208,7 +206,7 @@ export class Mesh {
   }
 
   /** Installs a connection as the link to a kiosk. Any existing link is replaced, because it may have died without this side noticing. */
-  private addLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void {
+  private addLink(socket: LinkSocket, hello: Hello, address: string, key: string | null): void {
     const oldLink = this.links.get(hello.kiosk);
     if (this.closed || oldLink?.socket === socket) return;
     if (oldLink !== undefined) {
@@ -222,11 +220,7 @@ export class Mesh {
     this.links.set(hello.kiosk, { socket, hello, key, isSilent: false });
     socket.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, socket, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.onLinked(socket);
-    const isVouched = (kiosk: KioskId) => this.options.keyring.trustLevel(kiosk) === 'vouched';
-    if (isVouched(hello.kiosk)) this.options.onIncident({ kind: 'vouched-link', kiosk: hello.kiosk, address });
     this.options.onConnected(hello, address);
-    for (const [kiosk, link] of [...this.links].filter(([kiosk]) => isVouched(kiosk)).slice(0, -VOUCHED_LINKS_MAX))
-      this.dropLink(kiosk, link.socket);
   }
 
   private dropLink(kiosk: KioskId, socket: LinkSocket): void {
@@ -246,8 +240,7 @@ export class Mesh {
     if (this.closed || link?.socket !== socket) return;
     const type = messageType(value);
     if (isKnownType(type) && !this.options.believes(kiosk, type)) return;
-    // A throttled peer is not worth the work of describing its mistakes.
-    const parsed = !isThrottled(this.options, kiosk) || isMessage(value) ? tryParseMessage(value) : undefined;
+    const parsed = tryParseMessage(value);
     if (parsed?.success) {
       const message = parsed.data;
       // The other messages carry the log, which must arrive unchanged.

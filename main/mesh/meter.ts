@@ -1,23 +1,18 @@
-import { Budget, measureMs, startStopwatch } from '../budget';
+import { Budget, measureMs } from '../budget';
 import {
   BYTES_PER_MS,
   CONNECTION_COST_MS,
   PACE_BURST_MS,
   PACE_MS_PER_SECOND,
   PACE_STEP_MAX_MS,
-  RECORD_COST_MS,
-  THROTTLED_SHARE_FACTOR,
   UNAUTHENTICATED_BURST_MS,
   UNAUTHENTICATED_MS_PER_SECOND,
   UNAUTHENTICATED_OVERDRAFT_MS,
 } from './settings';
 
-/** The account that all throttled links share. */
-const THROTTLED = 'throttled';
-
 /**
- * The IP addresses that share a budget: those of one host and port in the address book; all that are unverified, or belong to a kiosk that
- * is not in good standing; and all others. A flood in one group leaves the other groups alone.
+ * The IP addresses that share a budget: those of one host and port in the address book; all that are unverified, or belong to a kiosk whose
+ * key is revoked; and all others. A flood in one group leaves the other groups alone.
  */
 export type AddressGroup = `${string}:${number}` | 'unverified' | 'unknown';
 
@@ -44,8 +39,6 @@ export function createWorkBudget(kiosks = 1): WorkBudget {
 export class Meter {
   /** Null once the peer is authenticated. */
   private spent: { total: number; pace: number } | null = { total: 0, pace: 0 };
-  /** Whether an authenticated peer gets only a small share of the thread's time. */
-  private isThrottled: () => boolean = () => false;
 
   constructor(
     private readonly budget: WorkBudget,
@@ -60,11 +53,7 @@ export class Meter {
 
   /** For how many ms the connection has to wait before its next step. It must then ask again. */
   get pauseMs(): number {
-    const { total, pace } = this.budget;
-    if (this.spent !== null) return (-1_000 * pace.balance(this.source, this.group)) / PACE_MS_PER_SECOND;
-    if (!this.isThrottled()) return 0;
-    const findDebt = (budget: Budget) => -1_000 * budget.balance(THROTTLED, THROTTLED);
-    return Math.max(findDebt(total) / UNAUTHENTICATED_MS_PER_SECOND, findDebt(pace) / PACE_MS_PER_SECOND);
+    return this.spent === null ? 0 : (-1_000 * this.budget.pace.balance(this.source, this.group)) / PACE_MS_PER_SECOND;
   }
 
   /** Charges for bytes that were read from the socket, even if they never get a turn. */
@@ -90,21 +79,10 @@ export class Meter {
     return true;
   }
 
-  /** Charges nothing from now on. The cost so far is refunded, except to a throttled peer, which could otherwise link again and again. */
-  onAuthenticated(isThrottled = this.isThrottled): void {
-    this.isThrottled = isThrottled;
-    if (this.spent !== null && !isThrottled()) this.spend(-this.spent.total, -this.spent.pace);
+  /** Refunds the cost so far, and charges nothing from now on. */
+  onAuthenticated(): void {
+    if (this.spent !== null) this.spend(-this.spent.total, -this.spent.pace);
     this.spent = null;
-  }
-
-  /** Returns null unless the peer is throttled. Otherwise call the result after the work. */
-  startThrottledWork(): (() => void) | null {
-    if (!this.isThrottled()) return null;
-    const readMs = startStopwatch();
-    return () => {
-      const share = (readMs() + RECORD_COST_MS) / THROTTLED_SHARE_FACTOR;
-      for (const budget of [this.budget.total, this.budget.pace]) budget.spend(share, THROTTLED, THROTTLED);
-    };
   }
 
   private charge(ms: number): void {

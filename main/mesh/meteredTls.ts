@@ -2,80 +2,45 @@ import { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { z } from 'zod';
-import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
-import { tryParseJson } from '../json';
 import { hashLinkKey } from '../site/keys';
 import type { Meter } from './meter';
-import { CHAIN_LENGTH_MAX, CHAIN_RECORD_BYTES_MAX, HANDSHAKE_CLEAR_BYTES_MAX, HANDSHAKE_ENCRYPTED_BYTES_MAX } from './settings';
+import { HANDSHAKE_CLEAR_BYTES_MAX, HANDSHAKE_ENCRYPTED_BYTES_MAX } from './settings';
 
 /** The header of a TLS record has its type, a version and the length of the rest. */
 const RECORD_HEADER_BYTES = 5;
 const RECORD_LENGTH_OFFSET = 3;
-const HANDSHAKE_RECORD = 22;
+export const HANDSHAKE_RECORD = 22;
 const ENCRYPTED_RECORD = 23;
-/**
- * Our own record, which goes before the handshake and has the sender's chain of enrolments as JSON. In the certificate, a chain would need
- * room that a stranger could fill with certificates that are costly to verify. Any other TLS program answers this record with an alert.
- */
-const CHAIN_RECORD = 81;
-const chainSchema = z.array(enrolmentSchema).max(CHAIN_LENGTH_MAX);
-
-/** Who is at the other end of a connection. The handshake proves that the peer owns the link key, but `chain` is not verified yet. */
-export interface PeerKey {
-  readonly link: string;
-  /** The peer's enrolment, that of its signer, and so on. */
-  readonly chain: readonly Enrolment[];
-}
 
 export interface MeteredTls {
   readonly socket: TLSSocket;
-  /** Returns the peer's key, or null if it has presented no usable certificate. Call it after the handshake. It never throws. */
-  readPeerKey(): PeerKey | null;
-  /** Closes the connection if the peer sends more than this many further bytes. Call it after the handshake. */
-  limitBytes(bytes: number): void;
-}
-
-/** Reports whether a kiosk, or a machine that wants to join, may begin a connection with this byte. */
-export function isFirstByteOfKiosk(byte: number | undefined): boolean {
-  return byte === CHAIN_RECORD || byte === HANDSHAKE_RECORD;
-}
-
-/** Returns the record with the newest `CHAIN_LENGTH_MAX` enrolments of a chain. */
-export function encodeChainRecord(chain: readonly Enrolment[]): Buffer {
-  const json = Buffer.from(JSON.stringify(chain.slice(0, CHAIN_LENGTH_MAX)));
-  return Buffer.concat([Buffer.of(CHAIN_RECORD, 3, 3, json.length >> 8, json.length & 255), json]);
+  /** Returns the link key that the handshake has proved, or null if the peer has presented no usable certificate. It never throws. */
+  readPeerKey(): string | null;
 }
 
 /**
  * Starts TLS on a connected socket, and closes it if the handshake is larger than a kiosk's or the meter refuses further work.
  * @param createTlsSocket creates the client's or the server's end on the stream that it is given
- * @param onChain called if the peer sends a chain of enrolments, before TLS has answered
  */
-export function startMeteredTls(
-  socket: Socket,
-  meter: Meter | undefined,
-  createTlsSocket: (stream: Duplex) => TLSSocket,
-  onChain?: () => void,
-): MeteredTls {
-  const stream = new MeteredStream(socket, meter, onChain);
+export function startMeteredTls(socket: Socket, meter: Meter | undefined, createTlsSocket: (stream: Duplex) => TLSSocket): MeteredTls {
+  const stream = new MeteredStream(socket, meter);
   const tlsSocket = createTlsSocket(stream);
   // A server's socket would swallow an error of the stream.
   stream.on('error', (error) => tlsSocket.destroy(error));
   tlsSocket.allowHalfOpen = false;
-  const limitBytes = (bytes: number) => {
-    stream.bytesLeft.encrypted = bytes;
+  const onSecure = () => {
+    stream.bytesLeft.encrypted = Number.POSITIVE_INFINITY;
   };
-  tlsSocket.on('error', () => tlsSocket.destroy()).prependOnceListener('secure', () => limitBytes(Number.POSITIVE_INFINITY));
+  tlsSocket.on('error', () => tlsSocket.destroy()).prependOnceListener('secure', onSecure);
   Object.defineProperties(tlsSocket, { remoteAddress: { value: socket.remoteAddress }, remotePort: { value: socket.remotePort } });
-  return { socket: tlsSocket, readPeerKey: () => readPeerKey(tlsSocket, stream.chainJson), limitBytes };
+  return { socket: tlsSocket, readPeerKey: () => readPeerKey(tlsSocket) };
 }
 
-function readPeerKey(socket: TLSSocket, chainJson: string): PeerKey | null {
+function readPeerKey(socket: TLSSocket): string | null {
   if (socket.isSessionReused()) return null;
   try {
     const { publicKey } = new X509Certificate(socket.getPeerCertificate().raw);
-    return { link: hashLinkKey(publicKey), chain: chainSchema.safeParse(tryParseJson(chainJson)).data ?? [] };
+    return hashLinkKey(publicKey);
   } catch {
     return null;
   }
@@ -84,8 +49,7 @@ function readPeerKey(socket: TLSSocket, chainJson: string): PeerKey | null {
 /** Stands between a socket and TLS. Given the socket itself, TLS would read from it unseen, and verify up to 100 KB of certificates. */
 class MeteredStream extends Duplex {
   /** How much the peer may still send of each kind of record. Certificates are encrypted. */
-  readonly bytesLeft = { chain: CHAIN_RECORD_BYTES_MAX, clear: HANDSHAKE_CLEAR_BYTES_MAX, encrypted: HANDSHAKE_ENCRYPTED_BYTES_MAX };
-  chainJson = '';
+  readonly bytesLeft = { clear: HANDSHAKE_CLEAR_BYTES_MAX, encrypted: HANDSHAKE_ENCRYPTED_BYTES_MAX };
   /** What has been received but not yet handed to TLS. */
   private received: Buffer = Buffer.alloc(0);
   private isWanted = true;
@@ -94,7 +58,6 @@ class MeteredStream extends Duplex {
   constructor(
     private readonly socket: Socket,
     private readonly meter: Meter | undefined,
-    private readonly onChain: (() => void) | undefined,
   ) {
     super();
     socket.allowHalfOpen = true;
@@ -125,7 +88,7 @@ class MeteredStream extends Duplex {
     if (this.destroyed) return;
     if (!this.isWanted) return void socket.pause();
     if (received.length < RECORD_HEADER_BYTES) return void this.readMore();
-    const kind = received[0] === ENCRYPTED_RECORD ? 'encrypted' : received[0] === CHAIN_RECORD ? 'chain' : 'clear';
+    const kind = received[0] === ENCRYPTED_RECORD ? 'encrypted' : 'clear';
     const length = RECORD_HEADER_BYTES + received.readUInt16BE(RECORD_LENGTH_OFFSET);
     if (length > bytesLeft[kind])
       return void this.destroy(Object.assign(new Error('no TLS handshake of a kiosk'), { code: 'ERR_SSL_PACKET_LENGTH_TOO_LONG' }));
@@ -134,14 +97,8 @@ class MeteredStream extends Duplex {
     if (pauseMs > 0) return void this.pauseDelivery(pauseMs);
     this.received = received.subarray(length);
     bytesLeft[kind] -= length;
-    // Only the first record may be a chain.
-    bytesLeft.chain = 0;
     this.queueDelivery();
-    if (kind !== 'chain') this.isWanted = this.push(received.subarray(0, length));
-    else {
-      this.chainJson = received.toString('utf8', RECORD_HEADER_BYTES, length);
-      this.onChain?.();
-    }
+    this.isWanted = this.push(received.subarray(0, length));
   }
 
   private readMore(): void {
@@ -158,12 +115,8 @@ class MeteredStream extends Duplex {
   private queueDelivery(): void {
     if (this.isDeliveryQueued) return;
     this.isDeliveryQueued = true;
-    const chargeWork = this.meter?.startThrottledWork();
     // A microtask that a tick has queued runs after all ticks, including those that they queue.
-    process.nextTick(queueMicrotask, () => {
-      chargeWork?.();
-      this.deliverRecord();
-    });
+    process.nextTick(queueMicrotask, () => this.deliverRecord());
   }
 
   override _read(): void {

@@ -1,12 +1,11 @@
 import type { TLSSocket } from 'node:tls';
 import { z } from 'zod';
-import { type KioskId, slotSchema } from '../../shared/ballot';
+import type { KioskId } from '../../shared/ballot';
 import type { LinkReason, MeshIncident } from '../../shared/domain/incidents';
 import type { EpochList } from '../log/epochs';
-import type { Hello, LogStatus, Message } from '../log/messages';
+import type { Greeting, Hello, LogStatus, Message } from '../log/messages';
 import type { Keyring } from '../site/keyring';
 import type { AddressGroup } from './meter';
-import type { PeerKey } from './meteredTls';
 import type { LinkKeys } from './tls';
 
 export interface Address {
@@ -22,17 +21,15 @@ export interface PeerAddress extends Address {
 }
 
 /**
- * Handles a connection from a machine that wants to join the site. Nothing has been read from the socket yet. Until the handler calls
+ * Handles a connection from a machine that wants to join the site. `link` is its link key. Nothing has been read from the socket yet. Until the handler calls
  * `onAuthenticated`, the connection counts against the limits on unauthenticated connections, and is closed after `CONNECT_TIMEOUT_MS`.
  */
-export type PairingHandler = (socket: TLSSocket, peer: PeerKey, onAuthenticated: () => void) => void;
+export type PairingHandler = (socket: TLSSocket, link: string, onAuthenticated: () => void) => void;
 
 /** What a refusal can tell the refused kiosk about itself. */
 export const refusalNoticeSchema = z.object({
-  /** If the refused kiosk has been removed from the site, the slot at which its membership ended. */
-  removedFrom: slotSchema.optional(),
-  /** True if the refused kiosk has been reported as stolen. */
-  isStolen: z.boolean().optional(),
+  /** True if the refused kiosk's vote has gone to another incarnation. */
+  isReplaced: z.boolean().optional(),
   /** True if another machine is already linked under the refused kiosk's id. */
   isDouble: z.boolean().optional(),
 });
@@ -57,10 +54,10 @@ export interface MeshOptions {
   /** Reports whether a linked peer's messages of this type are believed. The others are dropped before they are validated. */
   believes(kiosk: KioskId, type: Message['t']): boolean;
   getLogStatus(): LogStatus;
-  /** Called after each TLS handshake with a key of this site, whatever its standing is. */
-  onLogStatus(kiosk: KioskId, status: LogStatus): void;
+  /** Called after each TLS handshake for a link, even if the link key is revoked or unknown. */
+  onGreeting(link: string, greeting: Greeting): void;
   readonly onPairing: PairingHandler;
-  /** Called when a peer refuses a link. Its key is known, but it may have any standing. */
+  /** Called when a peer refuses a link. Its key is known. */
   onRefusedBy(kiosk: KioskId, notice: RefusalNotice): void;
   /** The address to listen on. Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
   readonly listen: { readonly host: string | undefined; readonly port: number };
@@ -93,9 +90,9 @@ export interface LinkCallbacks {
   shouldAccept(hello: Hello): boolean;
   /** Returns the group whose budget pays for the connections from an IP address. */
   readonly findGroup: (address: string) => AddressGroup;
-  onLink(socket: LinkSocket, hello: Hello, address: string, key: PeerKey | null): void;
+  onLink(socket: LinkSocket, hello: Hello, address: string, key: string | null): void;
   onUnlink(kiosk: KioskId, socket: LinkSocket): void;
-  onLogStatus(kiosk: KioskId, status: LogStatus): void;
+  onGreeting(link: string, greeting: Greeting): void;
   /** Messages with the same `key` are logged once a minute. By default the key is the message. */
   onRefused(message: string, key?: string): void;
   onIncident(incident: MeshIncident): void;

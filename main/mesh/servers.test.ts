@@ -2,14 +2,12 @@ import { createHash } from 'node:crypto';
 import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
 import { encodeFrame, OPCODES } from '../../e2e/fuzz/frames';
-import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import { checkPeer } from '../operator/doctor/network';
 import { joinSite } from '../pairing/joiner';
 import { formatCode, generateCode } from '../pairing/protocol';
 import { Keyring } from '../site/keyring';
-import { generateSiteKeys, LOG_ID, listen, makeHello, makeMessage, TestNetwork, UID } from './fixtures';
-import { UNTRUSTED_BYTES_MAX } from './settings';
-import { HTTP_PROTOCOL, LINK_PROTOCOL, PAIRING_PROTOCOL, tlsOptions } from './tls';
+import { generateSiteKeys, LOG_ID, listen, makeHello, makeKeyring, makeMessage, poseAsKiosk, TestNetwork, UID } from './fixtures';
+import { LINK_PROTOCOL, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 // Whatever escapes from a link is an uncaught error, which fails the run.
 const keys = await generateSiteKeys();
@@ -73,13 +71,15 @@ const RESPONSES = [
 ];
 
 /** Starts a server with the keys of kiosk 2 that answers the first request. `closed` resolves when that connection has ended. */
-async function serve(response: string, frames: readonly Buffer[] = [], hangsUp = true, protocol = HTTP_PROTOCOL) {
+async function serve(response: string, frames: readonly Buffer[] = [], hangsUp = true, greeting?: string) {
   let onClose: () => void;
   let connection: tls.TLSSocket;
+  const requests: Buffer[] = [];
   const closed = new Promise<void>((resolve) => (onClose = resolve));
-  const server = tls.createServer({ ...tlsOptions(keys[1]), ALPNProtocols: [PAIRING_PROTOCOL, protocol] }, (socket) => {
+  const server = tls.createServer({ ...tlsOptions(keys[1]), ALPNProtocols: [PAIRING_PROTOCOL, LINK_PROTOCOL] }, (socket) => {
     socket.on('error', () => undefined).once('close', onClose);
     socket.once('data', (request) => {
+      requests.push(request);
       const key = /Sec-WebSocket-Key: (\S+)/.exec(String(request))?.[1];
       const accept = createHash('sha1').update(`${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`).digest('base64');
       for (const bytes of [response.replace('ACCEPT', accept), ...frames]) socket.write(bytes);
@@ -88,7 +88,7 @@ async function serve(response: string, frames: readonly Buffer[] = [], hangsUp =
     });
   });
   network.onCleanup(() => server.close());
-  return { port: await listen(poseAsKiosk(server, keys[1])), closed, endWith: (bytes: Buffer) => connection.end(bytes) };
+  return { port: await listen(poseAsKiosk(server, greeting)), closed, requests, endWith: (bytes: Buffer) => connection.end(bytes) };
 }
 
 async function dial(...answer: Parameters<typeof serve>) {
@@ -135,23 +135,24 @@ describe('a server with a key of the site', () => {
     },
   );
 
-  it.each(['\0', `${LOG_ID} 2`, `${LOG_ID} 1\n`, `${LOG_ID} 1`.repeat(1_000)])(
-    'is hung up on for a malformed status of its log, %#',
-    async (status) => {
-      const { node, closed } = await dial(status, [], false, LINK_PROTOCOL);
+  it.each(['\0', `${LOG_ID} 1`, `${LOG_ID} 2 known`, `${LOG_ID} 1 lost`, `${LOG_ID} 1 known\n`, `${LOG_ID} 1 known`.repeat(500)])(
+    'is hung up on for a malformed greeting, %#',
+    async (greeting) => {
+      const { node, closed } = await dial(`${UPGRADE}\r\n`, HONEST, false, greeting);
       await closed;
-      expect([node.logStatuses, node.links]).toEqual([[], []]);
+      expect([node.greetings, node.links]).toEqual([[], []]);
     },
   );
 
-  it('cannot make a kiosk parse a huge hello, once that key is stolen', async () => {
-    vi.spyOn(Keyring.prototype, 'trustLevel').mockReturnValue('stolen');
-    const parse = vi.spyOn(JSON, 'parse');
-    const hello = event('hello', makeHello(2, { name: 'x'.repeat(2 * UNTRUSTED_BYTES_MAX) }));
-    const { closed } = await dial(`${UPGRADE}\r\n`, [...HONEST.slice(0, 2), hello], false);
-    await closed;
-    expect(Math.max(...parse.mock.calls.map(([json]) => json.length))).toBeLessThan(UNTRUSTED_BYTES_MAX);
-  });
+  it.each(['unknown', 'left_behind', 'retired', 'stolen'] as const)(
+    'is sent nothing but the greeting if that key is %s here',
+    async (state) => {
+      const { port, closed, requests } = await serve(`${UPGRADE}\r\n`, HONEST, false);
+      const node = await network.startMesh(1, keys[0], { keyring: makeKeyring(keys[1], state), peers: [{ kiosk: 2, host: HOST, port }] });
+      await closed;
+      expect([requests, node.links]).toEqual([[], []]);
+    },
+  );
 
   it('gets no control character into the log or onto the screen', async () => {
     const dirty = 'a\0\n\u001b\u202eb';

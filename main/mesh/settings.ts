@@ -22,6 +22,8 @@ export const LOOKUP_INTERVAL_MS = 1_000;
  */
 export const PROBE_INTERVAL_MS = 150;
 export const PROBE_TIMEOUT_MS = 4_000;
+/** An address that has not answered for this long gets one probe at a time. Its kiosk is probably off, and will dial when it starts. */
+export const LONG_OUTAGE_MS = 30_000;
 /** Once this many probes are open in all, each address gets only one at a time. */
 export const PROBES_MAX = 256;
 export const LISTEN_RETRY_MS = 1_000;
@@ -30,11 +32,6 @@ export const RECONNECT_MAX_MS = 2_000;
 export const RECONNECT_JITTER = 0.5;
 /** The delay before redialling after either side has refused the link. */
 export const REFUSED_RETRY_MS = 2_000;
-/**
- * How many times in a row a peer must hang up right after the TLS handshake before this is logged. A single hang-up may be a crash, whereas
- * a peer that rejects our key hangs up every time.
- */
-export const HANG_UPS_BEFORE_LOG = 3;
 /** `close` waits at most this long for an unresponsive peer. The `ws` library alone would wait 30 s. */
 export const CLOSE_GRACE_MS = 500;
 /**
@@ -44,10 +41,6 @@ export const CLOSE_GRACE_MS = 500;
 export const MESSAGE_BYTES_MAX = 1_000_000;
 /** A link is closed if this much waits to be sent. */
 export const QUEUED_BYTES_MAX = 16 * MESSAGE_BYTES_MAX;
-/** The link of a throttled peer is closed if this many packets wait. Each of them takes time to drop when the link ends. */
-export const THROTTLED_QUEUED_PACKETS_MAX = 1_000;
-/** Whoever has one vouched key can make any number, so the oldest such link gives way beyond this many. It is a whole site. */
-export const VOUCHED_LINKS_MAX = 9;
 /** Within this interval, each distinct refusal is logged only once, and at most `LOGGED_REFUSALS_MAX` refusals are logged in total. */
 export const REFUSAL_LOG_INTERVAL_MS = 60_000;
 export const LOGGED_REFUSALS_MAX = 100;
@@ -83,24 +76,15 @@ export const BYTES_PER_MS = 8_000;
 export const PACE_MS_PER_SECOND = 25;
 export const PACE_BURST_MS = 15;
 export const PACE_STEP_MAX_MS = 2;
-/** The maximum length of a chain of enrolments. It limits how many signatures a stranger can make a kiosk verify. */
-export const CHAIN_LENGTH_MAX = 16;
-export const CHAIN_RECORD_BYTES_MAX = 5_120;
 /**
  * How much a peer may send in a TLS handshake, in clear and encrypted. A kiosk encrypts about 600 bytes. There must be no room for a
  * chain of certificates, because TLS would verify it, and the sender chooses what that costs.
  */
 export const HANDSHAKE_CLEAR_BYTES_MAX = 4_096;
 export const HANDSHAKE_ENCRYPTED_BYTES_MAX = 768;
-/** How much a vouched, retired or stolen kiosk may send until it is linked. It is enough for a hello with `EPOCHS_MAX` epochs. */
-export const UNTRUSTED_BYTES_MAX = 200_000;
-/** Linked peers that may not propose commands together get this many times the processor time of an unauthenticated address. */
-export const THROTTLED_SHARE_FACTOR = 10;
-/** What such a peer is charged for each TLS record, on top of the work that can be measured. */
-export const RECORD_COST_MS = 0.1;
 /** How many of a host name's IP addresses are used. */
 export const RESOLVED_ADDRESSES_MAX = 8;
 /** The maximum size of an HTTP request's headers, in bytes. A kiosk sends about 400. */
 export const REQUEST_HEADER_BYTES_MAX = 4_096;
-/** A removed kiosk stays linked this long, so that it learns of its removal. */
-export const REMOVED_GRACE_MS = 3_000;
+/** A retired kiosk stays linked this long, so that it learns of its retirement. */
+export const RETIRED_GRACE_MS = 3_000;

@@ -6,13 +6,10 @@ import tls from 'node:tls';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
-import { poseAsKiosk } from '../../e2e/harness/kioskServer';
 import { PROTOCOL_VERSION } from '../../shared/constants';
-import { type Hello, messageSchema } from '../log/messages';
+import type { Hello } from '../log/messages';
 import { admit } from './admission';
-import { at, generateSiteKeys, listen, makeHello, makeMessage, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
-import type { MeshOptions } from './options';
-import { createQuickCheck } from './quickCheck';
+import { at, generateSiteKeys, listen, makeHello, makeMessage, poseAsKiosk, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
 import { RefusalLog } from './refusals';
 import {
   HELLO_EVENT,
@@ -22,9 +19,8 @@ import {
   QUEUED_BYTES_MAX,
   REFUSAL_LOG_INTERVAL_MS,
   SELECT_LINK_EVENT,
-  THROTTLED_QUEUED_PACKETS_MAX,
 } from './settings';
-import { tlsOptions } from './tls';
+import { LINK_PROTOCOL, tlsOptions } from './tls';
 
 const keys = await generateSiteKeys();
 const foreignKeys = await generateSiteKeys('uid11111');
@@ -41,12 +37,12 @@ function rogueClient(node: TestMesh, files: TestKeys, hello: object): Socket {
 }
 
 /** Starts a raw socket.io server with the keys of kiosk 2, lets `setUp` give it its behaviour, and returns a kiosk 1 that dials it. */
-async function dialRogueServer(setUp: (server: Server) => void, options = {}): Promise<TestMesh> {
-  const httpsServer = poseAsKiosk(https.createServer(tlsOptions(keys[1])), keys[1]);
+async function dialRogueServer(setUp: (server: Server) => void): Promise<TestMesh> {
+  const httpsServer = poseAsKiosk(https.createServer({ ...tlsOptions(keys[1]), ALPNProtocols: [LINK_PROTOCOL] }));
   const server = new Server(httpsServer, { transports: ['websocket'], serveClient: false });
   setUp(server);
   network.onCleanup(() => server.close());
-  return network.startMesh(1, keys[0], { ...options, peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(httpsServer) }] });
+  return network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(httpsServer) }] });
 }
 
 function waitForRefusal(socket: Socket): Promise<string> {
@@ -56,23 +52,14 @@ function waitForRefusal(socket: Socket): Promise<string> {
 describe('strangers', () => {
   it('a kiosk of another site is refused by the listener, and both sides say why', async () => {
     const two = await network.startMesh(2, keys[1]);
-    const one = await network.startMesh(1, { ...foreignKeys[0], pins: keys[0].pins }, { peers: [at(2, two)] });
+    const one = await network.startMesh(1, foreignKeys[0], { peers: [at(2, two)] });
     await two.waitForRefusal(/refused a link from 127.0.0.1: its key is not known here: it belongs to another site/);
-    await one.waitForRefusal(/no link with kiosk 2 at .*: it closes the connection at once, perhaps because it refuses this kiosk's key/);
-    expect([one.links, two.links]).toEqual([[], []]);
-  });
-
-  it('a kiosk of another site is sent nothing by the dialer after the handshake', async () => {
-    const received: Buffer[] = [];
-    const server = tls.createServer(tlsOptions(foreignKeys[1]), (socket) => {
-      socket.on('data', (chunk: Buffer) => received.push(chunk)).on('error', () => undefined);
-    });
-    poseAsKiosk(server, foreignKeys[1]);
-    const one = await network.startMesh(1, keys[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: await listen(server) }] });
-    await one.waitForRefusal(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its key is not known here: it belongs to another site/);
-    await one.mesh.close();
-    await new Promise((resolve) => server.close(resolve));
-    expect([one.links, received]).toEqual([[], []]);
+    await one.waitForRefusal(/no link with kiosk 2 at .*: its key is not known here: it belongs to another site/);
+    expect([one.links, two.links, two.incidents[0]]).toEqual([
+      [],
+      [],
+      { kind: 'refused-link', reason: 'unknown-key', address: '127.0.0.1' },
+    ]);
   });
 
   it.each<[string, (address: { host: string; port: number }) => net.Socket]>([
@@ -112,7 +99,7 @@ describe('strangers', () => {
       /kiosk 3 claims to be kiosk 1, but its key says otherwise/,
     );
     expect(await waitForRefusal(rogueClient(two, keys[1], makeHello(2)))).toMatch(/kiosk 2 runs twice/);
-    expect(await waitForRefusal(rogueClient(two, keys[0], { kiosk: 1 }))).toMatch(/the greeting of kiosk 1 could not be read/);
+    expect(await waitForRefusal(rogueClient(two, keys[0], { kiosk: 1 }))).toMatch(/the hello of kiosk 1 could not be read/);
     expect(two.refusals).toHaveLength(3);
     expect(two.links).toEqual([]);
   });
@@ -127,7 +114,7 @@ describe('strangers', () => {
       expect(admit(self, value, keyOf(1))).toEqual({
         ok: false,
         reason: 'bad-hello',
-        message: 'the greeting of kiosk 1 could not be read',
+        message: 'the hello of kiosk 1 could not be read',
       });
     expect(admit(self, { protocol: PROTOCOL_VERSION + 1, shape: 'new' }, keyOf(1))).toEqual({
       reason: 'other-version',
@@ -197,32 +184,6 @@ describe('rogue peers', () => {
     expect(two.refusals).toHaveLength(6);
   });
 
-  it('the mistakes in a message of a peer that may not propose commands are not described', async () => {
-    const two = await network.startMesh(2, keys[1], { believes: (_kiosk, type) => type !== 'forward' });
-    const rogue = rogueClient(two, keys[0], makeHello(1));
-    await two.waitForLinks('+1');
-    rogue.emit(MESSAGE_EVENT, { t: 'accepted' });
-    rogue.emit(MESSAGE_EVENT, makeMessage(2));
-    await two.waitForMessages(1);
-    expect(two.refusals).toEqual(['ignored a malformed "accepted" message of kiosk 1']);
-  });
-
-  it.each([{}, -1])('a page is read only up to its first mistake, however deep: %j', (mistake) => {
-    const ballot = { round: 1, priority: 0, node: 1, incarnation: 'incarnation1' };
-    const buildPage = (missing: unknown) => {
-      const fields = { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
-      const commands = [{ op: 'confirm', ...fields, sale: '2.1', tickets: [], receipt: true, missing }];
-      const entries = [{ slot: 1, ballot, value: { kind: 'batch', at: 0, commands } }];
-      return { t: 'log-page', commitIndex: 1, generation: 1, recovery: '', entries };
-    };
-    const isMessage = createQuickCheck(messageSchema);
-    const read = vi.fn();
-    expect(messageSchema.safeParse(buildPage([0])).error).toBeUndefined();
-    expect(isMessage(buildPage([0]))).toBe(true);
-    expect(isMessage(buildPage(Object.defineProperty([mistake, 0], 1, { get: read })))).toBe(false);
-    expect(read).not.toHaveBeenCalled();
-  });
-
   it('a broken frame ends the link and nothing else', async () => {
     const two = await network.startMesh(2, keys[1]);
     const rogue = rogueClient(two, keys[0], makeHello(1));
@@ -264,22 +225,20 @@ describe('rogue peers', () => {
 
   describe.each(['dials', 'is dialled'])('a peer that %s', (role) => {
     /** Returns a kiosk that is linked with a rogue peer, that peer's id, and its WebSocket. */
-    async function linkRogue(options: Partial<Pick<MeshOptions, 'believes'>> = {}) {
+    async function linkRogue() {
       type Transport = Record<'ws' | 'socket', { pause(): void; terminate(): void; ping(): void; pong(): void }>;
       if (role === 'dials') {
-        const node = await network.startMesh(2, keys[1], options);
+        const node = await network.startMesh(2, keys[1]);
         const { engine } = rogueClient(node, keys[0], makeHello(1)).io;
         await node.waitForLinks('+1');
         return { node, peer: 1, webSocket: (engine.transport as unknown as Transport).ws };
       }
       let transport!: Transport;
-      const node = await dialRogueServer(
-        (server) =>
-          server.on('connection', (socket) => {
-            transport = socket.conn.transport as unknown as Transport;
-            socket.emit(HELLO_EVENT, makeHello(2));
-          }),
-        options,
+      const node = await dialRogueServer((server) =>
+        server.on('connection', (socket) => {
+          transport = socket.conn.transport as unknown as Transport;
+          socket.emit(HELLO_EVENT, makeHello(2));
+        }),
       );
       await node.waitForLinks('+2');
       return { node, peer: 2, webSocket: transport.socket };
@@ -295,12 +254,6 @@ describe('rogue peers', () => {
       webSocket.terminate();
       expect(sentBytes).toBeGreaterThan(QUEUED_BYTES_MAX);
       expect(sentBytes).toBeLessThan(4 * QUEUED_BYTES_MAX);
-    });
-
-    it('and is throttled loses its link if too many packets wait', async () => {
-      const { node, peer } = await linkRogue({ believes: (_kiosk, type) => type !== 'forward' });
-      for (let count = 0; count < 2 * THROTTLED_QUEUED_PACKETS_MAX; count += 1) node.mesh.send(peer, makeMessage(1));
-      await node.until(() => node.links.includes(`-${peer}`));
     });
 
     it.each(['ping', 'pong'] as const)('and sends a %s of the WebSocket loses its link', async (frame) => {

@@ -3,13 +3,12 @@ import { once } from 'node:events';
 import { Agent } from 'node:https';
 import net from 'node:net';
 import tls, { type TLSSocket } from 'node:tls';
-import type { Enrolment } from '../../shared/domain/enrolment';
 import type { Meter } from './meter';
-import { encodeChainRecord, type MeteredTls, type PeerKey, startMeteredTls } from './meteredTls';
+import { startMeteredTls } from './meteredTls';
 
 /** The ALPN protocol that a machine requests in order to join the site. Pairing uses the same port as the links. */
 export const PAIRING_PROTOCOL = 'quorum-kiosk-pairing';
-/** The ALPN protocol that a kiosk requests for a link: both ends send the status of their logs (logStatus.ts), and then speak HTTP. */
+/** The ALPN protocol that a kiosk requests for a link: both ends send a greeting (greeting.ts), and then speak HTTP. */
 export const LINK_PROTOCOL = 'quorum-kiosk-link';
 export const HTTP_PROTOCOL = 'http/1.1';
 
@@ -17,8 +16,6 @@ export const HTTP_PROTOCOL = 'http/1.1';
 export interface LinkKeys {
   readonly link: KeyObject;
   readonly certificate: string;
-  /** The kiosk's enrolment, that of its signer, and so on up to the root. It is empty before the machine has joined. */
-  readonly chain: readonly Enrolment[];
 }
 
 export interface TlsTarget {
@@ -33,9 +30,10 @@ export interface TlsTarget {
   readonly meter?: Meter;
 }
 
-export interface TlsConnection extends Omit<MeteredTls, 'readPeerKey'> {
-  /** The peer's key, or null if its certificate can't be read. */
-  readonly peer: PeerKey | null;
+export interface TlsConnection {
+  readonly socket: TLSSocket;
+  /** The peer's link key, or null if its certificate can't be read. */
+  readonly peer: string | null;
 }
 
 /**
@@ -43,7 +41,7 @@ export interface TlsConnection extends Omit<MeteredTls, 'readPeerKey'> {
  * before it sends or reads any data. Session resumption is disabled, because a resumed handshake does not prove that the peer holds its
  * key.
  */
-export function tlsOptions({ link, certificate }: Omit<LinkKeys, 'chain'>) {
+export function tlsOptions({ link, certificate }: LinkKeys) {
   return {
     key: link.export({ type: 'pkcs8', format: 'pem' }).toString(),
     cert: certificate,
@@ -81,13 +79,12 @@ export async function connectTls({ host, port, keys, protocol, signal, meter }: 
   // A web server at a kiosk's address should get as far as showing its key.
   const ALPNProtocols = protocol === LINK_PROTOCOL ? [protocol, HTTP_PROTOCOL] : [PAIRING_PROTOCOL];
   const options = { secureContext: getClientContext(keys), rejectUnauthorized: false, ...(protocol && { ALPNProtocols }) };
-  if (keys.chain.length > 0) tcpSocket.write(encodeChainRecord(keys.chain));
-  const { socket, readPeerKey, limitBytes } = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
+  const { socket, readPeerKey } = startMeteredTls(tcpSocket, meter, (stream) => tls.connect({ ...options, socket: stream }));
   await new Promise((resolve, reject) => {
     const onClose = () => reject(signal.reason ?? Object.assign(new Error('the connection was closed'), { code: 'ECONNRESET' }));
     socket.once('secureConnect', resolve).once('error', reject).once('close', onClose);
   });
-  return { socket, limitBytes, peer: readPeerKey() };
+  return { socket, peer: readPeerKey() };
 }
 
 /** Returns an agent that sends one HTTPS request over an open connection. */

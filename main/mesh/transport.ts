@@ -2,7 +2,7 @@ import type { EventEmitter } from 'node:events';
 import type { TLSSocket } from 'node:tls';
 import { NodeWebSocket } from 'socket.io-client';
 import { tryParseJson } from '../json';
-import { MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS, QUEUED_BYTES_MAX, THROTTLED_QUEUED_PACKETS_MAX } from './settings';
+import { MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS, QUEUED_BYTES_MAX } from './settings';
 
 /** How the packets of engine.io and socket.io begin. */
 const OPEN = '0';
@@ -84,19 +84,15 @@ export function guardConnection(
   link: { once(event: 'disconnect', listener: () => void): unknown },
   connection: object,
   tlsSocket: TLSSocket,
-  isThrottled: () => boolean,
 ): void {
   const engine = connection as Engine;
   const destroy = () => tlsSocket.destroy();
   let queuedBytes = 0;
-  let queuedPackets = 0;
   engine.on('packetCreate', ({ data = '' }: { readonly data?: string | Buffer }) => {
     queuedBytes += data.length;
-    queuedPackets += 1;
     if (queuedBytes + tlsSocket.writableLength > QUEUED_BYTES_MAX) destroy();
-    if (queuedPackets > THROTTLED_QUEUED_PACKETS_MAX && isThrottled()) destroy();
   });
-  engine.on('flush', () => (queuedBytes = queuedPackets = 0));
+  engine.on('flush', () => (queuedBytes = 0));
   // No kiosk asks for a second namespace, whose name socket.io would echo, or sends the WebSocket's own pings or pongs. Pongs could
   // pad the fragments of a message, each of which keeps all that was read with it in memory.
   engine.on('data', (packet: unknown) => typeof packet === 'string' && !LINK_PACKET_PATTERN.test(packet) && destroy());

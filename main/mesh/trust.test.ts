@@ -5,71 +5,75 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { io, Manager } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
+import { KEY_STATES } from '../../shared/domain/keys';
 import { slowIt } from '../../shared/testing/slow';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
-import type { Hello } from '../log/messages';
-import { Keyring } from '../site/keyring';
 import { derivePublicKeys } from '../site/keys';
-import { at, enrol, generateSiteKeys, LOG_ID, makeHello, type TestKeys, TestNetwork, UID } from './fixtures';
-import type { PeerKey } from './meteredTls';
-import type { LinkRefusal } from './options';
+import { at, generateSiteKeys, LOG_ID, makeHello, makeKeyring, type TestKeys, TestNetwork } from './fixtures';
 import {
   CONNECT_TIMEOUT_MS,
   FIRST_BYTE_TIMEOUT_MS,
   HELLO_EVENT,
-  REMOVED_GRACE_MS,
+  RETIRED_GRACE_MS,
   SELECT_LINK_EVENT,
   UNAUTHENTICATED_PER_ADDRESS_MAX,
-  VOUCHED_LINKS_MAX,
 } from './settings';
-import { connectTls, PAIRING_PROTOCOL, tlsOptions } from './tls';
+import { connectTls, HTTP_PROTOCOL, LINK_PROTOCOL, PAIRING_PROTOCOL, tlsOptions } from './tls';
 
 const [keys1, keys2] = await generateSiteKeys();
 const network = new TestNetwork();
 
-/** Returns a keyring that pins kiosks 1 to 3. */
-function makeKeyring({ stolen = [], lost = [] }: { stolen?: number[]; lost?: number[] } = {}): Keyring {
-  return new Keyring(UID, keys1.pins, { enrolments: [], stolen, lost });
-}
-
-/** Refuses the kiosks that the keyring lists as stolen, as `Links` does. */
-function refuseStolen(keyring: Keyring) {
-  const findLinkRefusal = ({ kiosk }: Hello): LinkRefusal | null =>
-    keyring.trustLevel(kiosk) === 'stolen' ? { reason: 'stolen', message: `kiosk ${kiosk} was marked as stolen`, isStolen: true } : null;
-  return { keyring, findLinkRefusal };
-}
-
-describe('a refused kiosk', () => {
-  it('is told why, whichever side dials', async () => {
-    const listener = await network.startMesh(2, keys2, refuseStolen(makeKeyring({ stolen: [1] })));
-    const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)] });
-    await listener.waitForRefusal(/kiosk 1 was marked as stolen/);
-    expect([listener.links, dialer.links]).toEqual([[], []]);
-    const stolenNode = await network.startMesh(2, keys2);
-    const caller = await network.startMesh(1, keys1, { peers: [at(2, stolenNode)], ...refuseStolen(makeKeyring({ stolen: [2] })) });
-    await caller.waitForRefusal(/kiosk 2 was marked as stolen/);
-    for (const node of [dialer, stolenNode]) await node.until(() => node.notices.some(({ isStolen }) => isStolen));
-    expect(caller.links).toEqual([]);
+describe.each([...KEY_STATES, 'unknown'] as const)('a key that is %s', (state) => {
+  it.each(['dials', 'is dialled'])('is told so if it %s, is heard, and links only if it is known', async (role) => {
+    const [judgeKeys, keys] = role === 'dials' ? [keys2, keys1] : [keys1, keys2];
+    const judge = await network.startMesh(judgeKeys.enrolment.kiosk, judgeKeys, { keyring: makeKeyring(keys, state) });
+    const node = await network.startMesh(keys.enrolment.kiosk, keys);
+    const [one, two] = role === 'dials' ? [node, judge] : [judge, node];
+    one.mesh.setPeers([at(2, two)]);
+    await Promise.all([one, two].map((end) => end.until(() => end.greetings.length > 0)));
+    await one.until(() => one.links.length + one.refusals.length > 0);
+    expect([node.greetings[0], judge.greetings[0]]).toEqual([
+      { link: judgeKeys.enrolment.link, log: LOG_ID, hasLeader: judge === one, yourKey: state },
+      { link: keys.enrolment.link, log: LOG_ID, hasLeader: node === one, yourKey: 'known' },
+    ]);
+    expect(one.links).toEqual(state === 'known' ? ['+2'] : []);
+    // An unknown key that knows this one belongs to a kiosk that was paired meanwhile.
+    const isIncident = role === 'dials' && state !== 'known' && state !== 'unknown';
+    expect(judge.incidents.slice(0, 1)).toEqual(
+      isIncident ? [{ kind: 'refused-link', reason: state, kiosk: 1, address: '127.0.0.1' }] : [],
+    );
   });
 
-  it('loses its open link at once, and so does a kiosk that it has enrolled', async () => {
-    const keyring = makeKeyring();
-    const one = await network.startMesh(1, keys1, refuseStolen(keyring));
+  it.skipIf(state === 'known').each([LINK_PROTOCOL, HTTP_PROTOCOL])('gets nothing else, whatever it says over %s', async (protocol) => {
+    const two = await network.startMesh(2, keys2, { keyring: makeKeyring(keys1, state) });
+    const socket = tls.connect({ host: '127.0.0.1', port: two.mesh.port, ...tlsOptions(keys1), ALPNProtocols: [protocol] });
+    const request = () => socket.write('GET / HTTP/1.1\r\nHost: kiosk\r\n\r\n');
+    if (protocol === HTTP_PROTOCOL) request();
+    else socket.once('secureConnect', () => socket.write(`${LOG_ID} 1 known`, request));
+    let received = '';
+    socket.on('data', (chunk) => (received += chunk)).on('error', () => undefined);
+    await new Promise((resolve) => socket.once('close', resolve));
+    expect(received).toBe(protocol === HTTP_PROTOCOL ? '' : `${LOG_ID} 0 ${state}`);
+  });
+});
+
+describe('a key that is revoked', () => {
+  it.each(['left_behind', 'stolen'] as const)('as %s loses its open link at once, and learns why', async (state) => {
+    const keyring = makeKeyring(keys2, 'known');
     const two = await network.startMesh(2, keys2);
-    const four = await network.startMesh(4, await enrol(4, keys2));
-    one.mesh.setPeers([at(2, two), at(4, four)]);
-    await Promise.all([two.waitForLinks('+1'), four.waitForLinks('+1')]);
-    keyring.markStolen([2]);
+    const one = await network.startMesh(1, keys1, { keyring, peers: [at(2, two)] });
+    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+    keyring.add([{ enrolment: keys2.enrolment, state }]);
     one.mesh.closeDisallowedLinks();
     expect(one.mesh.linkedKiosks()).toEqual([]);
-    await two.until(() => two.notices.some(({ isStolen }) => isStolen));
-    await one.waitForRefusal(/no link with kiosk 4 .*a stolen or retired kiosk has enrolled it/);
+    await two.until(() => two.greetings.at(-1)!.yourKey === state);
+    expect(two.links).toEqual(['+1', '-1']);
   });
 
   it('cannot choose as the link a connection that it opened earlier', async () => {
-    const keyring = makeKeyring();
-    const two = await network.startMesh(2, keys2, refuseStolen(keyring));
+    const keyring = makeKeyring(keys1, 'known');
+    const two = await network.startMesh(2, keys2, { keyring });
     const options = { ...tlsOptions(keys1), transports: ['websocket'], forceNew: true, reconnection: false, auth: makeHello(1) };
     const thief = io(`https://127.0.0.1:${two.mesh.port}`, options);
     network.onCleanup(() => thief.disconnect());
@@ -80,53 +84,23 @@ describe('a refused kiosk', () => {
   });
 });
 
-describe('a vouched kiosk', () => {
-  it('links with one that has never seen its key, only for as long as that one accepts it', async () => {
-    let refusal: LinkRefusal | null = null;
-    const two = await network.startMesh(2, keys2, { findLinkRefusal: () => refusal });
-    const five = await network.startMesh(5, await enrol(5, await enrol(4, keys1)), { peers: [at(2, two)] });
-    await Promise.all([two.waitForLinks('+5'), five.waitForLinks('+2')]);
-    refusal = { reason: 'unlisted', message: 'kiosk 5 is not in the log' };
-    two.mesh.closeDisallowedLinks();
-    await five.waitForRefusal(/it refused: kiosk 5 is not in the log/);
-    expect(two.links).toEqual(['+5', '-5']);
-    expect(two.incidents.slice(0, 2)).toEqual([
-      { kind: 'vouched-link', kiosk: 5, address: '127.0.0.1' },
-      { kind: 'refused-link', reason: 'unlisted', kiosk: 5, address: '127.0.0.1' },
-    ]);
-  });
-
-  it('loses its link once too many others have come after it', async () => {
-    const one = await network.startMesh(1, keys1);
-    for (let kiosk = 10; kiosk <= 10 + VOUCHED_LINKS_MAX; kiosk += 1) {
-      one.mesh.setPeers([at(kiosk, await network.startMesh(kiosk, await enrol(kiosk, keys2)))]);
-      await one.until(() => one.links.includes(`+${kiosk}`));
-    }
-    expect(one.mesh.linkedKiosks()).toEqual(Array.from({ length: VOUCHED_LINKS_MAX }, (_, index) => 11 + index));
-  });
-
-  it('shows at most 16 enrolments, so it links only with a kiosk that pins the signer of one of them', async () => {
-    const generations = [keys1];
-    for (let kiosk = 4; kiosk <= 20; kiosk += 1) generations.push(await enrol(kiosk, generations.at(-1)!));
-    const two = await network.startMesh(2, keys2);
-    const [sixteenth, seventeenth] = generations.slice(-2) as [TestKeys, TestKeys];
-    two.mesh.setPeers([at(20, await network.startMesh(20, seventeenth)), at(19, await network.startMesh(19, sixteenth))]);
-    await Promise.all([two.waitForLinks('+19'), two.waitForRefusal(/no link with kiosk 20 .*: its key is not known here/)]);
-  });
+it('a key links as soon as it becomes known', async () => {
+  const keyring = makeKeyring(keys1, 'unknown');
+  const two = await network.startMesh(2, keys2, { keyring });
+  const one = await network.startMesh(1, keys1, { peers: [at(2, two)] });
+  await one.waitForRefusal(/it does not know this kiosk's key yet/);
+  keyring.add([{ enrolment: keys1.enrolment, state: 'known' }]);
+  await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
 });
 
-it.each(['old', 'restored'])(
-  'a restored kiosk hears of the log of an old one, which does not know it, if the %s one dials',
-  async (dialer) => {
-    const restored = await network.startMesh(2, keys2, { keyring: makeKeyring({ lost: [1] }) });
-    const old = await network.startMesh(1, keys1, { keyring: new Keyring('otheruid', keys1.chain) });
-    if (dialer === 'old') old.mesh.setPeers([at(2, restored)]);
-    else restored.mesh.setPeers([at(1, old)]);
-    await Promise.all([restored.until(() => restored.logStatuses.length > 0), old.waitForRefusal(/its key is not known here/)]);
-    expect(restored.logStatuses[0]).toEqual({ kiosk: 1, log: LOG_ID, hasLeader: true });
-    expect([restored.links, old.links, old.logStatuses]).toEqual([[], [], []]);
-  },
-);
+it.each(['dials', 'is dialled'])('a known key that %s, and is refused, is told why', async (role) => {
+  const judge = { findLinkRefusal: () => ({ reason: 'replaced', message: 'it was replaced', isReplaced: true }) as const };
+  const two = await network.startMesh(2, keys2, role === 'dials' ? judge : {});
+  const one = await network.startMesh(1, keys1, { peers: [at(2, two)], ...(role === 'dials' ? {} : judge) });
+  const refused = role === 'dials' ? one : two;
+  await refused.until(() => refused.notices.length > 0);
+  expect([refused.notices[0], one.links, two.links]).toEqual([{ isReplaced: true }, [], []]);
+});
 
 describe('a certificate', () => {
   it.each([
@@ -148,16 +122,6 @@ describe('a certificate', () => {
     await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
   });
 
-  it('without a chain is named in the log by either side', async () => {
-    const stranger = await enrol(3, keys1);
-    const bareKeys = { ...stranger, chain: [] };
-    const two = await network.startMesh(2, keys2);
-    const bareNode = await network.startMesh(1, bareKeys, { peers: [at(2, two)] });
-    two.mesh.setPeers([at(3, bareNode)]);
-    for (const start of ['refused a link from', 'no link with kiosk 3'])
-      await two.waitForRefusal(new RegExp(`^${start} .*has no enrolment`));
-  });
-
   it('must be proved on every connection: a session is not resumed', async () => {
     const two = await network.startMesh(2, keys2);
     const address = { host: '127.0.0.1', port: two.mesh.port };
@@ -170,7 +134,7 @@ describe('a certificate', () => {
 });
 
 it('a machine that wants to pair is handed over unread, and counts as a stranger until it is authenticated', async () => {
-  const peers: PeerKey[] = [];
+  const peers: string[] = [];
   const two = await network.startMesh(2, keys2, {
     onPairing: (socket, peer, onAuthenticated) => {
       if (peers.push(peer) === 1) onAuthenticated();
@@ -183,7 +147,7 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
   const connect = async () => {
     const target = { host: '127.0.0.1', port: two.mesh.port, keys, signal: controller.signal };
     const { socket, peer } = await connectTls({ ...target, protocol: PAIRING_PROTOCOL });
-    expect(peer).toEqual({ link: keys2.chain[0]!.link, chain: keys2.chain });
+    expect(peer).toBe(keys2.enrolment.link);
     socket.write('first bytes');
     expect(String(await once(socket, 'data'))).toBe('first bytes');
     return socket;
@@ -195,7 +159,7 @@ it('a machine that wants to pair is handed over unread, and counts as a stranger
   const evicted = once(await connect(), 'close');
   for (let count = 0; count < UNAUTHENTICATED_PER_ADDRESS_MAX; count += 1) await connect();
   await evicted;
-  expect([authenticated.destroyed, peers[0]!.link]).toEqual([false, derivePublicKeys(keys).link]);
+  expect([authenticated.destroyed, peers[0]]).toEqual([false, derivePublicKeys(keys).link]);
 });
 
 describe('a stranger', () => {
@@ -249,23 +213,18 @@ describe('a stranger', () => {
 
 // These tests spend their time waiting, so they run side by side.
 describe.concurrent('after a time limit', () => {
-  it.each(['the listening', 'the dialling'])('a kiosk that %s side has removed loses its link, and learns why', async (side) => {
-    const refusal: { now: LinkRefusal | null } = { now: null };
-    const findLinkRefusal = () => refusal.now;
-    const listener = await network.startMesh(2, keys2, side === 'the listening' ? { findLinkRefusal } : {});
-    const dialer = await network.startMesh(1, keys1, { peers: [at(2, listener)], ...(side === 'the dialling' ? { findLinkRefusal } : {}) });
-    await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
-    const [remover, removedNode] = side === 'the listening' ? [listener, dialer] : [dialer, listener];
-    refusal.now = { reason: 'retired', message: 'it was removed from the site at slot 9', removedFrom: 9 };
+  it('a retired kiosk loses its link', async () => {
+    const keyring = makeKeyring(keys1, 'known');
+    const two = await network.startMesh(2, keys2, { keyring });
+    const one = await network.startMesh(1, keys1, { peers: [at(2, two)] });
+    await Promise.all([two.waitForLinks('+1'), one.waitForLinks('+2')]);
+    keyring.add([{ enrolment: keys1.enrolment, state: 'retired' }]);
     const startedAt = performance.now();
-    const timer = setInterval(() => remover.mesh.closeDisallowedLinks(), 50);
-    await removedNode.until(() => removedNode.notices.some(({ removedFrom }) => removedFrom === 9));
+    const timer = setInterval(() => two.mesh.closeDisallowedLinks(), 50);
+    await one.until(() => one.greetings.at(-1)!.yourKey === 'retired');
     clearInterval(timer);
-    expect(performance.now() - startedAt).toBeGreaterThan(REMOVED_GRACE_MS - 100);
-    expect(remover.refusals.some((message) => message.includes('it was removed from the site at slot 9'))).toBe(true);
-    expect(remover.links.at(-1)).toMatch(/^-/);
-    refusal.now = null;
-    await Promise.all([listener.waitForLinks('+1'), dialer.waitForLinks('+2')]);
+    expect(performance.now() - startedAt).toBeGreaterThan(RETIRED_GRACE_MS - 100);
+    expect([one.links, two.refusals[0]]).toEqual([['+2', '-2'], 'ended a link: kiosk 1 was retired: start over on that machine']);
   });
 
   slowIt('an unfinished request or hello is closed, even if the peer has a key of the site', async () => {

@@ -5,12 +5,12 @@ import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import { toKnownKey } from '../../shared/domain/keys';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
 import { canonicalJson, sha256 } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { EMPTY_KEYRING } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { chainHash, INITIAL_HASH, type Tickets } from '../tickets';
 import { audit, formatReport } from './audit';
@@ -21,10 +21,10 @@ import { NO_TRUST_ANCHOR, type TrustAnchor } from './trustAnchor';
 
 const KEYS = generateKeys();
 const ROOT = enrolRoot(UID, 1, KEYS);
-const pinning = (...enrolments: Enrolment[]) => ({ ...EMPTY_KEYRING, enrolments });
-const SITE: TrustAnchor = { ...NO_TRUST_ANCHOR, uid: UID, keyring: pinning(ROOT) };
+const pinning = (...enrolments: Enrolment[]) => enrolments.map(toKnownKey);
+const SITE: TrustAnchor = { ...NO_TRUST_ANCHOR, uid: UID, keys: pinning(ROOT) };
 const LAST_SLOT = 60;
-const HEADER: Parameters<typeof writeBackupFile>[1] = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keyring: pinning(ROOT) };
+const HEADER: Parameters<typeof writeBackupFile>[1] = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keys: pinning(ROOT) };
 
 const { entries, tickets } = makeHistory(LAST_SLOT);
 
@@ -255,7 +255,7 @@ describe('a backup file', () => {
     ]);
     expect(await findProblems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
     for (const kiosk of [1, 2]) {
-      const foreignSite = { ...SITE, keyring: pinning(enrolRoot(UID, kiosk, generateKeys())) };
+      const foreignSite = { ...SITE, keys: pinning(enrolRoot(UID, kiosk, generateKeys())) };
       expect(await findProblems(file, foreignSite)).toEqual([expect.stringContaining('not signed by this site')]);
     }
     expect(await findProblems(file, { ...SITE, uid: 'uid11111' })).toEqual([
@@ -286,7 +286,7 @@ describe('the signer of a backup', () => {
     signEnrolment(UID, { kiosk: 3, ...derivePublicKeys(third), by: 2 }, second.signing),
   ];
   const fingerprint = formatFingerprint(UID, ROOT);
-  const writeAsThird = (chain = enrolments) => writeBackup('third', third.signing, { ...HEADER, kiosk: 3, keyring: pinning(...chain) });
+  const writeAsThird = (chain = enrolments) => writeBackup('third', third.signing, { ...HEADER, kiosk: 3, keys: pinning(...chain) });
 
   it('is followed through its chain to a pin or to the fingerprint, and is named', async () => {
     const file = await writeAsThird();
@@ -304,10 +304,13 @@ describe('the signer of a backup', () => {
     for (const anchor of [SITE, { ...NO_TRUST_ANCHOR, fingerprint }]) expect((await auditOne(file, anchor)).problems).toHaveLength(1);
   });
 
-  it('is refused if it was stolen, or if only a stolen kiosk vouches for it', async () => {
+  it('is refused if it was stolen, or if it is unknown and a stolen kiosk has enrolled it', async () => {
     const file = await writeAsThird();
     const auditWith = (stolen: number, pinCount: number) =>
-      auditOne(file, { ...SITE, keyring: { ...pinning(...enrolments.slice(0, pinCount)), stolen: [stolen] } });
+      auditOne(file, {
+        ...SITE,
+        keys: pinning(...enrolments.slice(0, pinCount)).with(stolen - 1, { enrolment: enrolments[stolen - 1]!, state: 'stolen' }),
+      });
     expect((await auditWith(3, 3)).problems).toEqual([expect.stringContaining('kiosk 3 was STOLEN')]);
     expect((await auditWith(2, 2)).problems).toEqual([expect.stringContaining('kiosk 2 was STOLEN')]);
     expect(formatReport(await auditWith(2, 3))).toMatch(/enrolled by kiosk 2 \(STOLEN\).*THE HISTORY IS VERIFIED/s);

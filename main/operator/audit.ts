@@ -156,7 +156,7 @@ class HistoryReader {
       );
     const check = checkSignature(header, trailer, this.anchor);
     const isRetired = check.problem === null && isDoubted;
-    const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.verifier.signers, this.anchor) : check.problem;
+    const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.anchor) : check.problem;
     this.signature = problem === null ? check.signature : 'not_checked';
     this.signer = check.signer;
     if (problem !== null) this.problems.push(problem);

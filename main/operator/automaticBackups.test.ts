@@ -3,8 +3,6 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { AppError, appError, localized } from '../../shared/i18n/messages';
 import { tempPath } from '../../shared/testing/folder';
 import { cli } from '../cli/testing/run';
-import { writeKeyring } from '../site/keyFiles';
-import { EMPTY_KEYRING } from '../site/keyring';
 import { toFailure } from '../site/load';
 import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
 import * as backupModule from './backup';
@@ -14,7 +12,7 @@ import { selectObsolete } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
 import { isEncryptedFile } from './encryptedFile';
 import { findBackupsIn } from './findBackups';
-import { createSoldSite, useCheapKeyDerivation } from './testing/sold';
+import { createSoldSite, saveKeyStates, useCheapKeyDerivation } from './testing/sold';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -64,6 +62,22 @@ async function attemptsAfter(backups: AutomaticBackups, ms: number): Promise<boo
 }
 
 describe('an automatic backup', () => {
+  it('is made once more at a stop, if the running one began before the shift was closed', async () => {
+    const seen: (number | null)[] = [];
+    let finished: Promise<void> | undefined;
+    const backups = start((async (name) => {
+      if (name === 'backUp' && seen.push(milestones) === 1) {
+        milestones = 1;
+        finished = backups.finish();
+      }
+      return { made: { ok: true, value: { file: `${seen.length}`, at: Date.now() } }, removed: [], isOnOwnDisk: false };
+    }) as JobRunner);
+    await backups.chooseTarget(tempPath('stick'));
+    await backups.backUp();
+    await finished;
+    expect(seen).toEqual([0, 1]);
+  });
+
   it('is made when a target is chosen, after a closed shift, daily, and after the kiosk was off', async () => {
     const pretend = (async () => ({
       made: { ok: true, value: { file: `${Date.now()}`, at: Date.now() } },
@@ -100,7 +114,7 @@ describe('an automatic backup', () => {
   });
 
   it('is still made by a kiosk that knows that it is retired', async () => {
-    await writeKeyring(tempPath('site'), 1, { ...EMPTY_KEYRING, retired: [1] });
+    await saveKeyStates(tempPath('site'), 1, { 1: 'retired' });
     expect((await startOnStick()).state).toMatchObject({ lastGoodAt: Date.now(), error: null });
   });
 

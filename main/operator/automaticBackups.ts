@@ -136,6 +136,8 @@ export class AutomaticBackups {
 
   /** Starts a backup if one is due, and resolves once no backup is running. A kiosk calls this before it stops. */
   async finish(): Promise<void> {
+    // A backup that is already running may have read the history before the last shift was closed.
+    await this.activeBackup?.done;
     this.tick();
     await this.activeBackup?.done;
   }

@@ -79,7 +79,7 @@ describe('a backup', () => {
     const { snapshot, promised, records } = store.takeState();
     await store.close();
     // If the restore was killed half-way, this kiosk must not bootstrap a new site together with kiosks that have empty folders.
-    expect(store.isRejoining).toBe(true);
+    expect(store.mayBootstrap).toBe(false);
     expect(promised).toEqual(ZERO_BALLOT);
     expect(records).toMatchObject([{ t: 'promise', ballot: { round: nextRound, node: 7, incarnation: store.incarnation } }]);
     expect(snapshot).toMatchObject({ slot: LAST_SLOT + 1 });

@@ -49,10 +49,10 @@ export async function writeBackup(
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
-  const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING).export();
+  const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING);
   try {
     if (!(await mayOverwriteWithBackup(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
-    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keyring };
+    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keys: keyring.keys };
     const result = await writeBackupFile(
       file,
       header,

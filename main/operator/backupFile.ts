@@ -6,12 +6,12 @@ import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { DATA_FORMAT } from '../../shared/constants';
+import { keyListSchema } from '../../shared/domain/keys';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { LineReader } from '../client/protocol';
 import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { exportedKeyringSchema } from '../site/keyring';
 import { isSignedBy } from '../site/keys';
 import type { Result } from '../site/load';
 import { checkFormat } from '../storage/errors';
@@ -51,7 +51,8 @@ const headerSchema = labelSchema.extend({
   version: printableSchema,
   /** When the backup was written, in ms since 1970 by the kiosk's clock. */
   at: z.int(),
-  keyring: exportedKeyringSchema,
+  /** That kiosk's keyring. */
+  keys: keyListSchema,
 });
 export type BackupHeader = z.infer<typeof headerSchema>;
 

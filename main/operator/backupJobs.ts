@@ -162,7 +162,7 @@ async function writeAndVerify(location: KioskLocation, file: string): Promise<Lo
   if (!written.ok) return written.said;
   const source = await openSource(file, keys.value.backupCode);
   // The site file pins this kiosk's key. The keyring is left out, because a retired kiosk must still back up its unreported sales.
-  const anchor = { ...NO_TRUST_ANCHOR, uid: location.site.uid, keyring: buildKeyring(location.site).export() };
+  const anchor = { ...NO_TRUST_ANCHOR, uid: location.site.uid, keys: buildKeyring(location.site).keys };
   const audit = source.ok ? (await auditOne(source.value, anchor)).result : null;
   if (audit !== null && isVerified(audit) && audit.totals.hash === written.value.hash) return null;
   await rm(file, { force: true });

@@ -36,7 +36,7 @@ const recordSchema = z.object({
 /** The persistent state of a kiosk's automatic backups. */
 export type BackupRecord = z.infer<typeof recordSchema>;
 
-/** Returns the path of a kiosk's `BackupRecord`. The file is beside the keys, outside the data folder, so that it survives a rejoin. */
+/** Returns the path of a kiosk's `BackupRecord`. The file is beside the keys, outside the data folder, so that it outlasts lost data. */
 export function backupRecordFile(siteFile: string, kiosk: KioskId): string {
   return path.join(keysFolder(path.dirname(siteFile), kiosk), 'backups.json');
 }

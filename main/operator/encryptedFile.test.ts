@@ -7,7 +7,6 @@ import { tempPath } from '../../shared/testing/folder';
 import { expectMode } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { generateBackupCode } from '../site/backupCode';
-import { EMPTY_KEYRING } from '../site/keyring';
 import { audit } from './audit';
 import { writeBackupFile } from './backupFile';
 import { decryptFile, encrypt, readCodeFile, SEGMENT_BYTES, writeCodeFile } from './encryptedFile';
@@ -90,7 +89,7 @@ describe('an encrypted backup', () => {
     const { entries } = makeHistory(60);
     // An earlier attempt has left a file with other permissions.
     await writeFile(`${file}.new`, 'x', { mode: 0o666 });
-    const header = { site: 'one', uid: UID, kiosk: 1, version: '1.2.3', at: 1, keyring: EMPTY_KEYRING };
+    const header = { site: 'one', uid: UID, kiosk: 1, version: '1.2.3', at: 1, keys: [] };
     await writeBackupFile(file, header, Readable.from(entries), null, CODE);
     expectMode(await stat(file), 0o600);
     const bytes = await readFile(file);

@@ -52,7 +52,7 @@ async function describeFile(file: string, drive: string): Promise<readonly Found
   return [{ path: file, name: path.basename(file), drive, at: Math.round(stats.mtimeMs), isEncrypted: await isEncryptedFile(file) }];
 }
 
-/** Finds the data folders at most `depth` levels below `folder`. Old data that was quarantined when a kiosk rejoined is included. */
+/** Finds the data folders at most `depth` levels below `folder`. Data that a kiosk has set aside are included. */
 async function findDataFolders(folder: string, depth: number, drive: string | null): Promise<readonly FoundBackup[]> {
   const quarantine = path.join(folder, QUARANTINE_FOLDER);
   const candidates = [folder, ...(await listFolder(quarantine)).map((name) => path.join(quarantine, name))];

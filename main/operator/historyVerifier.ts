@@ -1,10 +1,10 @@
 import type { EventTotals } from '../../shared/api/backups';
 import type { SaleView } from '../../shared/api/service';
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
 import type { VoidResult } from '../../shared/commands/void';
-import type { Enrolment } from '../../shared/domain/enrolment';
 import { countHeld } from '../../shared/domain/holds';
+import type { KeyRecord } from '../../shared/domain/keys';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
 import type { VenueSettings } from '../../shared/domain/site';
@@ -14,8 +14,8 @@ import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
-import { type Bootstrap, commandsIn, type Member } from '../log/values';
-import { chainHash, INITIAL_HASH, listMemberKeys, Tickets } from '../tickets';
+import type { Bootstrap, Member } from '../log/values';
+import { chainHash, INITIAL_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
 
@@ -49,12 +49,7 @@ export interface SiteMetadata {
   readonly venueSettings: VenueSettings;
   /** The members of all configurations in the log, in log order. A kiosk may appear several times. */
   readonly members: readonly Member[];
-  /** The keys that members had, oldest first. */
-  readonly memberKeys: readonly Enrolment[];
-  /** The kiosks that were enrolled, whether or not their signatures are valid. */
-  readonly enrolled: readonly KioskId[];
-  readonly stolen: readonly KioskId[];
-  readonly retired: readonly KioskId[];
+  readonly keys: readonly KeyRecord[];
   /** The time of the log's last batch, in ms since 1970. */
   readonly lastBatchAt: number;
 }
@@ -70,7 +65,6 @@ export class HistoryVerifier {
   private hash = INITIAL_HASH;
   private nextSlot: Slot = 1;
   private bootstrap: Bootstrap | null = null;
-  private readonly kiosks = new Set<KioskId>();
   private sales = 0;
   private refundedTickets = 0;
   private revenueCents = 0;
@@ -106,8 +100,6 @@ export class HistoryVerifier {
         `the results are wrong: command ${mismatchIndex + 1} has ${canonicalJson(results[mismatchIndex] ?? null)} and should have ${canonicalJson(expectedResults[mismatchIndex] ?? null)}`,
       );
     if (value.kind === 'bootstrap') this.bootstrap = value;
-    for (const { node } of 'members' in value ? value.members : []) this.kiosks.add(node);
-    for (const { kiosk } of commandsIn(value)) this.kiosks.add(kiosk);
     this.hash = entry.hash;
     this.nextSlot += 1;
     for (const result of expectedResults) this.addToTotals(result);
@@ -133,11 +125,6 @@ export class HistoryVerifier {
     };
   }
 
-  /** The kiosks that may have signed tickets, except those that the log itself has enrolled. */
-  get signers(): readonly KioskId[] {
-    return [...this.kiosks].filter((kiosk) => this.tickets.roster.get(kiosk) === undefined);
-  }
-
   /** The kiosks that hold an open reserve, in ascending order. */
   get reserveHolders(): readonly number[] {
     return [...new Set(this.tickets.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
@@ -160,10 +147,7 @@ export class HistoryVerifier {
       bootstrap,
       venueSettings: tickets.venueSettings!,
       members: tickets.memberships.flatMap(({ members }) => members),
-      memberKeys: [...(bootstrap.enrolments ?? []), ...listMemberKeys(tickets)],
-      enrolled: tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk),
-      stolen: tickets.roster.stolenKiosks,
-      retired: tickets.roster.retiredKiosks,
+      keys: tickets.roster.keys,
       lastBatchAt: tickets.now,
     };
   }

@@ -1,23 +1,25 @@
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { Readable } from 'node:stream';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { toKnownKey } from '../../shared/domain/keys';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
 import { writeKioskFiles } from '../site/create';
-import { loadKeys, readKeys } from '../site/keyFiles';
-import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
-import { derivePublicKeys, formatFingerprint, generateKeys } from '../site/keys';
+import { readKeys } from '../site/keyFiles';
+import { buildKeyring } from '../site/keyring';
+import { enrolRoot, formatFingerprint, generateKeys } from '../site/keys';
 import { loadSite, locateKiosk, siteFilePath } from '../site/load';
 import { signTicketCode, verifyCode } from '../site/ticketCode';
+import { readArchive } from '../storage';
 import { quarantine } from '../storage/quarantine';
-import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackup } from './backup';
+import { writeBackupFile } from './backupFile';
 import { findBackups, findBackupsIn } from './findBackups';
 import { inspectBackup, restoreAsNewSite } from './newSite';
-import { createSoldSite, UID, useCheapKeyDerivation, writeDataFolder } from './testing/sold';
-import { NO_TRUST_ANCHOR } from './trustAnchor';
+import { createSoldSite, UID, useCheapKeyDerivation } from './testing/sold';
 
 const SELF = { host: 'new-machine', port: 7401 };
 const NOTHING_SINCE = new Map<string, number>();
@@ -40,7 +42,8 @@ async function restoreIn(home: string, backup: string, code: string | null, unse
   const files = unwrap(await restoreAsNewSite(inspected, { self: SELF, unseen, home: tempPath(home) }));
   const folder = tempPath(home, files.site.site);
   await writeKioskFiles(folder, files);
-  return { ...files, folder, summary: inspected.summary };
+  const keyStates = files.keyring.keys.map(({ enrolment, state }) => `${enrolment.kiosk} ${state}`).join(', ');
+  return { ...files, folder, summary: inspected.summary, keyStates };
 }
 
 describe('a site whose keys are lost', () => {
@@ -57,7 +60,6 @@ describe('a site whose keys are lost', () => {
       summary: { site: 'one', fingerprint: sheet.fingerprint, chain: [{ kiosk: 1 }], events: [{ id: 'match' }] },
       kiosk: 3,
       site: { uid: UID, members: [3] },
-      keyring: { lost: [1, 2] },
       heldBack: [{ event: 'match', n: 200 }],
     });
     const newSheet = await backUp(first.folder, 3, 'second.backup');
@@ -66,42 +68,31 @@ describe('a site whose keys are lost', () => {
       summary: { fingerprint: newSheet.fingerprint, sales: first.summary.sales },
       kiosk: 4,
       generation: 3,
-      keyring: { lost: [1, 2, 3] },
+      keyStates: '1 left_behind, 2 left_behind, 3 left_behind, 4 known',
     });
   });
 
-  it('is restored with keys that can neither link with the old kiosks nor sign for them', async () => {
+  it("is restored with keys that can't sign for the old kiosks", async () => {
     const { folder, kiosk } = await restoreIn('copy', sheet.file, sheet.code);
-    const { chain, signing } = unwrap(readKeys(folder, kiosk));
+    const { signing } = unwrap(readKeys(folder, kiosk));
     const keyring = buildKeyring(unwrap(await loadSite(siteFilePath(tempPath('old/one')))));
-    expect(keyring.identify(chain[0]!.link, [...chain, ...keyring.listPinned()])).toBeNull();
     const ticket = { event: 'match', number: 1, sale: '2.1', secret: 1 };
     const verdicts = [1, kiosk].map((signer) => verifyCode(signTicketCode(ticket, { uid: UID, kiosk: signer, key: signing }), keyring));
     expect(verdicts).toMatchObject([{ reason: 'forged' }, { reason: 'unknown_signer' }]);
   });
 
-  it('passes on the old keys, as lost, to a kiosk from `site add`, before that has any log', async () => {
-    const { folder, keyring: restored } = await restoreIn('a', sheet.file, sheet.code);
-    expect(await cli('site', 'add', folder, '--kiosk', '9')).toMatchObject({ status: 0 });
-    const { keyring } = unwrap(loadKeys(folder, unwrap(await loadSite(siteFilePath(folder))), 9));
-    expect(restored.inherited!.map(({ link }) => keyring.identify(link, []))).toMatchObject([
-      { kiosk: 1, isFormer: true },
-      { kiosk: 2, isFormer: true },
-    ]);
+  it("leaves its spare, kiosk 2, behind, even if a data folder comes without the site's files", async () => {
+    await cp(tempPath('old/one/kiosk-1'), tempPath('copy/data'), { recursive: true });
+    expect(await restoreIn('a', tempPath('copy/data'), null)).toMatchObject({ keyStates: '1 left_behind, 2 left_behind, 3 known' });
   });
 
-  it('bars its spare, kiosk 2, in the log', async () => {
-    const { folder, kiosk } = await restoreIn('a', sheet.file, sheet.code);
-    const { file, code } = await backUp(folder, kiosk, 'second.backup');
-    expect(unwrap(await inspectBackup(file, code)).metadata.retired).toEqual([2]);
-  });
-
-  it('passes on the keys that were reported as stolen', async () => {
-    const stolenKeys = [derivePublicKeys(generateKeys()).link];
-    const anchor = { ...NO_TRUST_ANCHOR, uid: UID, keyring: { ...EMPTY_KEYRING, stolenKeys } };
-    const inspected = unwrap(await inspectBackup(sheet.file, sheet.code, anchor));
-    const restored = unwrap(await restoreAsNewSite(inspected, { self: SELF, unseen: NOTHING_SINCE, home: tempPath('a') }));
-    expect(restored.keyring).toMatchObject({ stolenKeys });
+  it("does not show its fingerprint for a stranger's backup, whose log has the site's public keys", async () => {
+    const keys = generateKeys();
+    const header = { site: 'one', uid: UID, kiosk: 1, version: '1', at: 0, keys: [toKnownKey(enrolRoot(UID, 1, keys))] };
+    await writeBackupFile(tempPath('forged'), header, Readable.from(readArchive(tempPath('old/one/kiosk-1'))), keys.signing);
+    expect(unwrap(await inspectBackup(tempPath('forged'), null)).summary.fingerprint).toBe(
+      formatFingerprint(UID, header.keys[0]!.enrolment),
+    );
   });
 
   it('shows no signer for a data folder, which anybody could have written', async () => {
@@ -138,22 +129,15 @@ describe('a site whose keys are lost', () => {
       expect(await findBackupsIn(tempPath(place), 'STICK')).toMatchObject([{ path: tempPath('old/one/kiosk-1'), drive: 'STICK' }]);
   });
 
-  it('is restored from the data that a rejoin has set aside', async () => {
-    const aside = await quarantine(tempPath('old/one/kiosk-1'));
-    expect(await findBackups(tempPath('old'), [])).toMatchObject([{ path: aside, name: path.join('one', 'kiosk-1', 'aside', '1') }]);
-    expect(await restoreIn('a', aside, null)).toMatchObject({ site: { site: 'one' }, keyring: { lost: [1, 2] } });
-  });
-
-  it('counts every kiosk in the log as lost, even if a data folder comes without their keys', async () => {
-    const office = new TestBoxOffice();
-    office.setMembers(1, 2);
-    office.apply({ kind: 'recovery', generation: 2, tag: 'k3f', members: office.tickets.members.slice(0, 1), retired: [3], at: 1 });
-    await writeDataFolder(tempPath('copy/data'), office.entries);
-    expect(await restoreIn('a', tempPath('copy/data'), null)).toMatchObject({ kiosk: 4, keyring: { inherited: [], lost: [1, 2, 3] } });
-    const inspected = unwrap(await inspectBackup(tempPath('copy/data'), null));
-    const options = { self: { ...SELF, id: 3 }, unseen: NOTHING_SINCE, home: tempPath('b') };
-    expect(await restoreAsNewSite(inspected, options)).toMatchObject({ message: expect.stringContaining('restore as kiosk 4') });
-  });
+  it.each(['journal-000001.db', 'journal.exists', 'ledger.db', 'snapshot/manifest-000000000009.db'])(
+    'is restored from data that were set aside for a damaged %s',
+    async (file) => {
+      await writeFile(tempPath('old/one/kiosk-1', file), 'damage\n'.repeat(2));
+      const aside = await quarantine(tempPath('old/one/kiosk-1'));
+      expect(await findBackups(tempPath('old'), [])).toMatchObject([{ path: aside, name: path.join('one', 'kiosk-1', 'aside', '1') }]);
+      expect(await restoreIn('a', aside, null)).toMatchObject({ site: { site: 'one' }, kiosk: 3 });
+    },
+  );
 
   it('is restored from the command line only with its fingerprint, and under an unused number', async () => {
     await writeFile(tempPath('code'), sheet.code);

@@ -3,27 +3,27 @@ import path from 'node:path';
 import type { BackupSummary } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
+import { findKey, type KeyRecord, mergeKeys, toKnownKey } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import type { KioskFiles } from '../site/keyFiles';
-import { chooseKioskNumber, Keyring, type SavedKeyring } from '../site/keyring';
+import { chooseKioskNumber } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
 import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
-import { mergeKeyrings } from '../site/localKiosks';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { escapeControls } from '../terminal';
 import { type AuditResult, auditOne } from './audit';
 import type { SiteMetadata } from './historyVerifier';
 import { type RestoreResult, writeDataFolder } from './restore';
 import { findSiteFolder, isUnfinished, openSource, RESTORE_MARKER_FILE } from './source';
-import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE, type TrustAnchor, traceSigner } from './trustAnchor';
+import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE, type TrustAnchor } from './trustAnchor';
 
 /**
  * Restores a site on a machine that has none of the site's keys. The machine generates new keys, which become the root of the site's chain
- * of trust. All earlier kiosks are marked as lost: their tickets stay valid, but they can never link again.
+ * of trust. All earlier kiosks are left behind: their tickets stay valid, but they can never link again.
  */
 
 /** The site id to use if none can be taken from the backup, the old site file or the name of the parent folder. */
@@ -37,9 +37,8 @@ export interface InspectedBackup {
   readonly audit: AuditResult;
   readonly offlineSales: readonly ReserveSale[];
   readonly metadata: SiteMetadata;
-  readonly keyring: Keyring;
-  /** What this machine knows of the site. Unlike `keyring`, it takes nothing from the backup's header. */
-  readonly ownKeyring: SavedKeyring;
+  /** The keys of the log and of the backup, and those that this machine knows. A backup from before a theft must not undo that theft. */
+  readonly keys: readonly KeyRecord[];
 }
 
 /**
@@ -55,7 +54,7 @@ export async function inspectBackup(
 ): Promise<Result<InspectedBackup>> {
   const source = await openSource(backup, code);
   if (!source.ok) return source;
-  const { uid, kiosk, header } = source.value;
+  const { uid, header } = source.value;
   const anchor = localAnchor.uid === uid ? localAnchor : { ...NO_TRUST_ANCHOR, fingerprint: localAnchor.fingerprint };
   if (anchor.problem !== null) return toFailure(anchor.problem);
   const { result, offlineSales, metadata } = await auditOne(source.value, anchor);
@@ -65,34 +64,26 @@ export async function inspectBackup(
   const oldSiteFolder = findSiteFolder(backup);
   const loaded = await loadSite(siteFilePath(oldSiteFolder));
   const oldSite = loaded.ok && loaded.value.uid === uid ? loaded.value : null;
-  const oldKeyring = header === null && oldSite !== null ? loadTrustAnchor(oldSiteFolder, oldSite).keyring : null;
-  const ownKeyring = oldKeyring === null ? anchor.keyring : mergeKeyrings([anchor.keyring, oldKeyring]);
-  // As at the kiosk that wrote this history, the first of two enrolments counts: a thief can have logged another kiosk's key under a new
-  // number, and a recovery can have given a number again. The new kiosk checks the log's other enrolments itself.
-  const all = [...((header?.keyring ?? oldKeyring)?.enrolments ?? []), ...metadata.memberKeys, ...anchor.keyring.enrolments];
-  const enrolments = all.filter((enrolment) => all.find((other) => other.kiosk === enrolment.kiosk) === enrolment);
-  const keyring = new Keyring(uid, [], { ...(header?.keyring ?? ownKeyring), enrolments });
-  keyring.markStolen([...metadata.stolen, ...anchor.keyring.stolen]);
-  keyring.refuseKeys(anchor.keyring.stolenKeys ?? []);
-  const { chain, stolen, fingerprint } = traceSigner(keyring, kiosk);
-  // Show the fingerprint and the signer only for a signed backup. A data folder is not signed, so the keys in it could be forged.
-  const isSigned = header !== null && fingerprint !== null;
+  const oldKeys = header?.keys ?? (oldSite === null ? [] : loadTrustAnchor(oldSiteFolder, oldSite).keys);
+  const keys = mergeKeys(metadata.keys, [...oldKeys, ...anchor.keys]);
+  // Only the key that the signature was checked with gives the fingerprint. Anybody can copy the site's public keys into a log.
+  const { chain = [], fingerprint = null } = result.signer ?? {};
   const summary: BackupSummary = {
     site: siteIdSchema.safeParse(header?.site ?? oldSite?.site ?? path.basename(oldSiteFolder)).data ?? FALLBACK_SITE,
     place: metadata.venueSettings.place,
     uid,
     timeZone: metadata.venueSettings.timeZone,
     at: header?.at ?? metadata.lastBatchAt,
-    fingerprint: isSigned ? fingerprint : null,
-    chain: (isSigned ? chain : []).map((id) => ({
+    fingerprint,
+    chain: (fingerprint === null ? [] : chain).map((id) => ({
       kiosk: id,
       name: metadata.members.findLast((member) => member.node === id)?.name ?? `Kiosk ${id}`,
-      isStolen: stolen.includes(id),
+      isStolen: findKey(keys, id)?.state === 'stolen',
     })),
     sales: result.totals.sales,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
-  return { ok: true, value: { summary, path: backup, code, audit: result, offlineSales, metadata, keyring, ownKeyring } };
+  return { ok: true, value: { summary, path: backup, code, audit: result, offlineSales, metadata, keys } };
 }
 
 export interface NewSiteOptions {
@@ -112,16 +103,12 @@ export interface NewSiteOptions {
  * Existing data is never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, offlineSales, metadata, keyring, ownKeyring }: InspectedBackup,
+  { summary, path: backup, code, audit, offlineSales, metadata, keys: oldKeys }: InspectedBackup,
   { self, unseen, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
-  const { enrolments, stolen, stolenKeys, lost } = keyring.export();
-  // The log may name a kiosk without its keys, and no later key may take that number.
-  const loggedKiosks = [...metadata.members.map(({ node }) => node), ...metadata.enrolled, ...metadata.retired];
-  const oldKiosks = [...new Set([...enrolments.map(({ kiosk }) => kiosk), ...loggedKiosks])].sort((a, b) => a - b);
   const dataFolderFor = (kiosk: KioskId) => data ?? dataFolder(siteId, kiosk, home);
-  const used = [...oldKiosks, ...stolen, ...lost, ...(ownKeyring.retired ?? [])];
+  const used = oldKeys.map(({ enrolment }) => enrolment.kiosk);
   const nextKiosk = chooseKioskNumber(used);
   let kiosk = self.id ?? nextKiosk;
   while (kiosk !== null && self.id === undefined && data === undefined && (await isInUse(dataFolderFor(kiosk)))) {
@@ -159,22 +146,13 @@ export async function restoreAsNewSite(
       source: source.value,
       audit,
       offlineSales,
-      self: { node: kiosk, ...member, keys: root },
+      self: { node: kiosk, ...member },
       unseen,
-      departures: { ...ownKeyring, stolen, enrolled: enrolments },
+      keys: [...oldKeys, toKnownKey(root)],
     });
     await rm(marker);
     await syncFolder(folder);
-    return {
-      ok: true,
-      value: {
-        ...generation,
-        site,
-        kiosk,
-        keys,
-        keyring: { enrolments: [], inherited: enrolments, stolen, stolenKeys, lost: oldKiosks },
-      },
-    };
+    return { ok: true, value: { ...generation, site, kiosk, keys } };
   } catch (error) {
     return toFailure(localized('restore_failed', (error as Error).message));
   }

@@ -4,7 +4,7 @@ import type { Value } from '../log/values';
 import { type Result, toFailure } from '../site/load';
 import { nullIfNoSuchPath } from '../storage/files';
 import { LEDGER_FILE, listQuarantinedLedgers, readLedger } from '../storage/ledgerFile';
-import { QUARANTINE_FOLDER } from '../storage/quarantine';
+import { isSetAside, QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
 /**
@@ -19,7 +19,7 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
     const currentFile = path.join(data, LEDGER_FILE);
     for (const file of [...(await listQuarantinedLedgers(data)), currentFile]) {
       const { records = [], tail } = (await readLedger(file).catch(nullIfNoSuchPath)) ?? {};
-      if (tail === 'damaged' && file === currentFile)
+      if (tail === 'damaged' && file === currentFile && !isSetAside(data))
         return toFailure(
           `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
         );

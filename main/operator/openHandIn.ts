@@ -36,7 +36,7 @@ async function readBackup({ uid, header, entries }: HistorySource): Promise<Hand
   const verifier = new HistoryVerifier();
   let next = await entries.next();
   while (!next.done && verifier.verify(next.value) === null) next = await entries.next();
-  if (next.done) return next.value.kind === 'whole' ? toHandIn(uid, verifier.tickets, header!.keyring, next.value.offline) : null;
+  if (next.done) return next.value.kind === 'whole' ? toHandIn(uid, verifier.tickets, header!.keys, next.value.offline) : null;
   await entries.return({ kind: 'broken', what: '' });
   return null;
 }

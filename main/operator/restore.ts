@@ -1,14 +1,17 @@
 import { readdir } from 'node:fs/promises';
 import type { Ballot } from '../../shared/ballot';
+import type { KeyRecord } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { suggestUnseenCount } from '../../shared/domain/unseen';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { markLog } from '../log/epochs';
 import type { Member, Recovery, Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
+import type { SavedKeyring } from '../site/keyring';
 import { generateLogTag } from '../site/logTag';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
-import { type Departures, listDepartures, Tickets } from '../tickets';
+import { Tickets } from '../tickets';
 import type { AuditResult } from './audit';
 import type { HistoryEnd } from './backupFile';
 import { planImports } from './offlineSales';
@@ -58,8 +61,8 @@ interface WriteDataFolderOptions {
   readonly offlineSales: readonly ReserveSale[];
   readonly self: Omit<Member, 'incarnation'>;
   readonly unseen: ReadonlyMap<string, number>;
-  /** What this machine knows of retired and stolen kiosks. It goes into the recovery entry, because the backup may be older. */
-  readonly departures: Departures;
+  /** The keys for the recovery entry, including the new kiosk's. */
+  readonly keys: readonly KeyRecord[];
 }
 
 /**
@@ -74,12 +77,11 @@ export async function writeDataFolder({
   offlineSales,
   self,
   unseen,
-  departures,
-}: WriteDataFolderOptions): Promise<RestoreResult> {
+  keys,
+}: WriteDataFolderOptions): Promise<RestoreResult & { readonly keyring: SavedKeyring }> {
   const { uid } = source;
   const entries = source.entries as AsyncGenerator<AppliedEntry, HistoryEnd>;
-  // Open the store with `rejoin`, so that the folder can't be used to bootstrap a new site if the restore is interrupted.
-  const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.node, uid, rejoin: true });
+  const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.node, uid, isRestoring: true });
   try {
     const tickets = new Tickets();
     let maxRound = 0;
@@ -111,7 +113,7 @@ export async function writeDataFolder({
       members: [{ ...self, incarnation }],
       at: Date.now(),
       ...(unseen.size === 0 ? {} : { unseen: [...unseen].map(([event, n]) => ({ event, n })) }),
-      ...listDepartures(tickets, departures, self.node),
+      keys,
     };
     const ballot: Ballot = { round: Math.min(maxRound, RESTORED_ROUND_MAX) + 1, priority: self.priority, node: self.node, incarnation };
     const apply = (entryValue: Value) => {
@@ -129,7 +131,8 @@ export async function writeDataFolder({
     await store.saveSnapshot(tickets.snapshot());
     // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all honest ones in the restored history.
     await store.checkpoint([{ t: 'promise', ballot }]);
-    return { generation, slot, heldBack, offline: audit.offline, notes: audit.notes, signer: audit.signer };
+    const keyring = { keys: tickets.roster.keys, log: markLog(tickets) };
+    return { keyring, generation, slot, heldBack, offline: audit.offline, notes: audit.notes, signer: audit.signer };
   } finally {
     await store.close();
   }

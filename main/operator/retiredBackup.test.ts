@@ -4,51 +4,49 @@ import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import { type KeyRecord, type KeyState, toKnownKey } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { listPinnedEnrolments } from '../../shared/domain/site';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { OPERATOR_COMMANDS, runCli } from '../cli/program';
 import { capture, cli } from '../cli/testing/run';
-import type { ConfigurationEntry } from '../log/values';
 import { keysFolder, readKeyring, readKeys, writeKeyring } from '../site/keyFiles';
-import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
-import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
+import { derivePublicKeys, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { signTicketCode } from '../site/ticketCode';
-import { readArchive } from '../storage';
 import { batch, buy } from '../tickets/fixtures';
 import { formatSaleId } from '../tickets/sales';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { writeBackupFile } from './backupFile';
 import { type BackupContents, forgeBackup } from './testing/forge';
-import { createTestSite, UID, writeDataFolder } from './testing/sold';
-import { loadTrustAnchor } from './trustAnchor';
+import { createTestSite, saveKeyStates, UID, writeDataFolder } from './testing/sold';
 
-const EPOCH = { slot: 50, hash: 'a' };
-const OTHER_EPOCH = { slot: 50, hash: 'b' };
-
-/** Kiosk 1 sells number 1 offline and makes a backup. Then it is retired, and kiosk 2 audits. */
+/** Kiosk 1 sells number 1 offline and makes a backup. Then it is retired, and kiosk 2 audits. Kiosk 3 is a spare. */
 
 let office: TestBoxOffice;
 let siteFile: string;
+let pins: Enrolment[];
 let offlineSale: ReserveSale;
 
 const siteFolder = () => path.dirname(siteFile);
 const retiredKey = () => unwrap(readKeys(siteFolder(), 1)).signing;
 const audit = (name: string) => cli('audit', tempPath(name), '--site', siteFile);
-const saveKeyring = (fields: Partial<SavedKeyring>, kiosk = 2) => writeKeyring(siteFolder(), kiosk, { ...EMPTY_KEYRING, ...fields });
+const saveKeyring = (state: KeyState) => saveKeyStates(siteFolder(), 2, { 1: state });
+const getFingerprint = () => formatFingerprint(UID, pins[0]!);
 
 /** Restores a backup as kiosk 7 with new keys. `installedSite` is the site that the machine was set up for. */
 async function restoreWithNewKeys(name: string, installedSite?: string) {
-  const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
-  const options = ['--fingerprint', formatFingerprint(UID, root!), '--site', tempPath('new/site.json'), '--data', tempPath('new/data')];
+  const options = ['--fingerprint', getFingerprint(), '--site', tempPath('new/site.json'), '--data', tempPath('new/data')];
   return capture(() => runCli(OPERATOR_COMMANDS, ['restore', tempPath(name), '7', '--nothing-since', ...options], installedSite));
 }
 
-async function findRecovery(folder: string) {
-  for await (const { value } of readArchive(tempPath(folder))) if (value.kind === 'recovery') return value;
-  return null;
+/** Lists the keys that the restored kiosk starts with. */
+function listRestoredKeys(): string {
+  return unwrap(readKeyring(tempPath('new'), 7))
+    .keys.map(({ enrolment, state }) => `${enrolment.kiosk} ${state}`)
+    .join(', ');
 }
 
 function verify() {
@@ -64,17 +62,17 @@ async function save(): Promise<void> {
 }
 
 beforeEach(async () => {
-  siteFile = await createTestSite(tempPath('site'));
-  office = new TestBoxOffice();
+  siteFile = await createTestSite(tempPath('site'), 3);
+  pins = [...listPinnedEnrolments(unwrap(await loadSite(siteFile)))];
+  office = new TestBoxOffice(pins);
   office.setMembers(1, 2);
   office.execute({ ...buy('sale', '1 match'), secret: 7 });
   offlineSale = office.sellOffline('offline', '1 match');
-  const { keyring } = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile)));
-  const header = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keyring };
+  const header = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keys: pins.map(toKnownKey) };
   await writeBackupFile(tempPath('earlier'), header, Readable.from(office.entries), retiredKey(), null, [offlineSale]);
-  office.setMembers(2);
+  office.retire(1);
   await save();
-  await saveKeyring({ retired: [1] });
+  await saveKeyring('retired');
 });
 
 const invent = (fields: Partial<ReserveSale>, number: number): ReserveSale => ({
@@ -85,8 +83,8 @@ const invent = (fields: Partial<ReserveSale>, number: number): ReserveSale => ({
   ...fields,
 });
 const strangerKeys = generateKeys();
-const enrolStranger = ({ header }: BackupContents) =>
-  header.keyring.enrolments.push(signEnrolment(UID, { kiosk: 99, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey()));
+const enrolStranger = (kiosk: number) => toKnownKey(signEnrolment(UID, { kiosk, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey()));
+const addKey = ({ header }: BackupContents, key: KeyRecord) => Object.assign(header, { keys: [...header.keys, key] });
 
 const FORGERIES: Readonly<Record<string, (backup: BackupContents) => unknown>> = {
   'a changed entry': ({ values }) => values.splice(-1, 1, batch(buy('sale', '2 match'))),
@@ -98,13 +96,13 @@ const FORGERIES: Readonly<Record<string, (backup: BackupContents) => unknown>> =
   'an offline sale from an invented reserve': ({ offline }) => offline.push(invent({ sale: '2.1001' }, 2)),
   'an offline sale by another kiosk': ({ offline }) => offline.push(invent({ kiosk: 2 }, 2)),
   'a number that is sold twice': ({ offline }) => offline.push(invent({}, 1)),
-  'an invented enrolment': enrolStranger,
-  "another kiosk's keys left out": ({ header }) => header.keyring.enrolments.pop(),
-  'an invented theft': ({ header }) => header.keyring.stolen.push(2),
+  'an invented enrolment': (backup) => addKey(backup, enrolStranger(99)),
+  'a second key for a number': (backup) => addKey(backup, enrolStranger(2)),
+  'an invented theft': (backup) => addKey(backup, { enrolment: pins[1]!, state: 'stolen' }),
 };
 
-describe.each(['retired', 'dropped', 'lost'] as const)('a backup of a kiosk that the keyring lists as %s', (list) => {
-  beforeEach(() => saveKeyring({ [list]: [1] }));
+describe.each(['retired', 'left_behind'] as const)('a backup of a kiosk that the keyring lists as %s', (state) => {
+  beforeEach(() => saveKeyring(state));
 
   it('stays valid if the kiosk made it as a member, also after its sales are imported and its reserve is written off', async () => {
     const verified = { status: 0, stdout: expect.stringMatching(/note: kiosk 1 is retired.*1 of these sales were made offline/s) };
@@ -131,36 +129,29 @@ describe.each(['retired', 'dropped', 'lost'] as const)('a backup of a kiosk that
     expect(await verify()).toMatchObject({ status: 1, stdout: expect.stringMatching(/^NOT CHECKED: kiosk 1.* is retired/) });
   });
 
-  it('is not verified if a key that the kiosk has enrolled signs it', async () => {
-    await forgeBackup(tempPath('earlier'), tempPath('forged'), strangerKeys.signing, (backup) => {
-      enrolStranger(backup);
-      backup.header.kiosk = 99;
-    });
-    expect(await audit('forged')).toMatchObject({ status: 1, stdout: expect.stringContaining('kiosk 99 is RETIRED or not known here') });
-  });
-
   it('is not verified by a kiosk that has lost its log, and a new machine takes even a forged one', async () => {
     await rm(tempPath('data'), { recursive: true });
     expect(await audit('earlier')).toMatchObject({ status: 1, stdout: expect.stringContaining('no whole log to compare it with') });
     await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), FORGERIES['an added entry']!);
-    const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
-    expect(await cli('audit', tempPath('forged'), '--fingerprint', formatFingerprint(UID, root!))).toMatchObject({ status: 0 });
+    expect(await cli('audit', tempPath('forged'), '--fingerprint', getFingerprint())).toMatchObject({ status: 0 });
   });
 });
 
-it('does not verify a backup whose signer a member has only vouched for, even with the fingerprint', async () => {
-  await saveKeyring({});
-  await forgeBackup(tempPath('earlier'), tempPath('forged'), strangerKeys.signing, (backup) => {
-    enrolStranger(backup);
-    backup.header.kiosk = 99;
-  });
-  const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
-  for (const options of [[], ['--fingerprint', formatFingerprint(UID, root!)]])
-    expect(await cli('audit', tempPath('forged'), '--site', siteFile, ...options)).toMatchObject({
-      status: 1,
-      stdout: expect.stringContaining('the keys of kiosk 99 is not known here'),
+it.each(['known', 'retired'] as const)(
+  'does not verify an unknown signer that a %s key has enrolled, even with the fingerprint',
+  async (state) => {
+    await saveKeyring(state);
+    await forgeBackup(tempPath('earlier'), tempPath('forged'), strangerKeys.signing, (backup) => {
+      addKey(backup, enrolStranger(99));
+      backup.header.kiosk = 99;
     });
-});
+    for (const options of [[], ['--fingerprint', getFingerprint()]])
+      expect(await cli('audit', tempPath('forged'), '--site', siteFile, ...options)).toMatchObject({
+        status: 1,
+        stdout: expect.stringContaining('the keys of kiosk 99 is not known here'),
+      });
+  },
+);
 
 const withOtherTickets = () => ({ ...offlineSale, items: invent({}, 50).items });
 const withOtherEvent = () => ({ ...offlineSale, items: [{ ...offlineSale.items[0]!, event: 'final' }] });
@@ -189,9 +180,7 @@ it.each<[string, () => ReserveSale, (sale: ReserveSale) => unknown]>([
 });
 
 it.each([2, 3])('is not fooled by a longer, false log at kiosk %i of the same machine', async (deceivedKiosk) => {
-  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
-  await saveKeyring({ retired: [1] }, 3);
-  const falseLog = new TestBoxOffice();
+  const falseLog = new TestBoxOffice(pins);
   falseLog.setMembers(1, 2);
   falseLog.execute({ ...buy('sale', '1 match'), secret: 7 });
   falseLog.sellOffline('offline', '1 match');
@@ -212,35 +201,6 @@ it.each([2, 3])('is not fooled by a longer, false log at kiosk %i of the same ma
   }
 });
 
-it('does not need the log of a kiosk of the same machine that has missed the retirement', async () => {
-  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
-  await writeDataFolder(tempPath('short'), office.entries.slice(0, 1));
-  await noteDataFolder(siteFolder(), 3, tempPath('short'));
-  await saveKeyring({ retired: [1], epochs: [EPOCH] });
-  expect(await audit('earlier')).toMatchObject({ status: 0 });
-});
-
-it.each<[string, Partial<SavedKeyring>]>([
-  ['as many epochs', { epochs: [OTHER_EPOCH] }],
-  ['more epochs', { epochs: [OTHER_EPOCH, OTHER_EPOCH] }],
-  ['a later recovery', { epochs: [OTHER_EPOCH], recoveredAt: 9 }],
-])('lets no tool choose between two kiosks of a machine whose logs contradict each other, if one has %s', async (_what, other) => {
-  await noteDataFolder(siteFolder(), 1, tempPath('other'));
-  await saveKeyring(other, 1);
-  await saveKeyring({ retired: [1], epochs: [EPOCH] });
-  const results = [
-    await audit('earlier'),
-    await verify(),
-    await restoreWithNewKeys('data', siteFile),
-    await cli('site', 'add', siteFolder(), '--kiosk', '3'),
-  ];
-  for (const { status, stdout, stderr } of results)
-    expect([status > 0, stdout + stderr]).toEqual([true, expect.stringContaining('the logs of kiosks 1 and 2 contradict each other')]);
-  expect(await audit('data')).toMatchObject({ status: 0 });
-  await rm(keysFolder(siteFolder(), 1), { recursive: true });
-  expect(await audit('earlier')).toMatchObject({ status: 0 });
-});
-
 it.each([0, 1, -2])('stops reading a backup whose line %i is endless', async (index) => {
   const lines = gunzipSync(await readFile(tempPath('earlier')))
     .toString()
@@ -259,7 +219,7 @@ it('lets no offline sale in the backup of a retired kiosk cancel a sale of the l
   const bothCount = { status: 0, stdout: expect.stringMatching(/3 sales: .* refunded for 0 tickets/) };
   expect(await audit('forged')).toMatchObject(bothCount);
 
-  await saveKeyring({});
+  await saveKeyring('known');
   expect(await audit('forged')).toMatchObject({ status: 0, stdout: expect.stringContaining('refunded for 1 tickets') });
 });
 
@@ -290,48 +250,32 @@ it('lets no text in the trailer of a backup control the terminal, or start a lin
 });
 
 describe('a restore', () => {
-  beforeEach(() => saveKeyring({ retired: [1, 4], stolen: [5] }));
+  const EXPECTED_KEYS = '1 retired, 2 left_behind, 3 stolen, 6 left_behind, 7 known';
 
-  it('writes what an installed kiosk knows into the log, and names the signer', async () => {
+  /** Since the backup, kiosk 3 was stolen and kiosk 6 was paired. */
+  beforeEach(() => {
+    const keys = [{ enrolment: pins[0]!, state: 'retired' }, { enrolment: pins[2]!, state: 'stolen' }, enrolStranger(6)] as const;
+    return writeKeyring(siteFolder(), 2, { keys, log: null });
+  });
+
+  it('keeps what an installed kiosk knows of the keys, and names the signer', async () => {
     expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 0, stdout: expect.stringContaining('signer: kiosk 1;') });
-    expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
+    expect(listRestoredKeys()).toBe(EXPECTED_KEYS);
   });
 
   it('does so too from the data folder of a kiosk that has missed the news', async () => {
     await cp(siteFile, tempPath('other/site.json'));
     await writeDataFolder(tempPath('other/data'), office.entries);
     expect(await restoreWithNewKeys('other/data', siteFile)).toMatchObject({ status: 0 });
-    expect(await findRecovery('new/data')).toMatchObject({ retired: [1, 4], stolen: [5] });
+    expect(listRestoredKeys()).toBe(EXPECTED_KEYS);
   });
 
-  it("inherits the installed kiosk's keys too, but prefers the backup's for the same number", async () => {
-    const stranger = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(strangerKeys), by: 1 }, retiredKey());
-    const known = signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 1 }, retiredKey());
-    await saveKeyring({ enrolments: [known] });
-    await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => header.keyring.enrolments.push(stranger));
-    await cp(siteFolder(), tempPath('other'), { recursive: true });
-    await writeKeyring(tempPath('other'), 2, { ...EMPTY_KEYRING, epochs: [EPOCH] });
-    await writeDataFolder(tempPath('other/data'), office.entries);
-    for (const [source, key] of Object.entries({ forged: stranger, 'other/data': known })) {
-      await rm(tempPath('new'), { recursive: true, force: true });
-      expect(await restoreWithNewKeys(source, siteFile)).toMatchObject({ status: 0 });
-      expect(unwrap(readKeyring(tempPath('new'), 7))).toMatchObject({ lost: [1, 2, 6], inherited: expect.arrayContaining([key]) });
-    }
-  });
-
-  it('retires a kiosk that joined after the backup, whose key would otherwise count as vouched for', async () => {
-    const fields = { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 };
-    await saveKeyring({ enrolments: [signEnrolment(UID, fields, unwrap(readKeys(siteFolder(), 2)).signing)] });
-    await restoreWithNewKeys('earlier', siteFile);
-    expect((await findRecovery('new/data'))?.missed).toContainEqual(expect.objectContaining({ kiosk: 6 }));
-  });
-
-  it("does not take the backup's word for a retirement, which would switch off the split-brain guard", async () => {
-    await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
-      Object.assign(header.keyring, { retired: [2, 7], recoveredAt: 9 });
-    });
-    expect(await restoreWithNewKeys('forged')).toMatchObject({ status: 0 });
-    expect(await findRecovery('new/data')).not.toHaveProperty('retired');
+  it("keeps both keys of a number, and the backup's is the one that the number stands for", async () => {
+    const key = toKnownKey(signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 1 }, retiredKey()));
+    await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), (backup) => addKey(backup, key));
+    expect(await restoreWithNewKeys('forged', siteFile)).toMatchObject({ status: 0 });
+    expect(listRestoredKeys()).toBe(EXPECTED_KEYS.replace('7 known', '6 retired, 7 known'));
+    expect(unwrap(readKeyring(tempPath('new'), 7)).keys[3]!.enrolment).toEqual(key.enrolment);
   });
 
   it.each(['keys/kiosk-2/keyring.json', 'site.json'])('with new keys does not go on if the installed %s is damaged', async (file) => {
@@ -345,47 +289,8 @@ describe('a restore', () => {
       });
   });
 
-  it('prefers the key that a member was added with to that of the installed kiosk', async () => {
-    const [keys, other] = [0, 1].map(() => signEnrolment(UID, { kiosk: 6, ...derivePublicKeys(generateKeys()), by: 2 }, retiredKey()));
-    await saveKeyring({ enrolments: [other!] });
-    office.apply({ kind: 'recovery', generation: 2, tag: 'k3f', members: [{ ...office.tickets.members[0]!, node: 6, keys }], at: 1 });
-    await writeDataFolder(tempPath('alone/data'), office.entries);
-    expect(await restoreWithNewKeys('alone/data', siteFile)).toMatchObject({ status: 0 });
-    expect(unwrap(readKeyring(tempPath('new'), 7)).inherited).toContainEqual(keys);
-  });
-
-  it.each(['planted', 'alone/data'])('with new keys from %s gives no power to the keys that a thief has logged', async (source) => {
-    const [root] = loadTrustAnchor(siteFolder(), unwrap(await loadSite(siteFile))).keyring.enrolments;
-    const addMember = (keys: Enrolment, generation: number) =>
-      office.apply({
-        kind: 'recovery',
-        generation,
-        tag: 'k3f',
-        members: [{ ...office.tickets.members[0]!, node: keys.kiosk, keys }],
-        at: 1,
-      });
-    addMember(root!, 2);
-    const unsigned = signEnrolment(UID, { kiosk: 61, ...derivePublicKeys(strangerKeys), by: 1 }, strangerKeys.signing);
-    expect(office.execute({ op: 'enrol', enrolment: unsigned, name: 'Thief', host: '127.0.0.1', port: 9 })).toMatchObject({ ok: true });
-    addMember({ ...root!, kiosk: 60, by: 2 }, 3);
-    addMember(enrolRoot(UID, 61, strangerKeys), 4);
-    const { value } = office.entries.find((entry) => entry.value.kind === 'configuration')!;
-    const member = { ...office.tickets.members[0]!, node: 62, keys: enrolRoot(UID, 62, generateKeys()) };
-    office.apply({ ...(value as ConfigurationEntry), members: [member] });
-    await writeDataFolder(tempPath('alone/data'), office.entries);
-    await forgeBackup(tempPath('earlier'), tempPath('planted'), retiredKey(), (backup) => {
-      backup.values = office.entries.map(({ value }) => value);
-    });
-    expect(await restoreWithNewKeys(source)).toMatchObject({ status: 0 });
-    const keyring = new Keyring(UID, [], unwrap(readKeyring(tempPath('new'), 7)));
-    expect([keyring.identify(root!.link, []), keyring.identify(unsigned.link, [unsigned])]).toMatchObject([{ kiosk: 1 }, null]);
-    expect(keyring.trustLevel(61)).toBe('lost');
-    // The root of an earlier restore can have been added like any member.
-    expect(keyring.identify(member.keys.link, [])).toMatchObject({ kiosk: 62, isFormer: true });
-  });
-
   it("refuses a thief's backup if the installed kiosk knows of the theft", async () => {
-    await saveKeyring({ stolen: [1] });
+    await saveKeyring('stolen');
     expect(await restoreWithNewKeys('earlier', siteFile)).toMatchObject({ status: 1, stderr: expect.stringContaining('was STOLEN') });
   });
 });
@@ -396,27 +301,11 @@ it('does not forget a retirement because the keyring is damaged', async () => {
   expect([(await audit('forged')).status, (await verify()).status]).toEqual([1, 2]);
 });
 
-it('goes by the newest keyring in the folder, because a kiosk can be added again', async () => {
-  await noteDataFolder(siteFolder(), 1, tempPath('other'));
-  await saveKeyring({ retired: [1], epochs: [EPOCH] });
-  await saveKeyring({ epochs: [EPOCH, { ...EPOCH, slot: 90 }] }, 1);
-  expect(await verify()).toMatchObject({ status: 0 });
-  await saveKeyring({ dropped: [1], epochs: [EPOCH, { ...EPOCH, slot: 90 }, { ...EPOCH, slot: 99 }] });
-  expect(await verify()).toMatchObject({ status: 1 });
-});
-
-it.each(['stolen', 'lost'])('takes it even from a keyring that is behind that a kiosk is %s', async (list) => {
-  await noteDataFolder(siteFolder(), 1, tempPath('other'));
-  await saveKeyring({ epochs: [EPOCH] }, 1);
-  await saveKeyring({ [list]: [1] });
-  expect(await verify()).toMatchObject({ status: 1 });
-});
-
-it('ignores the keyring that `site add` has copied for another machine, even if it has a recovery that was undone since', async () => {
-  await saveKeyring({ epochs: [EPOCH] });
-  expect(await cli('site', 'add', siteFolder(), '--kiosk', '3')).toMatchObject({ status: 0 });
-  await saveKeyring({ retired: [1] });
-  expect([(await audit('earlier')).status, (await verify()).status]).toEqual([0, 1]);
+it("does not let one kiosk's keyring undo the theft in another's", async () => {
+  for (const kiosk of [1, 2, 3]) await saveKeyStates(siteFolder(), kiosk, kiosk === 2 ? { 1: 'stolen' } : { 1: 'known' });
+  expect([await audit('earlier'), await verify()]).toMatchObject(
+    Array(2).fill({ status: 1, stdout: expect.stringMatching(/was stolen/i) }),
+  );
 });
 
 it("does not take the retired kiosk's own log for a witness", async () => {

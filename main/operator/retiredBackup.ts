@@ -1,42 +1,33 @@
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
+import { mergeKeys } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { canonicalJson } from '../hash';
 import { commandsIn } from '../log/values';
-import type { SavedKeyring } from '../site/keyring';
 import { readArchive } from '../storage';
 import { checkSigner, Tickets } from '../tickets';
 import type { BackupHeader, BackupTrailer } from './backupFile';
 import type { TrustAnchor } from './trustAnchor';
 
 const REMEDY =
-  '. Audit it at a member that is up to date. If it has always been in your hands, you can restore it with new keys (--site with a file that does not exist yet)';
+  '. Audit it at a member that is up to date. If it has always been in your hands, you can restore it on a machine that has no kiosk of this site';
 
 /**
- * Checks a backup whose signer is not believed: it is retired, dropped, from before a restore, or only vouched for. Whoever has such a key
+ * Checks a backup whose signer is not believed: its key is revoked or unknown here. Whoever has such a key
  * can sign anything, with any date, so everything in the backup must be borne out by what this machine knows. The one exception is an
  * offline sale from the kiosk's unsettled reserve.
- * @param signers the kiosks whose keys the backup must have, or a restore with new keys would refuse their tickets
  * @returns why the backup must not be trusted, or null
  */
 export async function checkRetiredBackup(
-  { kiosk, keyring }: BackupHeader,
+  { kiosk, keys }: BackupHeader,
   trailer: BackupTrailer,
   offline: readonly ReserveSale[],
-  signers: readonly KioskId[],
   anchor: TrustAnchor,
 ): Promise<string | null> {
   const fail = (why: string) => `kiosk ${kiosk} is RETIRED or not known here, so a stranger may have made this backup: ${why}${REMEDY}`;
-  const knownKeys = new Set(anchor.keyring.enrolments.map((enrolment) => canonicalJson(enrolment)));
-  const [disputed] = [
-    ...keyring.enrolments.filter((enrolment) => !knownKeys.has(canonicalJson(enrolment))).map((enrolment) => enrolment.kiosk),
-    ...(['stolen', 'lost'] as const).flatMap((list) => keyring[list].filter((other) => !anchor.keyring[list].includes(other))),
-  ];
+  const disputed = keys.find((key) => mergeKeys(anchor.keys, [key]) !== anchor.keys)?.enrolment.kiosk;
   if (disputed !== undefined) return fail(`what it says about the keys of kiosk ${disputed} is not known here`);
-  const isIn = ({ enrolments }: SavedKeyring, signer: KioskId) => enrolments.some((enrolment) => enrolment.kiosk === signer);
-  const missing = signers.find((signer) => isIn(anchor.keyring, signer) && !isIn(keyring, signer));
-  if (missing !== undefined) return fail(`it lacks the keys of kiosk ${missing}`);
   let hasLog = false;
   // Every log must agree, because any one of them may be false, or lack the newest sales.
   for (const folder of anchor.dataFolders) {

@@ -5,7 +5,7 @@ import { readArchive, SnapshotFolder } from '../storage';
 import { StorageError } from '../storage/errors';
 import { exists } from '../storage/files';
 import { readOwner, requireFolderFormat } from '../storage/format';
-import { QUARANTINE_FOLDER } from '../storage/quarantine';
+import { isSetAside } from '../storage/quarantine';
 import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
 import { readOfflineSales } from './offlineSales';
 
@@ -44,7 +44,11 @@ export async function openSource(name: string, code: string | null = null): Prom
     );
   if (await isUnfinished(name)) return createOpenFailure(`${name} is left from a restore that was interrupted: use the backup instead`);
   try {
-    const snapshot = await new SnapshotFolder(name).readLatestManifest();
+    // The snapshot only serves to check the history, and may be the very thing for which the data were set aside.
+    const snapshot = await new SnapshotFolder(name).readLatestManifest().catch((error: unknown) => {
+      if (isSetAside(name)) return null;
+      throw error;
+    });
     return { ok: true, value: { name, ...owner, header: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
   } catch (error) {
     return createOpenFailure((error as Error).message);
@@ -71,7 +75,7 @@ export function checkFolderFormat(data: string): Promise<Failure | null> {
  */
 export function findSiteFolder(source: string): string {
   const parent = path.dirname(source);
-  return path.basename(parent) === QUARANTINE_FOLDER ? path.join(parent, '..', '..') : parent;
+  return isSetAside(source) ? path.join(parent, '..', '..') : parent;
 }
 
 /** Reports whether a restore is writing the data folder, or was interrupted while doing so. */

@@ -1,7 +1,8 @@
 import type { KioskId } from '../../shared/ballot';
+import { type KeyRecord, listKiosksIn, mergeKeys } from '../../shared/domain/keys';
 import type { SiteFile } from '../../shared/domain/site';
 import { readKeys } from '../site/keyFiles';
-import { buildKeyring, EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
+import { buildKeyring, Keyring } from '../site/keyring';
 import { formatFingerprint } from '../site/keys';
 import { readLocalKiosks } from '../site/localKiosks';
 import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backupFile';
@@ -12,13 +13,13 @@ import { type BackupHeader, type BackupTrailer, isBackupSignedBy } from './backu
  */
 export interface TrustAnchor {
   readonly uid: string | null;
-  readonly keyring: SavedKeyring;
+  readonly keys: readonly KeyRecord[];
   /**
    * The kiosks whose signature is enough. Anybody else's backup must agree with the log in each of `dataFolders`. It is null on a machine
    * that has no kiosk, and therefore can't know who belongs to the site now.
    */
   readonly believed: readonly KioskId[] | null;
-  /** The data folders of those believed kiosks that have run on this machine, and have its newest epoch. */
+  /** The data folders of those believed kiosks that have run on this machine. */
   readonly dataFolders: readonly string[];
   /** Why this machine's keyrings can't be trusted, or null. No backup is verified then. */
   readonly problem: string | null;
@@ -30,7 +31,7 @@ export interface TrustAnchor {
 
 export const NO_TRUST_ANCHOR: TrustAnchor = {
   uid: null,
-  keyring: EMPTY_KEYRING,
+  keys: [],
   believed: null,
   dataFolders: [],
   problem: null,
@@ -40,18 +41,18 @@ export const NO_TRUST_ANCHOR: TrustAnchor = {
 
 /** Builds an anchor from a site file and from the kiosks' key folders beside it. */
 export function loadTrustAnchor(siteFolder: string, site: SiteFile): TrustAnchor {
-  const { keyring: saved, current, failure } = readLocalKiosks(siteFolder);
-  const keyring = buildKeyring(site, saved);
-  const believed = keyring.listPinned().flatMap(({ kiosk }) => (keyring.isInGoodStanding(kiosk) ? [kiosk] : []));
-  const keys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
+  const { keyring: saved, kiosks, failure } = readLocalKiosks(siteFolder);
+  const { keys } = buildKeyring(site, saved);
+  const believed = listKiosksIn(keys, 'known');
+  const ownKeys = site.kiosks.map(({ id }) => readKeys(siteFolder, id)).find(({ ok }) => ok);
   return {
     uid: site.uid,
-    keyring: keyring.export(),
-    believed: current.length === 0 ? null : believed,
-    dataFolders: current.flatMap(({ kiosk, dataFolder }) => (believed.includes(kiosk) && dataFolder !== null ? [dataFolder] : [])),
+    keys,
+    believed: kiosks.length === 0 ? null : believed,
+    dataFolders: kiosks.flatMap(({ kiosk, dataFolder }) => (believed.includes(kiosk) && dataFolder !== null ? [dataFolder] : [])),
     problem: failure?.message ?? null,
     fingerprint: null,
-    backupCode: keys?.ok ? keys.value.backupCode : null,
+    backupCode: ownKeys?.ok ? ownKeys.value.backupCode : null,
   };
 }
 
@@ -65,13 +66,13 @@ export interface Signer {
 }
 
 /** Follows the chain of enrolments from a kiosk to the kiosk that enrolled it, and so on up to the site's root key. */
-export function traceSigner(keyring: Keyring, kiosk: KioskId): Signer {
+function traceSigner(keyring: Keyring, kiosk: KioskId): Signer {
   const enrolments = keyring.chain(kiosk);
   const root = enrolments.at(-1);
   const chain = enrolments.map((enrolment) => enrolment.kiosk);
   return {
     chain,
-    stolen: chain.filter((other) => keyring.trustLevel(other) === 'stolen'),
+    stolen: chain.filter((other) => keyring.stateOf(other) === 'stolen'),
     fingerprint: root?.by === null ? formatFingerprint(keyring.uid, root) : null,
   };
 }
@@ -100,17 +101,16 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
   if (anchor.problem !== null) return fail(anchor.problem);
   if (trailer.signature === null) return fail('it is not signed: the kiosk that wrote it had no key of the site');
   // If the anchor and the backup have different keys for a kiosk, the anchor's keys win.
-  const stolen = [...anchor.keyring.stolen, ...header.keyring.stolen];
-  const keyring = new Keyring(header.uid, header.keyring.enrolments, { ...anchor.keyring, stolen });
+  const keyring = new Keyring(header.uid, [], { keys: mergeKeys(anchor.keys, header.keys), log: null });
   const enrolment = keyring.get(header.kiosk);
   if (enrolment === undefined || !isBackupSignedBy(header.uid, trailer, enrolment.signing)) return fail(FORGED_MESSAGE);
   const signer = traceSigner(keyring, header.kiosk);
-  const pins = anchor.keyring.enrolments.map(({ kiosk }) => kiosk);
+  const pins = anchor.keys.map(({ enrolment }) => enrolment.kiosk);
   const pinIndex = signer.chain.findIndex((kiosk) => pins.includes(kiosk));
   // A thief can use a stolen key to sign backups and to enrol more kiosks. So reject the backup if any kiosk in the chain is stolen, from
   // the signer up to and including the first pinned kiosk (one that the anchor knows). A stolen kiosk further up the chain does not matter,
   // because the pinned kiosk was enrolled before the theft was reported.
-  const stolenKiosk = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => stolen.includes(kiosk));
+  const stolenKiosk = (pinIndex < 0 ? [header.kiosk] : signer.chain.slice(0, pinIndex + 1)).find((kiosk) => signer.stolen.includes(kiosk));
   if (stolenKiosk !== undefined)
     return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
   if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))

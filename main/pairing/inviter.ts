@@ -4,7 +4,6 @@ import { PROTOCOL_VERSION } from '../../shared/constants';
 import { hostSchema } from '../../shared/domain/site';
 import { type HandIn, handInSchema } from '../handIn';
 import { peerAddress } from '../mesh/connectionLimiter';
-import type { PeerKey } from '../mesh/meteredTls';
 import type { PublicKeys } from '../site/keys';
 import { withTimeout } from '../timeout';
 import { APP_VERSION } from '../version';
@@ -117,7 +116,7 @@ export class Inviter {
    * Serves a pairing connection whose TLS handshake is complete, and closes it. Without an open invitation, nothing is read or sent.
    * @param onAuthenticated called once the peer has proved that it has the code
    */
-  async serve(socket: TLSSocket, { link }: PeerKey, onAuthenticated: () => void): Promise<void> {
+  async serve(socket: TLSSocket, link: string, onAuthenticated: () => void): Promise<void> {
     const { invitation } = this;
     const address = peerAddress(socket);
     // The peer's address must be a valid host, because it will be stored in the replicated log. This rules out link-local addresses with an

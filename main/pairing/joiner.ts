@@ -2,9 +2,9 @@ import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type HandInSummary, joinerNameSchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, KIOSK_NAME_LENGTH_MAX, PROTOCOL_VERSION } from '../../shared/constants';
+import { KNOWN_KEYS_MAX } from '../../shared/domain/keys';
 import { hostSchema, portSchema, siteSchema } from '../../shared/domain/site';
 import { AppError, appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { MEMBERS_MAX } from '../log/values';
 import { formatAddress, isLoopback, probePort } from '../mesh/addresses';
 import type { Address } from '../mesh/options';
 import { connectTls, type LinkKeys, PAIRING_PROTOCOL } from '../mesh/tls';
@@ -89,7 +89,7 @@ async function join(options: JoinOptions): Promise<KioskFiles> {
   const keys = generateKeys();
   // Import the certificate library lazily, because it is large and a running kiosk does not need it.
   const { createCertificate } = await import('../site/certificate');
-  const linkKeys = { link: keys.link, certificate: await createCertificate(keys.link), chain: [] };
+  const linkKeys = { link: keys.link, certificate: await createCertificate(keys.link) };
   const request: JoinRequest = {
     name: name.data,
     signing: derivePublicKeys(keys).signing,
@@ -110,9 +110,9 @@ async function join(options: JoinOptions): Promise<KioskFiles> {
 /** Returns nothing if the machine can't tell which site it belonged to. It then joins like a new one. */
 function describeOldKiosk({ uid, kiosk, keys, keyring }: OldKiosk, channel: Channel): JoinRequest['old'] {
   if (uid === null) return undefined;
-  const epoch = keyring?.epochs?.at(-1);
   const key = keys && { ...derivePublicKeys(keys), proof: channel.proveKey(keys.signing) };
-  return { uid, kiosk, key, log: epoch === undefined ? null : { recoveredAt: keyring?.recoveredAt ?? 0, epoch } };
+  const { recoveredAt = 0, epochs = [] } = keyring?.log ?? {};
+  return { uid, kiosk, key, log: epochs.length === 0 ? null : { recoveredAt, epoch: epochs.at(-1)! } };
 }
 
 /** Waits for the welcome or a refusal, and hands in the old kiosk's data if it is asked to. Returns null if the connection ends first. */
@@ -219,11 +219,9 @@ function explainRefusal({ refusal, site, version }: JoinRefusal, { expectedSite,
     case 'no_majority':
       return localized(old ? 'start_over_no_majority' : 'join_no_majority');
     case 'full':
-      return localized('site_full', MEMBERS_MAX);
+      return localized('site_full', KNOWN_KEYS_MAX);
     case 'unconfirmed':
       return localized(old ? 'start_over_interrupted' : 'join_interrupted');
-    case 'same_key':
-      return localized('start_over_same_key');
     case 'needed':
       return localized('start_over_needed');
     case 'not_handed_in':

@@ -12,7 +12,7 @@ import type { PrivateKeys } from '../site/keys';
 import { loadSite, siteFilePath } from '../site/load';
 import { exists, FOLDER_MODE, makeFolder, nullIfMissing, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { readOwner } from '../storage/format';
-import { FORMER_FOLDER, readRetirementReason } from '../storage/quarantine';
+import { FORMER_FOLDER, readRetirementReason, SETTINGS_FILES } from '../storage/quarantine';
 import type { HandInScope } from './protocol';
 
 /** What a machine has before it starts over. A file that is missing or damaged must not keep it from that, and is null here. */
@@ -27,9 +27,6 @@ export interface OldKiosk {
   readonly keyring: SavedKeyring | null;
   readonly backups: BackupRecord;
 }
-
-/** The files in a data folder that hold the machine's settings: the window's, the chosen printer, and the receipt printers. */
-const SETTINGS_FILES = ['window.db', path.join('printing', 'choice.db'), path.join('printing', 'printers.db')];
 
 /**
  * Reads what is left of a kiosk, and changes nothing.
@@ -52,15 +49,14 @@ export async function readOldKiosk(kiosk: KioskId, sitePath: string, data: strin
 }
 
 /**
- * Reads what the machine hands in. A kiosk that has given its data up, as a deceived one does, hands in only its ledgers.
+ * Reads what the machine hands in. A kiosk that has given its data up hands in only its ledgers.
  * @throws StorageError if the data have another version's format, or the system's error
  */
 export async function readOldData({ kiosk, data, site, keyring }: OldKiosk, scope: HandInScope): Promise<HandIn> {
   const ledgersOnly = scope === 'ledgers' || (await readRetirementReason(data)) !== null;
-  const { enrolments, stolen } = site === null ? (keyring ?? EMPTY_KEYRING) : buildKeyring(site, keyring ?? EMPTY_KEYRING).export();
+  const { keys } = site === null ? (keyring ?? EMPTY_KEYRING) : buildKeyring(site, keyring ?? EMPTY_KEYRING);
   // The other keys may come from the false log too.
-  const signers = ledgersOnly ? enrolments.filter((enrolment) => enrolment.kiosk === kiosk) : enrolments;
-  return readHandIn(data, { ledgersOnly, keyring: { enrolments: signers, stolen } });
+  return readHandIn(data, { ledgersOnly, keys: ledgersOnly ? keys.filter(({ enrolment }) => enrolment.kiosk === kiosk) : keys });
 }
 
 /** Returns the name that a kiosk keeps. It is null for a name such as "Kiosk 2", which would not fit the new number. */

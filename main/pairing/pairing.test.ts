@@ -6,6 +6,7 @@ import tls, { type TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
+import { toKnownKey } from '../../shared/domain/keys';
 import type { SiteFile } from '../../shared/domain/site';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
@@ -47,7 +48,7 @@ function welcome({ link, signing, name, ports }: Joiner): Welcome {
   const enrolment = signEnrolment(UID, { kiosk: 2, link, signing, by: 1 }, rootKeys.signing);
   const spec = { id: 2, name: name ?? 'Kiosk 2', host: '10.0.0.2', port: ports[0]!, priority: 0 };
   const site = pinKeys({ ...SITE, kiosks: [...SITE.kiosks, spec] }, enrolment);
-  return { kiosk: 2, site, keyring: { enrolments: [ROOT, enrolment], stolen: [], lost: [] }, backupCode: 'BACKUP' };
+  return { kiosk: 2, site, keyring: { keys: [ROOT, enrolment].map(toKnownKey), log: null }, backupCode: 'BACKUP' };
 }
 
 /** Starts a server that closes when the test ends, and returns its port. */
@@ -79,7 +80,7 @@ async function openInvitation(remoteAddress = '127.0.0.1') {
   const port = await listenForPairing((socket) => {
     sockets.push(Object.defineProperty(socket, 'remoteAddress', { value: remoteAddress }));
     const link = hashLinkKey(socket.getPeerX509Certificate()!.publicKey);
-    served.push(inviter.serve(socket, { link, chain: [] }, onAuthenticated));
+    served.push(inviter.serve(socket, link, onAuthenticated));
   });
   const { code } = inviter.open([], enrol);
   const address = `127.0.0.1:${port}`;
@@ -381,7 +382,7 @@ describe('a machine that starts over', () => {
     await mkdir(path.dirname(printers(1)), { recursive: true });
     await writeFile(printers(1), 'printers');
     enrol.mockImplementation(async (joiner) => {
-      expect(await joiner.old!.fetchHandIn('all')).toMatchObject({ keys: [ROOT] });
+      expect(await joiner.old!.fetchHandIn('all')).toMatchObject({ keys: [toKnownKey(ROOT)] });
       return (await joiner.old!.ask(SUMMARY)) === null ? 'not_handed_in' : welcome(joiner);
     });
     const startOver = (typedCode: string, onAsking: () => void) => {

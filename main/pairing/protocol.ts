@@ -44,7 +44,7 @@ const oldKioskSchema = z.object({
   kiosk: kioskIdSchema,
   /** Null if the machine has lost its keys. `proof` is from `Channel.proveKey`. */
   key: z.object({ link: publicKeySchema, signing: publicKeySchema, proof: z.string().regex(/^[\w-]{86}$/) }).nullable(),
-  /** When its log was last recovered, and that log's last epoch. It is null if the machine never had a log. */
+  /** The mark in its keyring, with only the last epoch. */
   log: z.object({ recoveredAt: z.int(), epoch: epochSchema }).nullable(),
 });
 
@@ -77,18 +77,7 @@ export const progressSchema = z.strictObject({ asking: handInSummarySchema.nulla
 
 /** Step 4, on failure: the inviter's refusal. `unconfirmed` means that the enrolment might have succeeded, so the code can't be reused. */
 export const refusalSchema = z.object({
-  refusal: z.enum([
-    'used',
-    'other_site',
-    'other_version',
-    'no_majority',
-    'full',
-    'unconfirmed',
-    'same_key',
-    'needed',
-    'not_handed_in',
-    'not_retired',
-  ]),
+  refusal: z.enum(['used', 'other_site', 'other_version', 'no_majority', 'full', 'unconfirmed', 'needed', 'not_handed_in', 'not_retired']),
   site: siteIdSchema,
   /** The inviter's app version. */
   version: z.string().regex(/^[\w.+-]{1,40}$/),

@@ -92,8 +92,8 @@ it('the site retires only the key that a machine proves, keeps its majority, and
     return result.ok ? view.state === 'used' && view.startedOver?.handIn : result.said.code;
   };
 
-  // These are clones, because kiosks 1 and 2 are running.
-  expect(await pair(await read(1))).toBe('start_over_same_key');
+  // These are clones, because kiosks 1 and 2 are running. The inviter's own key is not retired.
+  expect(await pair(await read(1))).toBe('none');
   expect(await pair(await read(2))).toBe('start_over_needed');
   // This machine has the number 3 from a pairing that a recovery has missed.
   expect(await pair({ ...third, keys: generateKeys() })).toBe('declined');

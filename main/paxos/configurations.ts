@@ -1,4 +1,4 @@
-import type { NodeId, Slot } from '../../shared/ballot';
+import type { Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { ALPHA } from './timing';
 import type { App, Identity, Member, Value } from './values';
@@ -154,23 +154,5 @@ export class Configurations {
   replace(entries: readonly MembershipEntry[]): void {
     this.list = [];
     for (const entry of entries) this.add(entry);
-  }
-
-  /**
-   * Returns the slot from which no incarnation of this node is a member, or null if the node is still a member or never was one. The
-   * transport can use this to refuse a removed node, whose keys stay valid even if its data is wiped.
-   */
-  findRemovalSlot(node: NodeId): Slot | null {
-    return this.findEndOfMembership((members) => members.some((member) => member.node === node));
-  }
-
-  /** Returns the slot from which this incarnation is no longer a member, or null if it still is or never was. */
-  removedFrom(identity: Identity): Slot | null {
-    return this.findEndOfMembership((members) => isMember(members, identity));
-  }
-
-  private findEndOfMembership(includes: (members: readonly Member[]) => boolean): Slot | null {
-    const lastIndex = this.list.findLastIndex(({ members }) => includes(members));
-    return lastIndex === -1 ? null : (this.list[lastIndex + 1]?.fromSlot ?? null);
   }
 }

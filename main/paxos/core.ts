@@ -194,16 +194,7 @@ export class Core {
     return false;
   }
 
-  /** Whether this incarnation was a member and no longer is. */
-  get isRemoved(): boolean {
-    return this.removedFrom !== null;
-  }
-
-  get removedFrom(): Slot | null {
-    return this.isBootstrapped && !this.isVoter ? this.log.configurations.removedFrom(this.config.self) : null;
-  }
-
-  /** Whether the newest configuration names another incarnation of this node. If so, this node cannot vote until it is readmitted. */
+  /** Whether the newest configuration names another incarnation of this node. If so, this node has no vote until a configuration names it instead. */
   get hasLostData(): boolean {
     const { node, incarnation } = this.config.self;
     const members = this.log.configurations.newest?.members ?? [];

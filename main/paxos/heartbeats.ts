@@ -44,6 +44,8 @@ export interface Neighbour {
   /** How many times `extendTimeoutsAfterPause` has extended the peer's timeout since the peer last responded. */
   timeoutExtensionCount: number;
   pingedAt: Millis;
+  /** Whether the peer had no vote at its last response. Its timeouts must not shrink before it is pinged more often. */
+  isLearner: boolean;
   /** The newest heartbeat round that the peer responded to. */
   lastRound: number;
   /** When the peer last sent a status, a Prepare or an Accept. */
@@ -103,6 +105,7 @@ export class Heartbeats {
       reachedAt: Number.NEGATIVE_INFINITY,
       timeoutExtensionCount: 0,
       pingedAt: Number.NEGATIVE_INFINITY,
+      isLearner: false,
       lastRound: 0,
       heardAt: Number.NEGATIVE_INFINITY,
       roundTrip,
@@ -182,10 +185,10 @@ export class Heartbeats {
 
   /**
    * Returns the interval between pings to one peer. The interval is longer on a slow link, so that pings don't pile up while TCP
-   * retransmits a lost packet.
+   * retransmits a lost packet. A learner always gets the pace of an idle cluster, because there may be many, and nothing waits for them.
    */
   private heartbeatIntervalMs(neighbour: Neighbour): Millis {
-    return Math.max(this.heartbeatMs, neighbour.roundTrip.timeoutMs / PINGS_IN_FLIGHT_MAX);
+    return Math.max(neighbour.isLearner ? IDLE_HEARTBEAT_MS : this.heartbeatMs, neighbour.roundTrip.timeoutMs / PINGS_IN_FLIGHT_MAX);
   }
 
   /**
@@ -369,11 +372,11 @@ export class Heartbeats {
     return this.servingNeighbour() ?? this.allNeighbours().find(isRelay) ?? null;
   }
 
-  /** Returns the way to a leader that takes commands, or null if there is none or this node has been removed. */
+  /** Returns the way to a leader that takes commands, or null if there is none. */
   findRoute(): Route | null {
     const { config, promised } = this.core;
     if (this.claim().serves) return { via: config.self.node, isLeader: true, round: promised.round };
-    const hop = this.core.isRemoved ? null : this.nextHop();
+    const hop = this.nextHop();
     return hop === null ? null : { via: hop.peer.node, isLeader: hop.status!.claims, round: hop.status!.promised.round };
   }
 
@@ -404,7 +407,7 @@ export class Heartbeats {
 
   /**
    * Starts a heartbeat round and returns its number. A response to this round proves that the peer was reachable after the round began.
-   * @param isRoutine true for a periodic round. Such a round skips peers on slow links if they were pinged recently
+   * @param isRoutine true for a periodic round. Such a round skips learners and peers on slow links if they were pinged recently
    */
   startRound(isRoutine = false): number {
     this.round += 1;
@@ -435,6 +438,7 @@ export class Heartbeats {
     if (round > neighbour.lastRound) {
       neighbour.lastRound = round;
       neighbour.reachedAt = roundStart.at;
+      neighbour.isLearner = this.core.isBootstrapped && !isMember(this.core.voters, neighbour.peer);
       this.cachedMajority = null;
       neighbour.timeoutExtensionCount = 0;
       // An unusually late response wakes an idle cluster, so that a link that has gone bad is measured before the next command comes.

@@ -105,7 +105,7 @@ export interface Ready<A extends App = AnyApp> {
   readonly reads: readonly { readonly id: ReadId; readonly index: Slot }[];
   /** A snapshot from a peer. Write it to disk, restore the application from it, and report `installed`. */
   readonly install: Snapshot<A['partKind']> | null;
-  /** If this is set, the node's disk has lost votes that it had cast. The node must stop, and may rejoin only as a new incarnation. */
+  /** If this is set, the node's disk has lost votes that it had cast. The node must stop, and may come back only as a new incarnation. */
   readonly amnesia: Amnesia | null;
   /**
    * If this is set, the node's state differs from the majority's, and the node must stop and discard its data. The value is the node's

@@ -116,10 +116,6 @@ describe('configurations', () => {
     expect(configurations.findForSlot(4 + ALPHA)?.members).toHaveLength(3);
     expect(configurations.findForSlot(5 + ALPHA)?.members).toHaveLength(4);
     expect(configurations.listFromSlot(6).map(({ fromSlot: from }) => from)).toEqual([1, 5 + ALPHA]);
-    expect(configurations.removedFrom(member(3))).toBeNull();
-    expect(configurations.removedFrom(member(3, 'another0'))).toBeNull();
-    learn(configurations, 30, configuration(1, 2));
-    expect(configurations.removedFrom(member(3))).toBe(30 + ALPHA);
   });
 
   it('come one at a time, and the bootstrap first', () => {
@@ -145,7 +141,6 @@ describe('configurations', () => {
     expect(configurations.findForSlot(9)?.members).toHaveLength(3);
     for (const slot of [10, 5 + ALPHA, 1_000]) expect(configurations.findForSlot(slot)?.members).toEqual([member(2)]);
     expect(configurations.generation).toBe(2);
-    expect(configurations.removedFrom(member(1))).toBe(10);
     const other = new Configurations();
     learn(other, 1, bootstrap(1));
     expect(() => learn(other, 2, { kind: 'recovery', generation: 4, members: [member(1)], at: 0 })).toThrow(/generation 4 after 1/);

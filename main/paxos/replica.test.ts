@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { FIRST_LOG_ID, IDLE_STATUS, peer, TestCluster, type TestReplica } from './cluster.fixtures';
-import { command, PAGE_BYTES } from './fixtures';
+import { command, configuration, PAGE_BYTES } from './fixtures';
+import { HEARTBEAT_MS, IDLE_HEARTBEAT_MS } from './timing';
 
 /** Starts a cluster and lets it elect a leader. In a cluster of two, `other` is undefined. */
 function elect(initialMembers = [1, 2, 3], ids = initialMembers) {
@@ -197,6 +198,30 @@ describe('a replica', () => {
     expect(takeRecords()).toContain('application');
     follower.step({ type: 'write', record, isDeferred: false });
     expect(takeRecords()).toEqual(['application']);
+  });
+
+  it('pings a learner seldom, and still reaches it in the moment in which it gets a vote', () => {
+    const { cluster, leader } = elect([1], [1, 4]);
+    const deliver = cluster.deliver.bind(cluster);
+    const pingedAt: number[] = [];
+    let losesPings = false;
+    cluster.deliver = (packet) => {
+      const isPing = packet.message.t === 'ping' && packet.to === 4;
+      if (isPing) pingedAt.push(cluster.now);
+      if (!isPing || !losesPings) deliver(packet);
+    };
+    const measureIntervalMs = () => {
+      cluster.run(4 * IDLE_HEARTBEAT_MS);
+      return pingedAt.at(-1)! - pingedAt.at(-2)!;
+    };
+    expect(measureIntervalMs()).toBeGreaterThanOrEqual(IDLE_HEARTBEAT_MS);
+    while (cluster.now - pingedAt.at(-1)! !== 3 * HEARTBEAT_MS) cluster.run(1);
+    losesPings = true;
+    leader.propose(configuration(1, 4));
+    while (!leader.view.areMembersEffective) cluster.run(1);
+    expect(leader.view).toMatchObject({ members: [{ node: 1 }, { node: 4 }], reachesMajority: true });
+    losesPings = false;
+    expect(measureIntervalMs()).toBe(HEARTBEAT_MS);
   });
 
   it('that joins a recovered cluster keeps to that log after an early crash', () => {

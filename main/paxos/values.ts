@@ -39,8 +39,6 @@ export interface Member extends Identity {
   readonly port: number;
   /** When several nodes could become leader, the one with the highest priority goes first. */
   readonly priority: number;
-  /** The public keys that the node showed when it was added. The replica only copies them into the log. */
-  readonly keys?: unknown;
 }
 
 /** Identifies a read in the whole cluster, across restarts. */

@@ -18,7 +18,7 @@ interface Fault {
 
 export interface ReplicaView<A extends App = AnyApp> {
   /** A `learner` receives the log but does not vote. */
-  readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader' | 'removed';
+  readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader';
   /** Whether the owner of the promised ballot, which may be this node, responds and reaches a majority. */
   readonly hasHealthyLeader: boolean;
   /** The highest ballot that this node has promised. */
@@ -42,9 +42,7 @@ export interface ReplicaView<A extends App = AnyApp> {
   readonly generation: number;
   /** The id of the recovery that started this generation; see `LogId`. */
   readonly recovery: string;
-  /** The first slot in which this incarnation is no longer a member, or null if it has not been removed. */
-  readonly removedFrom: Slot | null;
-  /** Whether this node has lost its data, and the configuration still lists its old incarnation. It can vote again after `readmit`. */
+  /** Whether this node has lost its data, and the configuration still lists its old incarnation. */
   readonly lostData: boolean;
   /** How much longer the journal write in progress has taken than the previous one. */
   readonly diskDelayMs: Millis;
@@ -101,7 +99,6 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
     membersEffectiveFrom: newest?.fromSlot ?? 0,
     areMembersEffective: newest !== null && core.log.commitIndex >= newest.fromSlot,
     ...core.logId,
-    removedFrom: core.removedFrom,
     lostData: core.hasLostData,
     disputedBy: core.disputedBy,
     clockOffMs: heartbeats.clusterTime.skewMs,
@@ -156,6 +153,5 @@ function findLeader({ core, heartbeats, role }: ReplicaComponents): NodeId | nul
 
 function determineRole({ core, bootstrapper, role }: ReplicaComponents): ReplicaView['role'] {
   if (!core.isBootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
-  if (role !== 'follower' || core.isVoter) return role;
-  return core.isRemoved ? 'removed' : 'learner';
+  return role !== 'follower' || core.isVoter ? role : 'learner';
 }

@@ -73,40 +73,60 @@ export class Reports {
     return this.deps.tickets().shifts.findLastCount(kiosk);
   }
 
-  /** Returns the membership changes, newest first. If a change's entry is missing from the archive, its clerk, kiosk and time are null. */
+  /**
+   * Returns the membership changes and retirements, newest first. If a change's entry is missing from the archive, its clerk, kiosk and time
+   * are null.
+   */
   async membershipChanges(): Promise<readonly MembershipChange[]> {
-    const entries = [...this.deps.tickets().memberships].reverse().slice(0, CHANGES_MAX);
+    const entries = [...this.deps.tickets().memberships, ...(await this.listNonVoterRetirements())];
     return Promise.all(
-      entries.map(async ({ slot, kind, members, generation }): Promise<MembershipChange> => {
-        const [command] = await this.listCommandsAt(slot);
-        const change = command?.op === 'change' ? command.change : null;
-        const { kiosk = null, at = null } = command ?? {};
-        const cause = await this.findCause(slot, change, command?.clerk);
-        const clerk = cause.clerk === SYSTEM_CLERK ? null : (cause.clerk ?? null);
-        return {
-          slot,
-          kind: toClientKind(kind),
-          change,
-          members: members.map((member) => member.node),
-          generation,
-          isTheft: cause.isTheft,
-          clerk,
-          kiosk,
-          at,
-        };
-      }),
+      entries
+        .sort((a, b) => b.slot - a.slot)
+        .slice(0, CHANGES_MAX)
+        .map(async (entry): Promise<MembershipChange> => {
+          const { slot, kind, members, generation } = entry;
+          const command = 'command' in entry ? entry.command : (await this.listCommandsAt(slot))[0];
+          const change = command?.op === 'change' ? command.change : null;
+          const { kiosk = null, at = null } = command ?? {};
+          const cause = await this.findCause(slot, change, command?.clerk);
+          const clerk = cause.clerk === SYSTEM_CLERK ? null : (cause.clerk ?? null);
+          return {
+            slot,
+            kind: toClientKind(kind),
+            change,
+            members: members.map((member) => member.node),
+            generation,
+            isTheft: cause.isTheft,
+            clerk,
+            kiosk,
+            at,
+          };
+        }),
     );
+  }
+
+  /** These leave the members as they are, so they are in ordinary batches. */
+  private async listNonVoterRetirements() {
+    const { roster, memberships } = this.deps.tickets();
+    const retirements = [];
+    for (const { kiosk, reason, slot } of roster.state().revocations) {
+      const commands = reason === 'retired' ? await this.listCommandsAt(slot) : [];
+      const command = commands.find((other) => other.op === 'change' && other.change === `retire ${kiosk}`);
+      const { members, generation } = memberships.findLast((membership) => membership.slot <= slot)!;
+      if (command !== undefined) retirements.push({ slot, kind: 'configuration' as const, members, generation, command });
+    }
+    return retirements;
   }
 
   /** Returns who is behind a change. A stolen kiosk is removed, and an enrolled one is added, by a command that no clerk has issued. */
   private async findCause(slot: Slot, change: string | null, clerk: string | undefined) {
-    const { roster, epochs } = this.deps.tickets();
+    const { roster } = this.deps.tickets();
     const [kind, id] = change?.split(' ') ?? [];
     const kiosk = Number(id);
     if (kind === 'add' && clerk === SYSTEM_CLERK) return { isTheft: false, clerk: roster.get(kiosk)?.clerk };
-    const theft = epochs.find(({ stolenCount }) => roster.stolenKiosks.slice(0, stolenCount).includes(kiosk));
-    if (kind !== 'remove' || theft === undefined || theft.slot > slot) return { isTheft: false, clerk };
-    const commands = await this.listCommandsAt(theft.slot);
+    const theftSlot = roster.findRevocationSlot(kiosk, 'stolen');
+    if (kind !== 'remove' || theftSlot === null || theftSlot > slot) return { isTheft: false, clerk };
+    const commands = await this.listCommandsAt(theftSlot);
     return { isTheft: true, clerk: commands.find((command) => command.op === 'stolen' && command.kiosks.includes(kiosk))?.clerk };
   }
 

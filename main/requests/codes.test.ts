@@ -4,9 +4,10 @@ import type { Response } from '../../shared/api/responses';
 import type { AdmitCommand, AdmitRequest } from '../../shared/commands/admit';
 import type { PrintCommand } from '../../shared/commands/print';
 import { CODE_HEAD_LENGTH, type TicketCode } from '../../shared/domain/codes';
+import type { KeyRecord, KeyState } from '../../shared/domain/keys';
 import { member } from '../paxos/fixtures';
 import { searchSales } from '../reports/search';
-import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
+import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
 import type { SiteFiles } from '../site/siteFiles';
 import { signTicketCode } from '../site/ticketCode';
@@ -20,7 +21,8 @@ import type { CommandBase, HandlerDeps } from './handlers/handler';
 const uid = 'uid00000';
 const KEYS = new Map([1, 2, 3, 4, 99].map((kiosk) => [kiosk, generateKeys()]));
 const enrol = (kiosk: number) => signEnrolment(uid, { kiosk, ...derivePublicKeys(KEYS.get(kiosk)!), by: 1 }, KEYS.get(1)!.signing);
-const PINS = [enrolRoot(uid, 1, KEYS.get(1)!), ...[2, 3, 4].map(enrol)];
+const PINS = [enrolRoot(uid, 1, KEYS.get(1)!), enrol(2), enrol(3)];
+const toKey = (kiosk: number, state: KeyState): KeyRecord => ({ enrolment: PINS[kiosk - 1]!, state });
 
 function sign(ticket: TicketCode, kiosk: number): string {
   return signTicketCode(ticket, { uid, kiosk, key: KEYS.get(kiosk)!.signing });
@@ -40,7 +42,7 @@ function buildClaim({ sale, event, number, secret }: TicketCode, kiosk: number, 
  * @returns the log's state before the change and at the end, and a ticket of each kind
  */
 function runSite(change: (office: TestBoxOffice) => unknown) {
-  const office = new TestBoxOffice();
+  const office = new TestBoxOffice(PINS);
   office.setMembers(1, 2);
   office.execute({ op: 'lend', kiosk: 2, incarnation: 'incarnation2', after: null, wanted: [{ event: 'match', n: 10 }] });
   const otherReserve = office.tickets.applied;
@@ -89,12 +91,12 @@ type Kind = keyof Site['tickets'];
 /** A gate that is `behind` has not applied the change, but reaches the log. */
 const MODES = ['online', 'offline', 'behind'] as const;
 
-function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (typeof MODES)[number], saved: Partial<SavedKeyring> = {}) {
+function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (typeof MODES)[number], keys: readonly KeyRecord[] = []) {
   const log = new Tickets(after);
   const tickets = mode === 'behind' ? new Tickets(before) : log;
   const ledger = new Ledger(() => tickets, []);
-  const keyring = new Keyring(uid, PINS, { ...EMPTY_KEYRING, ...saved });
-  keyring.markVouched({ kiosk: 99, unpinnedChain: [enrol(99)] });
+  const keyring = new Keyring(uid, [...PINS, enrol(4)], { keys, log: null });
+  keyring.add(tickets.roster.keys);
   const feed = { view: { connection: mode === 'offline' ? 'no_majority' : 'selling' } };
   const deps = { files: { keyring }, feed, engine: { tickets, escrow: { ledger }, siteTime: 0 } } as unknown as HandlerDeps;
   const submit = (command: AdmitCommand) => {
@@ -130,9 +132,9 @@ const LOGGED: readonly Kind[] = [...PRINTED, "another kiosk's earlier sale", 'a 
 /** What an offline gate can't tell from a ticket that was issued during the outage. */
 const NEWS: readonly Kind[] = ['an unknown secret', 'a sale beyond the log', 'a reserve beyond the log'];
 
-const retire = (office: TestBoxOffice) => office.setMembers(2);
+const retire = (office: TestBoxOffice) => office.retire(1);
 const steal = (office: TestBoxOffice) => office.steal();
-const join = (office: TestBoxOffice) => office.execute({ op: 'enrol', ...fakeEnrolment(4, 'four', 1) });
+const join = (office: TestBoxOffice) => office.execute({ op: 'enrol', ...fakeEnrolment(4, 'four', 1), enrolment: enrol(4) });
 const importSale = (office: TestBoxOffice) => office.execute({ op: 'import', kiosk: 2, sale: office.ledger.unreportedSales()[0] });
 
 interface Standing {
@@ -145,17 +147,16 @@ interface Standing {
 
 const STANDINGS: Readonly<Record<string, Standing>> = {
   'a member': { steps: [], valid: [...LOGGED, ...RESERVE], isTrusted: true },
-  'retired and added again': { steps: [retire, (office) => office.setMembers(2, 1)], valid: [...LOGGED, ...RESERVE], isTrusted: true },
+  'without a vote': { steps: [(office) => office.setMembers(2)], valid: [...LOGGED, ...RESERVE], isTrusted: true },
   'in the site file': { signer: 3, steps: [], valid: LOGGED, isTrusted: true },
   joining: { signer: 4, steps: [join], valid: LOGGED, isTrusted: true },
-  'withdrawn while joining': {
+  'retired while joining': {
     signer: 4,
-    steps: [join, (office) => office.execute({ op: 'change', change: { kind: 'remove', kiosk: 4 } })],
-    valid: [],
+    steps: [join, (office) => office.execute({ op: 'change', change: { kind: 'retire', kiosk: 4 }, outcome: 'done' })],
+    valid: ['a copy that it printed', 'a replacement that it printed'],
   },
-  'only vouched for': { signer: 99, steps: [], valid: [] },
+  unknown: { signer: 99, steps: [], valid: [] },
   'retired with a reserve': { steps: [retire], valid: [...PRINTED, ...RESERVE] },
-  'retired twice': { steps: [retire, (office) => office.setMembers(2, 1), retire], valid: [...PRINTED, ...RESERVE] },
   'retired after settling': { steps: [(office) => office.settle(), retire], valid: [...PRINTED, 'its offline sale'] },
   'retired and written off': { steps: [retire, (office) => office.writeOff(1)], valid: [...PRINTED, 'its offline sale'] },
   'retired, imported and written off': {
@@ -167,7 +168,7 @@ const STANDINGS: Readonly<Record<string, Standing>> = {
     valid: PRINTED,
   },
   // The recovery may have lost its claim for a copy of the other kiosk's ticket.
-  'dropped by a recovery': {
+  'left behind by a recovery': {
     steps: [(office) => office.apply({ ...recovery(), members: [member(2)] })],
     valid: [...PRINTED, ...RESERVE, "another kiosk's earlier sale"],
   },
@@ -224,7 +225,7 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (stand
 
 describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   it('believes a kiosk no further than the recovery that has lost its retirement', async () => {
-    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)], retired: [3] }));
+    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)], keys: [toKey(3, 'retired')] }));
     const later = new Tickets(site.after);
     later.apply(later.applied + 1, { ...recovery(), generation: 3, members: [member(2)] });
     site.after = later.snapshot();
@@ -245,10 +246,12 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   });
 
   it('admits one person for each held-back number, if a kiosk that was left behind has signed it', async () => {
-    const site = runSite((office) => office.apply({ ...recovery([{ event: 'match', n: 1 }]), members: [member(2)], retired: [3] }));
+    const site = runSite((office) =>
+      office.apply({ ...recovery([{ event: 'match', n: 1 }]), members: [member(2)], keys: [toKey(3, 'retired')] }),
+    );
     const ticket = { ...site.tickets['its own sale'], sale: '9000.1', number: 26 };
     expect(await openGate(site, mode).verify(sign(ticket, 1))).toMatchObject({ ok: true, unreported: true, checked: 'log' });
-    expect(await openGate(site, mode, { stolen: [1] }).scan(sign(ticket, 1))).toBe('ticket_of_thief');
+    expect(await openGate(site, mode, [toKey(1, 'stolen')]).scan(sign(ticket, 1))).toBe('ticket_of_thief');
     expect(await openGate(site, mode).scan(sign(ticket, 3))).toBe('ticket_of_retired');
     const gate = openGate(site, mode);
     const results = [];
@@ -262,20 +265,17 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
 
   it('acts on a theft, a retirement or a restore that only its keyring knows of', async () => {
     const site = runSite(() => {});
-    const scan = (kind: Kind, saved: Partial<SavedKeyring>) => openGate(site, mode, saved).scan(sign(site.tickets[kind], 1));
+    const scan = (kind: Kind, state: KeyState) => openGate(site, mode, [toKey(1, state)]).scan(sign(site.tickets[kind], 1));
     for (const kind of NEWS)
-      for (const saved of [{ stolen: [1] }, { retired: [1] }, { dropped: [1] }, { lost: [1] }])
-        expect(await scan(kind, saved)).not.toBe('admitted');
-    expect(await scan('its own sale', { stolen: [1] })).toBe('admitted');
-    expect(await scan('its offline sale', { stolen: [1] })).toBe('ticket_of_thief');
-    expect(await scan('its offline sale', { lost: [1] })).toBe('admitted');
+      for (const state of ['left_behind', 'retired', 'stolen'] as const) expect(await scan(kind, state)).not.toBe('admitted');
+    expect(await scan('its own sale', 'stolen')).toBe('admitted');
+    expect(await scan('its offline sale', 'stolen')).toBe('ticket_of_thief');
+    expect(await scan('its offline sale', 'left_behind')).toBe('admitted');
   });
 
   it('refuses new tickets of a kiosk that was only in the site file before a restore', async () => {
-    const site = runSite((office) =>
-      office.apply({ ...recovery(), members: [member(2)], missed: [fakeEnrolment(3, 'spare', 1).enrolment] }),
-    );
-    const scan = (kind: Kind) => openGate(site, mode, { lost: [3] }).scan(sign(site.tickets[kind], 3));
+    const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)] }));
+    const scan = (kind: Kind) => openGate(site, mode).scan(sign(site.tickets[kind], 3));
     expect(await scan('a copy that it printed')).toBe('admitted');
     for (const kind of ['a later sale', 'a later replacement'] as const) expect(await scan(kind)).toBe('ticket_of_retired');
   });
@@ -289,6 +289,14 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(await scan(retired, 'its own sale', 99)).toBe('signer_unknown');
     expect(await scan(stolen, 'a sale beyond the log')).toBe('ticket_of_thief');
     expect(await scan(stolen, 'an unknown secret')).toBe('ticket_forged');
+  });
+
+  it("does not call another log's ticket forged, because that log may have given the signer's number to another key", async () => {
+    const site = runSite(() => {});
+    const ticket = site.tickets['its own sale'];
+    const signer = { uid, kiosk: 2, key: generateKeys().signing };
+    const scan = (sale: string) => openGate(site, mode).scan(signTicketCode({ ...ticket, sale }, signer));
+    expect([await scan(ticket.sale), await scan(`${ticket.sale}.k3f`)]).toEqual(['code_forged', 'code_of_other_log']);
   });
 });
 
@@ -309,7 +317,7 @@ describe('the head of a code', () => {
   const scanHead = (office: TestBoxOffice, ticket: TicketCode, signer = 1) => openGateOf(office).scan(toHead(sign(ticket, signer)));
 
   function sellTwo() {
-    const office = new TestBoxOffice();
+    const office = new TestBoxOffice(PINS);
     office.execute({ ...buy('sale', '2 match'), secret: 7 });
     return office;
   }
@@ -368,7 +376,7 @@ describe('the head of a code', () => {
   });
 
   it('is known at once to the kiosk that sold it offline, and to the others when it is reported', async () => {
-    const office = new TestBoxOffice();
+    const office = new TestBoxOffice(PINS);
     const sale = office.sellOffline('offline', '2 match');
     const ticket = { sale: sale.sale, event: 'match', number: 2, secret: 7 };
     const claim = office.ledger.planCommand(buildClaim(ticket, 1, 'claim'), 0, []);

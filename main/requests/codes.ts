@@ -1,13 +1,14 @@
 import type { KioskId } from '../../shared/ballot';
 import type { PrintCommand } from '../../shared/commands/print';
 import { CODE_HEAD_LENGTH, type CodeCheckResult, type SignedTicket, type TicketCode } from '../../shared/domain/codes';
+import type { KeyRecord } from '../../shared/domain/keys';
 import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { Engine } from '../engine';
 import type { Keyring } from '../site/keyring';
 import type { SiteFiles } from '../site/siteFiles';
 import { signTicketCode, verifyCode } from '../site/ticketCode';
-import { checkSigner, digestCode, findSignerStanding, type Ledger, type Tickets } from '../tickets';
+import { checkSigner, digestCode, type Ledger, type Tickets, toSignerStanding } from '../tickets';
 
 /**
  * Checks a scanned code's signature, and that its signer may have issued it. Whether the ticket is valid is left to the log, or to the
@@ -15,25 +16,22 @@ import { checkSigner, digestCode, findSignerStanding, type Ledger, type Tickets 
  * @param ledger if it is given, the head of a code that was claimed for printing counts as that whole code
  */
 export function readCode(text: string, keyring: Keyring, tickets: Tickets, ledger?: Ledger): CodeCheckResult {
-  const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null, tickets.handedInKeys);
-  if (!result.ok) return { ok: false, why: result.said };
-  const { ticket, signer } = result;
-  if (result.hasHandedInKey) return checkHandedInSigner(result, keyring, tickets);
-  // The keyring may know of a theft, a retirement or a restore that is not in the log.
-  const trust = keyring.trustLevel(signer);
-  const logged = trust === 'stolen' ? trust : findSignerStanding(tickets, signer);
-  const standing = logged === 'trusted' && !keyring.isInGoodStanding(signer) ? 'retired' : logged;
-  const refusal = checkSigner(tickets, ticket, signer, standing);
+  const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null);
+  if (!result.ok) {
+    // Another log may have given the signer's number to a key that is not known here. Without a log, any log may be another.
+    const isOfOtherLog = result.sale !== undefined && (tickets.applied === 0 || tickets.logTags.isOfOtherLog(result.sale));
+    return { ok: false, why: isOfOtherLog ? localized('code_of_other_log') : result.said };
+  }
+  const { ticket, signer, key } = result;
+  if (key.enrolment !== keyring.get(signer)) return checkOtherLogsSigner(result, key, tickets);
+  // The keyring has all that the log has revoked, and may know more.
+  const refusal = checkSigner(tickets, ticket, signer, toSignerStanding(key.state));
   return refusal === null ? { ok: true, ...ticket, signer } : { ok: false, why: refusal.said };
 }
 
-/**
- * A key that a hand-in has brought is believed only for the sales that were handed in. The result names no signer, because the log may know
- * another kiosk by that number.
- */
-function checkHandedInSigner({ ticket, signer }: SignedTicket, keyring: Keyring, tickets: Tickets): CodeCheckResult {
-  const isStolen = keyring.get(signer) === undefined && (keyring.stolen.has(signer) || tickets.roster.isStolen(signer));
-  if (isStolen) return { ok: false, why: localized('ticket_of_thief', signer) };
+/** A key whose number belongs to another kiosk here is believed only for the sales that were handed in. The result names no signer. */
+function checkOtherLogsSigner({ ticket, signer }: SignedTicket, key: KeyRecord, tickets: Tickets): CodeCheckResult {
+  if (key.state === 'stolen') return { ok: false, why: localized('ticket_of_thief', signer) };
   return tickets.sales.findReported(ticket)?.isHandedIn
     ? { ok: true, ...ticket }
     : { ok: false, why: localized('ticket_of_retired', signer) };

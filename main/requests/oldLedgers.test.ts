@@ -86,14 +86,14 @@ it('reports a sale whose reserve was written off or never lent, with an alarm if
   expect(submitted).toHaveLength(2);
 });
 
-it('reports nothing while the kiosk is retired', async () => {
+it.each([
+  ['has no vote', () => office.setMembers(2), 3],
+  ['is retired', () => [office.setMembers(1, 2), office.retire(1)], 0],
+])('reports only with a known key: the kiosk %s', async (_what, change, count) => {
   await setAside(1);
-  office.setMembers(2);
-  const ledgers = await start();
-  expect(submitted).toEqual([]);
-  office.setMembers(2, 1);
-  await ledgers.tick();
-  expect(office.matchEvent).toMatchObject({ sold: 3 });
+  change();
+  await start();
+  expect([submitted.length, office.matchEvent.sold]).toEqual([count, count]);
 });
 
 it('raises one alarm for a sale of an unknown event, and reports the sale once the event exists', async () => {

@@ -18,7 +18,7 @@ interface OldLedger {
 const EMPTY_VIEW: LocalReserveView = { alone: false, left: [], unreported: [], scans: 0, inside: [], reported: null };
 
 /**
- * Reports the offline work in the ledgers that this kiosk set aside when it rejoined. Nothing on disk marks a ledger as done: every start
+ * Reports the offline work in the ledgers that this kiosk has set aside with its data. Nothing on disk marks a ledger as done: every start
  * compares the ledgers with the log. So the work resumes after a crash, and is repeated if it went to a log that was given up since.
  */
 export class OldLedgers {
@@ -68,7 +68,7 @@ export class OldLedgers {
   async tick(): Promise<void> {
     const { engine, self } = this.deps;
     if (this.isReporting || this.ledgers.length === 0 || !engine.isOnline) return;
-    // A retired kiosk's sales wait until a manager adds it again, or imports its ledger.
+    // A retired kiosk's sales wait until it starts over, or a manager imports its ledger.
     if (findSignerStanding(engine.tickets, self.id) !== 'trusted') return;
     this.isReporting = true;
     for (const old of this.ledgers) if (!(await this.report(old))) break;

@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import { messageFields } from '../../shared/i18n/messages';
 import { generateResetCode, hashResetCode } from '../site/backupCode';
 import { Tickets } from '../tickets';
-import { applyOne, bootstrap, event, recovery } from '../tickets/fixtures';
+import { applyOne, bootstrap, event, fakeKey, recovery } from '../tickets/fixtures';
 import { refusalFactory } from './handlers/handler';
 import { resultToResponse } from './outbox';
 import { PinReset } from './pinReset';
@@ -72,7 +72,7 @@ it('without a majority the new PIN allows a recovery, and then enters the log wi
   expect([await acceptsPin(OLD_PIN), await acceptsPin(NEW_PIN)]).toEqual([false, true]);
   const approved = await session.authorize({ op: 'recover', site: 'x', nothingSince: true }, { clerk: 'mia', pin: NEW_PIN });
   expect(approved).toMatchObject({ approver: 'mia' });
-  tickets.apply(tickets.applied + 1, { ...recovery(), stolen: [2] });
+  tickets.apply(tickets.applied + 1, { ...recovery(), keys: [fakeKey(2, 'stolen')] });
   fake.hasMajority = true;
   await expect.poll(() => tickets.resetCodeHash, { timeout: 10_000 }).toBeNull();
   expect(session.view().state).toBe('signed_in');

@@ -316,6 +316,7 @@ export class Requests implements KioskService {
       case 'stolen':
         return lockOutStolen({ op: 'stolen', ...base, kiosks: request.kiosks }, deps);
       case 'add_kiosk':
+      case 'retire':
       case 'change':
         return this.membership.buildCommand(request, base);
       default: {
@@ -331,7 +332,12 @@ export class Requests implements KioskService {
     const { deps, submitter } = this;
     const timeoutMs = request?.timeoutMs;
     if (command.op === 'change')
-      return this.membership.send(request?.op === 'add_kiosk' ? request.op : 'change', command, onProgress, timeoutMs);
+      return this.membership.send(
+        request?.op === 'add_kiosk' || request?.op === 'retire' ? request.op : 'change',
+        command,
+        onProgress,
+        timeoutMs,
+      );
     let response: Response;
     if (command.op === 'buy') response = await this.sendBuy(command, timeoutMs);
     else if (command.op === 'stolen') response = await sendStolen(command, submitter, deps, timeoutMs);

@@ -360,7 +360,7 @@ describe('the guided flows', () => {
         { op: 'invite', action: 'accept' },
         { op: 'add_kiosk', kiosk: 4, id: 'a1' },
         { op: 'change', change: 'add', kiosk: 4, id: 'a2' },
-        { op: 'change', change: 'readmit', kiosk: 2, id: 'a3' },
+        { op: 'retire', kiosk: 2, id: 'a3' },
         { op: 'import', file: '/media/stick/ledger.db', id: 'a4' },
         { op: 'change', change: 'remove', kiosk: 2, id: 'r1' },
         { op: 'change', change: 'address', kiosk: 2, host: '10.0.0.2', port: 7401, id: 'r2' },
@@ -371,7 +371,6 @@ describe('the guided flows', () => {
         { op: 'reset-code', code: '7QK2M-0DX9T-ZB41H-RW6NE', id: 'r5' },
       ] satisfies Request[]
     ).map((request) => ['approve', { request }] as const),
-    ['rejoin', {}],
     ['startOver', { language: 'en' }],
     ['chooseBackupTarget', { target: '/media/stick' }],
     ['recoverySheet', {}],
@@ -387,14 +386,13 @@ describe('the guided flows', () => {
     };
     const kiosk = {
       session,
-      service: { handle, view: () => ({ memberCount: 0 }) },
-      markDataUnusable: takeEffect,
+      service: { handle },
       backups: { chooseTarget: takeEffect },
       buildRecoverySheet: takeEffect,
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
     const getPrintDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
-    const deps = { kiosk, queue, getPrintDeps, lifecycle: { restart() {}, startOver: takeEffect } };
+    const deps = { kiosk, queue, getPrintDeps, lifecycle: { startOver: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),
       () => session.view(),
@@ -415,10 +413,10 @@ describe('the guided flows', () => {
     expect(await countEffects(kiosk, { clerk: 'mia', pin: '9999' })).toBe(0);
   });
 
-  it('let a kiosk without a log rejoin or start over without a PIN, and nothing else', async () => {
+  it('let a kiosk without a log start over without a PIN, and nothing else', async () => {
     const kiosk = createKiosk({ hasLog: false });
     kiosk.fake.offline = true;
-    expect(await countEffects(kiosk, null)).toBe(2);
+    expect(await countEffects(kiosk, null)).toBe(1);
     kiosk.fake.offline = false;
     expect(await countEffects(kiosk, null)).toBe(calls.length);
   });
@@ -551,7 +549,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
     ...(['show', 'status', 'trace', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
     // These need a PIN from everybody.
-    ...(['invite', 'add_kiosk', 'change', 'stolen', 'import', 'write-off', 'recover', 'reset-code', 'site'] as const).map(
+    ...(['invite', 'add_kiosk', 'change', 'retire', 'stolen', 'import', 'write-off', 'recover', 'reset-code', 'site'] as const).map(
       (op) => [op, ''] as const,
     ),
     ['update', '', { action: { kind: 'finish' } }],

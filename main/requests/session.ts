@@ -172,7 +172,7 @@ export class ClerkSession {
     return this.hasLog && this.clerks.length === 0 && (SELLING_OPS.has(request.op) || restoresMajority(request));
   }
 
-  /** False while this kiosk is new or rejoining. It then can't tell who is at its screen. */
+  /** False while this kiosk is new or has lost its data. It then can't tell who is at its screen. */
   get hasLog(): boolean {
     return this.deps.engine.tickets.applied > 0;
   }

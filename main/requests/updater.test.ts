@@ -155,6 +155,21 @@ it('a kiosk that has stopped because it is too old restarts at once, without a t
   expect(await putBack([1, 2, 3])).toEqual([1, 2, 3]);
 });
 
+it('a kiosk without a vote restarts without a turn, once a voter has come back with the new version', async () => {
+  const { engine, link, send } = openSite();
+  const report = { version: '1.9.0' };
+  const view = () => ({ ...createSite([{ membership: 'learner' }, { report }, {}]), ...link, update: updater.view() });
+  const updater: Updater = new Updater({ self: 1, engine, requests: { handle: expect.unreachable, view } as never, onChange() {} });
+  updater.setInstalled('2.0.0-1', { isBusy: () => false, restart() {} });
+  const restarts = () => updater.step({ isIdle: true, choices: {} }).then(() => updater.view().isRestarting);
+  expect(await restarts()).toBe(false);
+  send(2, { kind: 'take-turn', package: '2.0.0-1' });
+  report.version = '2.0.0';
+  expect(await restarts()).toBe(false);
+  send(2, { kind: 'end-turn', turn: engine.tickets.applied });
+  expect(await restarts()).toBe(true);
+});
+
 it('a turn is overdue once the time has been set back to long before it', () => {
   const { engine, send, updaters } = openSite();
   send(2, { kind: 'take-turn', package: '2.0.0' });

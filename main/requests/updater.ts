@@ -5,6 +5,7 @@ import type { UpdateRequest } from '../../shared/commands/update';
 import { COMMANDS_VERSION, SYSTEM_CLERK } from '../../shared/constants';
 import { isOverdue, type PageChoices, type UpdateView } from '../../shared/domain/updates';
 import { appError } from '../../shared/i18n/messages';
+import { isNonVoter } from '../../shared/readiness/members';
 import { assessSwitchOff } from '../../shared/readiness/switchOff';
 import { assessRestart, isTooOld } from '../../shared/readiness/updates';
 import { AUTO_ID_PREFIX, type Engine } from '../engine';
@@ -91,11 +92,13 @@ export class Updater {
     const { turn } = readUpdates(this.deps.engine.tickets);
     const isFree = installed !== null && isIdle && !this.hasCart && view.pending.length === 0 && !installed.machine.isBusy();
     const isReady = isFree && assessRestart(view) === 'yes';
+    const self = view.kiosks.find(({ isSelf }) => isSelf)!;
     if (turn?.kiosk !== this.deps.self) {
-      if (isReady) await this.send({ kind: 'take-turn', package: installed.version });
+      if (isReady && isNonVoter(self)) this.restart();
+      else if (isReady) await this.send({ kind: 'take-turn', package: installed.version });
     } else if (this.silentTicks >= SILENT_TICKS_MAX) {
       // Without a page the kiosk has not returned, so it keeps its turn, and may use it however late.
-      if (isFree && assessSwitchOff(view, view.kiosks.find(({ isSelf }) => isSelf)!).kind === 'yes') this.restart();
+      if (isFree && assessSwitchOff(view, self).kind === 'yes') this.restart();
     } else if (isReady && turn.slot === this.grantedTurn && turn.package === installed.version) this.restart();
     else if (view.connection === 'selling') await this.send({ kind: 'end-turn', turn: turn.slot });
   }

@@ -4,7 +4,7 @@ import { DEFAULT_SETTINGS, EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc';
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
-import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { Inviter } from '../pairing/inviter';
 import type { Slip } from '../printing';
 import { makeReport } from '../printing/testing/job';
@@ -131,21 +131,6 @@ it.each(['demo', 'plain'] as const)('unplugs a kiosk only in the demo: %s', asyn
   expect(setUnplugged).toHaveBeenCalledTimes(mode === 'demo' ? 1 : 0);
 });
 
-it.each<[string, object | null, LocalizedMessage | null, boolean]>([
-  ['it is the only member, and is damaged', null, localized('snapshot_damaged', 'file'), false],
-  ['the other member has its data', { membership: 'member', stolen: null }, null, true],
-  ['the other member has lost its data', { membership: 'lost', stolen: null }, null, false],
-  ['the other member is stolen', { membership: 'member', stolen: 'here' }, null, false],
-])('lets a kiosk rejoin only if another one can give the sales back: %s', async (_, other, said, isAllowed) => {
-  const members = [{ isSelf: true, membership: 'member', stolen: null }, ...(other === null ? [] : [other])];
-  const kiosks = [...members, { membership: 'learner', stolen: null }];
-  const view = () => ({ memberCount: members.length, kiosks, notSellingCause: said && { kind: 'problem', said } });
-  const kiosk = { service: { view }, session: { requireManager() {} }, markDataUnusable: vi.fn() };
-  const routes = createRunningRoutes({ kiosk, lifecycle: { restart() {} } } as unknown as RouteDeps);
-  expect(await routerFor(signedIn(), routes)('rejoin', { approval: null })).toMatchObject({ ok: isAllowed });
-  expect(kiosk.markDataUnusable).toHaveBeenCalledTimes(Number(isAllowed));
-});
-
 describe.each(Object.entries(KIOSK_CASES))('%s', (name, routeCase) => {
   it(`is for: ${routeCase.roles}`, async () => {
     expect(await allowedRoles(name, routeCase.validArgument)).toBe(routeCase.roles);
@@ -186,7 +171,7 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
   // A new route must call `requireLog`, unless its handler asks the session, or it neither changes the machine nor reveals a secret.
   const harmless = `view windowMode settings checkout saveCheckout signIn checkResetCode resetPin signOut lock execute approve console
     actions acknowledge freshness log trace traceVersion traceTopics membershipChanges invitation cancelInvitation
-    checkManager machine imports calendars calendar stepUpdate restartForUpdate rejoin startOver sale search codeLength
+    checkManager machine imports calendars calendar stepUpdate restartForUpdate startOver sale search codeLength
     gateTickets refunds report lastCount shifts printShiftReport shiftReport exportCsv exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget recoverySheet drawResetCode
     printRecoverySheet backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteRefusedSale startKiosk`;

@@ -28,7 +28,7 @@ import { pageChoicesSchema } from '../../shared/domain/updates';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { formatZNumber } from '../../shared/i18n/ticketText';
-import { isMember, isOnlyMember } from '../../shared/readiness/members';
+import { isMember } from '../../shared/readiness/members';
 import { isKioskRunning } from '../client/connection';
 import type { RunningKiosk } from '../kiosk';
 import { findCalendars } from '../operator/findCalendars';
@@ -66,12 +66,10 @@ export interface Desktop {
   openPath(file: string): Promise<string>;
 }
 
-/** What the routes need in order to restart this kiosk, or to let it start over. */
+/** What the routes need in order to let this kiosk start over. */
 export interface KioskLifecycle {
   /** False if the kiosk was chosen on the command line. Such a kiosk has no setup assistant, and starts over from there too. */
   readonly isInstalled: boolean;
-  /** Stops the kiosk, and starts the program again. */
-  restart(): Promise<void>;
   /** Stops an installed kiosk and restarts the program, which then shows the *Start over* screen in this language. */
   startOver(language: Language): Promise<void>;
 }
@@ -268,11 +266,6 @@ export function createRunningRoutes(deps: RouteDeps) {
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
   const findJobByFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
-  const rejoin = async () => {
-    if (isOnlyMember(service.view())) throw appError('only_member_rejoins');
-    await kiosk.markDataUnusable();
-    await lifecycle.restart();
-  };
   /**
    * Defines a route that needs a manager's PIN in addition to `access`, regardless of who is signed in.
    *
@@ -368,8 +361,6 @@ export function createRunningRoutes(deps: RouteDeps) {
       service.updater.step(page),
     ),
     restartForUpdate: managerRoute('clerk', approvalArgumentSchema, () => service.updater.restart(), { isRepair: () => true }),
-    /** Quarantines this kiosk's data and restarts it, as `--rejoin` does. */
-    rejoin: managerRoute('clerk', approvalArgumentSchema, rejoin, { isRepair: () => true }),
     startOver: managerRoute(
       'clerk',
       approvalArgumentSchema.extend({ language: z.enum(LANGUAGES) }),

@@ -73,7 +73,15 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
   ];
   const member = { ...self, name: 'Mallory', host: '127.0.0.1', port: 1, priority: 0 };
   const events = [{ id: 'demo', name: 'Demo', capacity: 1, keep: 0, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
-  const founding = { kind: 'bootstrap' as const, uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events, version: 1 };
+  const founding = {
+    kind: 'bootstrap' as const,
+    uid: 'uid00000',
+    locality: VENUE_SETTINGS,
+    members: [member],
+    enrolments: [],
+    events,
+    version: 1,
+  };
   const hash = '0'.repeat(64);
   const bytes = 100_000;
   const page = { commitIndex: slot, generation: 1, recovery: '' };
@@ -94,14 +102,13 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
       const message = { t: 'forward' as const, commands: [addManager(kiosk)], applied: commitIndex };
       return [message, { ...message, origin: kiosk }];
     }),
-    invited: [{ t: 'invited', kiosks: [self.node] }],
     read: [{ t: 'read', id: FORGED, hops: 0 }],
     'read-index': [{ t: 'read-index', id: FORGED, index: 1 }],
     'log-request': [1, commitIndex].map((fromSlot) => ({ t: 'log-request', fromSlot, bytes })),
     'log-page': [
       {
         t: 'log-page',
-        entries: [{ slot, ballot, value: { kind: 'recovery', generation: 2, tag: 'bad', members: [member], at: 0 } }],
+        entries: [{ slot, ballot, value: { kind: 'recovery', generation: 2, tag: 'bad', members: [member], keys: [], at: 0 } }],
         ...page,
       },
       { t: 'log-page', entries: [{ slot, ballot, value: { kind: 'version', version: 1_000 } }], ...page },
@@ -109,7 +116,6 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
       { t: 'log-page', entries: [], ...page, base: slot + 1 },
       { t: 'log-page', entries, ...page },
     ],
-    'archive-request': [{ t: 'archive-request', fromSlot: 1 }],
     'snapshot-request': [{ t: 'snapshot-request', digest: '', part: 0, at: 0, bytes }],
     'snapshot-page': [
       { t: 'snapshot-page', digest: hash, slot: slot + 1, hash, part: 0, parts: 2, kind: 'head', size: 4, at: 0, bytes: new Uint8Array(4) },
@@ -118,7 +124,7 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     'history-page': [{ t: 'history-page', to: commitIndex, before: hash, entries: [] }],
     report: [{ t: 'report', report: GOOD_REPORT }],
     addresses: [{ t: 'addresses', addresses: members.map((kiosk) => ({ kiosk, host: '127.0.0.1', port: 1 })) }],
-    epochs: [{ t: 'epochs', ...epochs, wantsResponse: true }],
+    epochs: [{ t: 'epochs', ...epochs, savedKeyCount: 1_000, hasLeader: true, wantsResponse: true }],
   };
 }
 

@@ -63,13 +63,10 @@ export class Checker {
   private readonly executedIds = new Set<string>();
   private highestAcknowledgedSlot = 0;
 
+  constructor(private readonly kiosks: ReadonlyMap<number, SimulatedKiosk>) {}
+
   get length(): number {
     return this.chosen.length;
-  }
-
-  /** Returns the chosen entries of these slots, both inclusive. */
-  listEntries(first: number, last: number): Entry<Shop>[] {
-    return this.chosen.slice(first - 1, last).map(({ entry }) => entry);
   }
 
   get members(): readonly Member[] {
@@ -83,10 +80,9 @@ export class Checker {
       .map(({ slot, from }) => ({ slot, from, members: this.chosen[slot - 1]!.members }));
   }
 
-  /** Whether a kiosk is stolen, or is no member although it has been one. */
-  isBarred(id: number): boolean {
-    const includes = (members: readonly Member[]) => members.some(({ node: kiosk }) => kiosk === id);
-    return this.model.stolen.has(id) || (!includes(this.members) && this.configurations.some(({ members }) => includes(members)));
+  /** Whether the log has revoked a kiosk's key. */
+  isRevoked(id: number): boolean {
+    return (this.model.keyStates.get(id) ?? 'known') !== 'known';
   }
 
   get inForce(): boolean {
@@ -135,8 +131,19 @@ export class Checker {
     if (value.kind === 'bootstrap') this.checkSignatures(kiosk, value);
     if ('version' in value) this.version = value.version;
     this.chosen.push({ entry: { slot, ballot: entry.ballot, value }, hash, members: 'members' in value ? value.members : [] });
+    if (value.kind === 'configuration') this.checkVotersKnowEachOther(value.members);
     this.checkResults(entry, results);
     if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
+  }
+
+  /** Any majority must be able to link, even after all its kiosks have been off. */
+  private checkVotersKnowEachOther(members: readonly Member[]): void {
+    const voters = members.flatMap(({ node }) => (this.isRevoked(node) ? [] : this.kiosks.get(node)!));
+    for (const voter of voters) {
+      const keyring = voter.loadKeyring();
+      const stranger = voters.find(({ link }) => keyring.findByLink(link) === undefined);
+      assertRule(stranger === undefined, 'voters know each other', `kiosk ${voter.id} lacks the key of kiosk ${stranger?.id} on its disk`);
+    }
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {

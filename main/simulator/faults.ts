@@ -21,7 +21,7 @@ export interface Faults {
   readonly pauseRate: number;
   readonly changeRate: number;
   readonly jumpRate: number;
-  /** The rate at which kiosks lose their data and are readmitted. */
+  /** The rate at which kiosks lose their data. */
   readonly wipeRate: number;
   readonly diskRate: number;
   /** The probability, in each step of a run, that a client sends a request other than a buy. */

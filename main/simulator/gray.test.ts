@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { localized } from '../../shared/i18n/messages';
 import { byDepth, sample } from '../../shared/testing/depth';
 import { slowIt } from '../../shared/testing/slow';
 import { ALPHA, TICK_MS } from '../paxos';
@@ -231,7 +230,7 @@ it('a kiosk that must not sell does not go offline when the log stalls', () => {
   site.crash(dead);
   site.hangDisk(sick, 60_000);
   expect(sell(site, leader)).toMatchObject({ unreported: true });
-  site.kiosk(leader).input({ type: 'fence', kind: 'revoked', cause: { reason: localized('stopped') } });
+  site.kiosk(leader).input({ type: 'replaced' });
   const sale = site.buy(leader);
   site.run(10_000);
   expect(sale).toMatchObject({ result: null, failure: 'no_majority' });

@@ -4,15 +4,14 @@ import type { FencesByKind } from '../../shared/domain/fences';
 import { toEnglish } from '../../shared/i18n/messages';
 import { type Effect, Engine, type EngineConfig, type Event, type Outcome, type StopReason } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { isBehindEpochs } from '../log/epochs';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { findLedgerFault, type LedgerFault, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Member } from '../log/values';
 import type { Identity } from '../paxos';
+import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../site/keyring';
 import { Tickets } from '../tickets';
-import { SimulatedKeyring } from './keyring';
 import type { Random } from './random';
 import type { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
@@ -40,6 +39,7 @@ export interface World {
   canFetchHistory(kiosk: SimulatedKiosk): boolean;
   send(from: SimulatedKiosk, to: KioskId, message: Message): void;
   onApplied(id: KioskId, entry: AppliedEntry): void;
+  onKeyringSaved(kiosk: SimulatedKiosk): void;
   onAlarm(id: KioskId, blamed: KioskId): void;
   onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void;
   onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void;
@@ -92,7 +92,11 @@ export type SimulatedConfig = Omit<EngineConfig, 'self' | 'firstRound' | 'create
 /** A simulated kiosk. It runs the production engine on a simulated disk, which may lose unsynced writes in a crash. */
 export class SimulatedKiosk {
   engine: Engine | null = null;
-  readonly keyring = new SimulatedKeyring();
+  keyring: Keyring;
+  /** The keyring on disk. It survives the loss of the data folder. */
+  savedKeyring: SavedKeyring = EMPTY_KEYRING;
+  /** How much longer than a sync it takes to save the keyring. */
+  keyringDelayMs = 0;
   disk: Disk = { ...EMPTY_DISK, records: [] };
   private idCount = 0;
   /** The high-water mark: the number of journal records, as stored outside the data folder. */
@@ -130,12 +134,15 @@ export class SimulatedKiosk {
   constructor(
     readonly id: KioskId,
     member: Member,
+    /** Stands for the hash of its link key. */
+    readonly link: string,
     private readonly config: SimulatedConfig,
     private readonly site: World,
   ) {
     const { random } = site;
     this.random = random;
     this.member = member;
+    this.keyring = this.loadKeyring();
     this.clockRate = 1 + (random.next() - 0.5) * 0.02;
     this.clockOffsetMs = random.int(0, 1_000_000);
   }
@@ -194,12 +201,13 @@ export class SimulatedKiosk {
     if (this.ledgerFault !== null) this.storeInLedger([{ t: 'lost' }]);
     this.ledgerCounter = disk.ledger.length;
     disk.original = true;
+    this.keyring = this.loadKeyring();
     this.engine = new Engine(
       {
         ...this.config,
         self: this.member,
         keyring: this.keyring,
-        mayBootstrap: this.mayBootstrap,
+        mayBootstrap: this.mayBootstrap && this.keyring.log === null,
         firstRound: this.epoch * 1_000_000,
         createId: () => String(++this.idCount),
         random: () => this.random.next(),
@@ -281,7 +289,7 @@ export class SimulatedKiosk {
     return this.disk.ledger.slice(0, this.ledgerCounter ?? 0);
   }
 
-  /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and rejoins as a new incarnation. */
+  /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and begins a new incarnation. */
   get hasLostData(): boolean {
     if (this.ledgerFault?.discards === 'folder') return true;
     return this.disk.written < this.highWaterMark;
@@ -353,8 +361,8 @@ export class SimulatedKiosk {
       case 'read-response':
         this.site.onRead(this, effect.id, effect.confirmed);
         return;
-      case 'standings':
-        this.learnStandings();
+      case 'save-keyring':
+        this.saveKeyring();
         return;
       case 'refused-message':
         this.site.log(this.id, `does not believe kiosk ${effect.kiosk}`);
@@ -369,20 +377,29 @@ export class SimulatedKiosk {
     }
   }
 
-  private learnStandings(): void {
-    const { keyring, tickets } = this;
-    const pinned = [...tickets.members.map(({ node }) => node), ...tickets.roster.enrolledKiosks.map(({ enrolment }) => enrolment.kiosk)];
-    for (const kiosk of pinned) if (keyring.trustLevel(kiosk) === 'vouched') keyring.levels.delete(kiosk);
-    if (tickets.epochs.length === 0 || isBehindEpochs(tickets, keyring.epochs)) return;
-    const { retired, dropped, fellows } = this.engine!.peers.listKiosks();
-    keyring.forgetThefts(fellows.filter((kiosk) => keyring.trustLevel(kiosk) === 'stolen'));
-    for (const kiosk of tickets.roster.stolenKiosks) keyring.levels.set(kiosk, 'stolen');
-    Object.assign(keyring, { retired, dropped, epochs: tickets.epochs });
+  /** Returns the keyring as a restart would find it. */
+  loadKeyring(): Keyring {
+    return new Keyring(this.config.uid, this.config.enrolments, this.savedKeyring);
+  }
+
+  /** Marks a kiosk as stolen here, and saves that, as a manager at this kiosk would. */
+  markStolen(kiosk: KioskId): void {
+    this.keyring.markStolen([kiosk]);
+    this.writeKeyring();
+  }
+
+  private saveKeyring(): void {
+    this.later(this.site.syncMs(this) + this.keyringDelayMs, () => this.writeKeyring());
+  }
+
+  private writeKeyring(): void {
+    this.savedKeyring = this.keyring.serialize();
+    this.keyring.savedCount = this.keyring.keys.length;
+    this.site.onKeyringSaved(this);
   }
 
   private stop(why: StopReason): void {
     if (why.kind === 'divergence') throw new Error(why.why);
-    if (why.kind === 'deceived') this.keyring.forgetThefts(why.falseThefts);
     this.stopped = why.kind === 'amnesia' ? toEnglish(why.why) : why.kind === 'deceived' ? 'it was deceived' : 'update this kiosk';
     this.site.crash(this.id, `stops: ${this.stopped}`);
     if (!this.isExposed) this.site.checker.onStopped(this);
@@ -503,7 +520,7 @@ export class SimulatedKiosk {
 
 function crashPointBefore(effect: Effect): CrashPoint | null {
   if (effect.type === 'stop' || effect.type === 'log' || effect.type === 'save-fences') return null;
-  if (effect.type === 'standings' || effect.type === 'refused-message') return null;
+  if (effect.type === 'save-keyring' || effect.type === 'refused-message') return null;
   if (effect.type === 'read-response') return 'response';
   const isFromLedger = effect.type === 'response' && effect.outcome.kind === 'applied' && effect.outcome.fromLedger;
   return isFromLedger ? 'ledger response' : effect.type;

@@ -8,11 +8,8 @@ import { Random } from './random';
 
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 2, all: 32, nightly: 100 }));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
-/**
- * The number of message types, except the four for the history, the printers and the addresses, which only real kiosks have, and except
- * `archive-request`. That is too rare in random runs, so `scenarios/adversary.test.ts` brings it about.
- */
-const MESSAGE_TYPE_COUNT = messageSchema.options.length - 5;
+/** The number of message types, except the four for the history, the reports and the addresses, which only real kiosks have. */
+const MESSAGE_TYPE_COUNT = messageSchema.options.length - 4;
 const SITE_SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 /** Runs `count` consecutive seeds. An error says how to replay the seed that failed. */
@@ -51,7 +48,6 @@ describe('random runs', () => {
     expect(branches.total).toBeGreaterThan(250);
     expect(branches.run / branches.total, `never run: ${branches.uncalledFunctions.join(', ')}`).toBeGreaterThan(0.75);
     expect(slots).toBeGreaterThan(SEED_COUNT * 10);
-    seenTypes.delete('archive-request');
     expect(seenTypes.size).toBe(MESSAGE_TYPE_COUNT);
   });
 

@@ -135,7 +135,7 @@ function writeOffLost(site: Site, random: Random, operatorKiosk: number): void {
 export function checkReserves(site: Site, random: Random, runningIds: readonly number[]): void {
   // Let the site come to rest first, because a removal may still be waiting for a recall.
   checkIdle(site);
-  const ids = runningIds.filter((id) => !site.checker.isBarred(id) && site.view(id).role !== 'removed');
+  const ids = runningIds.filter((id) => !site.checker.isRevoked(id));
   const liveIncarnations = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
   const { answered, reported, commands } = site.checker.reserves;
   const isReported = () => ids.every((id) => site.kiosk(id).engine!.escrow.ledger.unreportedCommands().length === 0);

@@ -1,4 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
+import { listKiosksIn } from '../../shared/domain/keys';
 import { MEMBERS_MAX } from '../log/values';
 import type { Faults } from './faults';
 import { checkIdle } from './idle';
@@ -6,7 +7,7 @@ import type { Random } from './random';
 import type { Site } from './site';
 import { assertRule } from './violation';
 
-// The last phase of some random runs, in which machines join and a kiosk is stolen.
+// The last phase of some random runs, in which machines join, with or without a vote, and kiosks are retired and stolen.
 
 const PHASE_MS = 8_000;
 const STEP_MS = 100;
@@ -37,9 +38,11 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
     if (newcomers.length < NEWCOMERS_MAX && random.chance(CHANCE.enrolment)) {
       newcomers.push(site.addMachine());
       // Sometimes a second kiosk enrols a different machine under the same kiosk number.
-      for (const inviter of random.chance(0.3) ? [kiosk, random.pick(ids)] : [kiosk]) site.enrol(inviter, newcomers.at(-1)!);
+      for (const inviter of random.chance(0.3) ? [kiosk, random.pick(ids)] : [kiosk])
+        site.enrol(inviter, newcomers.at(-1)!, random.chance(0.7));
     }
-    if (newcomers.length > 0 && random.chance(CHANCE.withdrawal)) site.changeMembership(kiosk, 'remove', random.pick(newcomers));
+    if (newcomers.length > 0 && random.chance(CHANCE.withdrawal))
+      site.changeMembership(kiosk, random.pick(['remove', 'retire']), random.pick(newcomers));
     // Steal a kiosk only in a site of at least three, because a smaller site has no majority without it.
     if (victim === null && ids.length >= 3 && random.chance(CHANCE.theft)) victim = random.chance(0.3) ? site.leader() : anyKiosk;
     if (victim !== null && victim !== kiosk && random.chance(CHANCE.theft)) {
@@ -47,7 +50,8 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
       // Half of the time, skip the `stolen` command, as if the reporting kiosk had crashed before sending it or had no majority.
       if (random.chance(0.5)) site.submit(kiosk, { op: 'stolen', kiosks: [victim] });
     }
-    if (victim !== null && random.chance(CHANCE.addition)) site.changeMembership(kiosk, random.pick(['add', 'readmit']), victim);
+    if (victim !== null && random.chance(CHANCE.addition)) site.changeMembership(kiosk, 'add', victim);
+    if (newcomers.length > 0 && random.chance(CHANCE.addition)) site.changeMembership(anyKiosk, 'add', random.pick(newcomers));
     if (random.chance(CHANCE.buy)) site.buy(anyKiosk);
     if (random.chance(CHANCE.crash)) site.crash(anyKiosk);
     else if (random.chance(CHANCE.cut)) site.isolate(anyKiosk, random.chance(0.5));
@@ -74,10 +78,12 @@ function restoreAll(site: Site): void {
 function findUndoneStep(site: Site, ids: readonly KioskId[]): string | null {
   const { members, model } = site.checker;
   const unentered = ids
-    .flatMap((id) => (model.stolen.has(id) ? [] : site.kiosk(id).keyring.reportedThefts))
+    .flatMap((id) => (site.checker.isRevoked(id) ? [] : listKiosksIn(site.kiosk(id).keyring.keys, 'stolen')))
     .find((kiosk) => !model.stolen.has(kiosk));
   if (unentered !== undefined) return `the theft of kiosk ${unentered} is not in the log`;
   const stolenMember = members.find(({ node: kiosk }) => model.stolen.has(kiosk));
   if (stolenMember !== undefined) return `the stolen kiosk ${stolenMember.node} is still a member`;
-  return model.joining.size > 0 && members.length < MEMBERS_MAX ? `kiosk ${[...model.joining].join(', ')} is still joining` : null;
+  // The rival of a machine never starts.
+  const joining = [...site.kiosks.values()].find(({ id, isAlive }) => isAlive && model.joining.has(id));
+  return joining !== undefined && members.length < MEMBERS_MAX ? `kiosk ${joining.id} is still joining` : null;
 }

@@ -104,6 +104,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
   if (options.reserves && survivors.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(FLAP_PATTERNS), FLAPPING_MS);
   if (random.chance(0.15)) survivors = recover(site, random, ids, survivors);
   checkIdle(site);
+  checkVotesRegained(site, survivors);
   for (const id of survivors) checkOnline(site, id);
   if (options.reserves) checkManyEvents(site, random);
   if (random.chance(0.5)) checkRoster(site, random, faults);
@@ -152,26 +153,25 @@ function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly 
     else if (nonMembers.length > 0 && random.chance(0.6)) site.changeMembership(random.pick(ids), 'add', random.pick(nonMembers));
     // Remove members only in runs without data loss, because the two together might leave no majority.
     else if (members.length > 1 && faults.wipeRate === 0)
-      site.changeMembership(random.pick(ids), 'remove', random.chance(0.7) ? random.pick(members) : random.pick(ids));
+      site.changeMembership(
+        random.pick(ids),
+        random.pick(['remove', 'remove', 'retire']),
+        random.chance(0.7) ? random.pick(members) : random.pick(ids),
+      );
   }
 }
 
-/** Makes a random member lose its data. If one has already lost its data, asks for that member to be readmitted instead. */
+/** Makes a random member lose its data, unless another is still without its vote. */
 function wipe(site: Site, random: Random, ids: readonly number[], diskRestorers: Map<number, () => void>): void {
-  const { members } = site.checker;
-  const victim = findLostMember(site);
-  if (victim !== undefined) site.changeMembership(random.pick(ids), 'readmit', victim.node);
-  else if (mayLoseData(site, ids)) {
-    const victim = random.pick(members).node;
-    // The folder is deleted, damaged, or replaced by an older copy.
-    const restoreCopy = diskRestorers.get(victim);
-    site.crash(victim);
-    if (restoreCopy !== undefined && random.chance(0.5)) restoreCopy();
-    else site.wipe(victim, random.chance(0.5));
-    diskRestorers.clear();
-    site.runLater(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(victim));
-    site.runLater(random.int(DOWN_MS.min, 2 * DOWN_MS.max), () => site.changeMembership(random.pick(ids), 'readmit', victim));
-  }
+  if (!mayLoseData(site, ids)) return;
+  const victim = random.pick(site.checker.members).node;
+  // The folder is deleted, damaged, or replaced by an older copy.
+  const restoreCopy = diskRestorers.get(victim);
+  site.crash(victim);
+  if (restoreCopy !== undefined && random.chance(0.5)) restoreCopy();
+  else site.wipe(victim, random.chance(0.5));
+  diskRestorers.clear();
+  site.runLater(random.int(DOWN_MS.min, DOWN_MS.max), () => site.start(victim));
 }
 
 function findLostMember(site: Site) {
@@ -238,7 +238,7 @@ function injectLastingFault(site: Site, random: Random, ids: readonly number[]):
 /** Simulates the permanent loss of all kiosks but one. The survivor is recovered, and the others start over. Returns the running kiosks. */
 function recover(site: Site, random: Random, ids: readonly number[], survivors: readonly number[]): readonly number[] {
   const survivor = random.pick(survivors);
-  if (site.checker.isBarred(survivor) || site.view(survivor).role === 'removed') return survivors;
+  if (site.checker.isRevoked(survivor)) return survivors;
   site.heal();
   const others = ids.filter((id) => id !== survivor);
   for (const id of others) site.crash(id);
@@ -252,13 +252,21 @@ function recover(site: Site, random: Random, ids: readonly number[], survivors: 
   return kiosks;
 }
 
+/** A member that has lost its data must have its vote back, if it has a link with the leader. */
+function checkVotesRegained(site: Site, survivors: readonly number[]): void {
+  const lost = findLostMember(site)?.node;
+  const leader = site.leader();
+  const isStuck = lost !== undefined && leader !== null && survivors.includes(lost) && !site.isCut(lost, leader);
+  assertRule(!isStuck, 'liveness', `kiosk ${lost} does not get its vote back`);
+}
+
 function checkOnline(site: Site, id: number): void {
   const { canPropose, isStalled } = site.view(id);
   assertRule(!canPropose || !isStalled, 'liveness', `kiosk ${id} of an idle site takes the log for stalled`);
 }
 
 function checkSellsEverywhere(site: Site, ids: readonly number[]): void {
-  const buyRequests = ids.filter((id) => !site.checker.isBarred(id) && site.view(id).role !== 'removed').map((id) => site.buy(id, 1));
+  const buyRequests = ids.filter((id) => !site.checker.isRevoked(id)).map((id) => site.buy(id, 1));
   const isDone = site.runUntil(() => buyRequests.every(({ result }) => result !== null) && site.hasConverged(), LIVENESS_MS);
   if (!isDone) {
     const unansweredKiosks = buyRequests.filter(({ result }) => result === null).map(({ command }) => `kiosk ${command.kiosk}`);

@@ -38,7 +38,6 @@ const COMMON_WEIGHT = 0.02;
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
 const MAX_RECORDED_MESSAGES = 20_000;
-const ARCHIVE_PAGE_SLOTS = 50;
 /** One message in this many is validated against the wire schema. The others are only copied. */
 const SCHEMA_CHECK_INTERVAL = 16;
 const isMessage = createQuickCheck(messageSchema);
@@ -46,7 +45,7 @@ const isMessage = createQuickCheck(messageSchema);
 export interface SiteOptions {
   readonly seed: number;
   readonly initialMembers: number;
-  /** The number of kiosks, including non-members. The default is `initialMembers`. */
+  /** The number of kiosks in the site file, including those without a vote. The default is `initialMembers`. */
   readonly kiosks?: number;
   readonly capacity?: number;
   /** The size of each kiosk's reserve. */
@@ -89,8 +88,8 @@ export interface ClientRead {
 export class Site implements World {
   readonly random: Random;
   readonly lines: Lines;
-  readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
+  readonly checker = new Checker(this.kiosks);
   readonly messageCounts = new Map<string, number>();
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
   /** Called when a kiosk tells the managers that it has ignored a message of another. */
@@ -121,6 +120,10 @@ export class Site implements World {
   private readonly linkFreeAt = new Map<LinkKey, number>();
   /** The kiosks whose machines have started over. They never run again. */
   private readonly formerKiosks = new Set<KioskId>();
+  /** The new machines that have not got their welcome yet, and whether each is switched on. */
+  private readonly unpaired = new Map<KioskId, boolean>();
+  /** The numbers under which somebody has tried to enrol a machine. */
+  private readonly enrolled = new Set<KioskId>();
   private redeliveries: (() => void)[] | null = null;
   private counter = 0;
   private epoch = 0;
@@ -161,6 +164,7 @@ export class Site implements World {
   start(id: KioskId): void {
     const kiosk = this.kiosk(id);
     if (kiosk.isAlive || this.formerKiosks.has(id)) return;
+    if (this.unpaired.has(id) && !this.welcome(kiosk)) return;
     if (kiosk.hasLostData) this.wipe(id, true);
     this.log(id, 'starts');
     kiosk.start();
@@ -171,6 +175,7 @@ export class Site implements World {
 
   /** Simulates kill -9 or a power cut. The other kiosks soon notice that its sockets are closed. */
   crash(id: KioskId, why = 'crashes'): void {
+    if (this.unpaired.has(id)) this.unpaired.set(id, false);
     if (!this.kiosk(id).isAlive) return;
     this.log(id, why);
     this.kiosk(id).crash();
@@ -294,23 +299,37 @@ export class Site implements World {
 
   /** Marks a kiosk as stolen in the keyring of kiosk `id`. */
   lockOut(id: KioskId, stolen: KioskId): void {
-    if (id !== stolen) this.kiosk(id).keyring.reportStolen(stolen);
+    if (id !== stolen) this.kiosk(id).markStolen(stolen);
   }
 
-  /** Starts a new machine, which is not a member, and returns its number. */
+  /** Switches on a new machine, and returns its number. It starts as a kiosk once it is enrolled. */
   addMachine(): KioskId {
     const id = this.kiosks.size + 1;
     this.kiosks.set(id, this.createKiosk(id, Math.max(COMMANDS_VERSION, ...(this.options.supports?.values() ?? []))));
-    this.start(id);
+    this.unpaired.set(id, true);
     return id;
   }
 
-  /** Pairs a machine, which gets what the inviter's keyring says about retirements. */
-  enrol(inviter: KioskId, newcomer: KioskId): ClientRequest {
-    const { retired, dropped, epochs } = this.kiosk(inviter).keyring;
-    // Some scenarios enrol a machine that is never started.
-    if (this.kiosks.has(newcomer)) Object.assign(this.kiosk(newcomer).keyring, { retired, dropped, epochs });
-    return this.submit(inviter, { op: 'enrol', ...fakeEnrolment(newcomer, this.newId('machine'), inviter) });
+  /** Enrols a machine. If somebody has tried that with this number before, it is a rival machine, which never starts. */
+  enrol(inviter: KioskId, newcomer: KioskId, votes = true): ClientRequest {
+    const machine = this.enrolled.has(newcomer) ? this.newId('rival') : nameMachine(newcomer);
+    this.enrolled.add(newcomer);
+    return this.submit(inviter, { op: 'enrol', ...fakeEnrolment(newcomer, machine, inviter), votes });
+  }
+
+  onKeyringSaved(): void {
+    for (const id of this.unpaired.keys()) this.schedule.after(1, () => this.unpaired.get(id) && this.start(id));
+  }
+
+  /** Gives a new machine the keyring of a running kiosk that has saved its key. Returns false if it has to wait for one. */
+  private welcome(machine: SimulatedKiosk): boolean {
+    this.unpaired.set(machine.id, true);
+    const inviter = [...this.kiosks.values()].find(
+      (kiosk) => kiosk.isAlive && kiosk.loadKeyring().findByLink(machine.link)?.state === 'known',
+    );
+    if (inviter === undefined) return false;
+    machine.savedKeyring = inviter.savedKeyring;
+    return this.unpaired.delete(machine.id);
   }
 
   /** Ends a kiosk for good, and pairs its machine under a new number, which it returns. Its data are not handed in. */
@@ -390,7 +409,7 @@ export class Site implements World {
 
   /** True if all running kiosks have applied the same slots, except those that may no longer read the log. */
   hasConverged(): boolean {
-    const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.isAlive && !this.checker.isBarred(kiosk.id));
+    const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.isAlive && !this.checker.isRevoked(kiosk.id));
     return runningKiosks.every((kiosk) => kiosk.tickets.applied === this.checker.length);
   }
 
@@ -496,11 +515,14 @@ export class Site implements World {
       batchesInFlight: options.batchesInFlight ?? ALPHA,
       snapshotIntervalSlots: options.snapshotEvery ?? SNAPSHOT_EVERY,
       snapshotIntervalCommands: Number.POSITIVE_INFINITY,
+      enrolments: Array.from({ length: options.kiosks ?? options.initialMembers }, (_, index) => index + 1).map(
+        (kiosk) => fakeEnrolment(kiosk, nameMachine(kiosk), kiosk === 1 ? null : 1).enrolment,
+      ),
       initialMembers: Array.from({ length: options.initialMembers }, (_, index) => index + 1),
       events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };
     const self = { ...member(id), priority: options.priorities?.get(id) ?? 0 };
-    return new SimulatedKiosk(id, self, config, this);
+    return new SimulatedKiosk(id, self, fakeEnrolment(id, nameMachine(id), null).enrolment.link, config, this);
   }
 
   syncMs({ id }: SimulatedKiosk): number {
@@ -538,7 +560,7 @@ export class Site implements World {
 
   private closeDisallowedLinks({ id }: SimulatedKiosk): void {
     for (const [other, { isAlive }] of this.kiosks) {
-      if (!isAlive || !this.kiosk(id).isAlive || !this.links.has(linkKey(id, other)) || this.findBar(id, other) === null) continue;
+      if (!isAlive || !this.kiosk(id).isAlive || !this.links.has(linkKey(id, other)) || this.accepts(id, other)) continue;
       this.reopen(id, other);
     }
   }
@@ -605,17 +627,7 @@ export class Site implements World {
       throw new Error(`invalid message: ${messageSchema.safeParse(json).error}`);
     const message = this.diverged === from || this.diverged === to ? withOtherHash(json) : json;
     if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
-    if (message.t === 'archive-request') this.serveArchive(this.kiosk(to), from, message.fromSlot);
-    else this.kiosk(to).input({ type: 'message', from: identity, message });
-  }
-
-  /** Stands in for `HistoryExchange`. The archive of a kiosk that no thief has met is the checker's log. */
-  serveArchive(kiosk: SimulatedKiosk, to: KioskId, fromSlot: number): void {
-    if (kiosk.isPaused || kiosk.isExposed || fromSlot < kiosk.disk.firstSlot || !kiosk.engine!.peers.believes(to, 'archive-request'))
-      return;
-    const entries = this.checker.listEntries(fromSlot, Math.min(kiosk.tickets.applied, fromSlot + ARCHIVE_PAGE_SLOTS));
-    const { commitIndex, generation, recovery } = this.view(kiosk.id);
-    if (entries.length > 0) this.send(kiosk, to, { t: 'log-page', entries, commitIndex, generation, recovery });
+    this.kiosk(to).input({ type: 'message', from: identity, message });
   }
 
   /** Connects two kiosks after a short delay, provided that both are running and neither direction is cut. */
@@ -627,23 +639,30 @@ export class Site implements World {
   /** Opens one end of a link, or tries again later if either kiosk refuses it. */
   private connect(self: KioskId, other: KioskId): void {
     if (this.isCut(self, other) || !this.kiosk(self).isAlive || !this.kiosk(other).isAlive || this.links.has(linkKey(self, other))) return;
-    const [ownStatus, status] = [this.logStatus(self), this.logStatus(other)];
-    const [ownBar, bar] = [this.findBar(self, other), this.findBar(other, self)];
-    const isSameLog = !areOtherLogs(ownStatus, status);
-    const linked = isSameLog && ownBar === null && bar === null;
-    const { epochs } = this.kiosk(other).engine!.peers;
-    const peer = this.describePeer(other, self);
-    const removedFrom = isSameLog && this.kiosk(self).engine!.peers.believes(other, 'you-are-barred') ? bar?.notice.removedFrom : undefined;
-    this.kiosk(self).input({ type: 'log-status', kiosk: other, status });
-    if (removedFrom !== undefined) this.kiosk(self).input({ type: 'fence', kind: 'removed', cause: { removedFrom } });
+    const [own, peer] = [this.kiosk(self), this.kiosk(other)];
+    const status = this.logStatus(other);
+    const linked = !areOtherLogs(this.logStatus(self), status) && this.accepts(self, other) && this.accepts(other, self);
+    const { peers } = peer.engine!;
+    const hello = { peer: this.describePeer(other, self), epochs: peers.epochs };
+    const isReplaced = !linked && own.engine!.peers.believes(other, 'refusal') && peers.isReplaced(own.identity);
+    own.input({
+      type: 'greeting',
+      link: peer.link,
+      greeting: { ...status, yourKey: peer.keyring.findByLink(own.link)?.state ?? 'unknown' },
+    });
+    if (isReplaced) own.input({ type: 'replaced' });
     if (!linked) this.schedule.after(REDIAL_MS, () => this.connect(self, other));
     if (!linked || !this.kiosk(self).isAlive) return;
     this.links.add(linkKey(self, other));
-    this.kiosk(self).input({ type: 'connected', peer, epochs });
+    this.kiosk(self).input({ type: 'connected', ...hello });
   }
 
-  private findBar(self: KioskId, other: KioskId) {
-    return this.kiosk(self).engine!.peers.findBar(this.kiosk(other).identity, this.kiosk(other).engine!.peers.epochs);
+  /** Stands in for the checks of the mesh and of `Links`. */
+  private accepts(self: KioskId, other: KioskId): boolean {
+    const { keyring, engine } = this.kiosk(self);
+    const peer = this.kiosk(other);
+    const isKnown = keyring.findByLink(peer.link)?.state === 'known';
+    return isKnown && engine!.peers.believes(other, 'hello', peer.engine!.peers.epochs) && !engine!.peers.isReplaced(peer.identity);
   }
 
   private logStatus(id: KioskId) {
@@ -692,6 +711,10 @@ function serialize(message: Message, needsSize: boolean): { readonly deserialize
 function withOtherHash(message: Message): Message {
   if ((message.t !== 'ping' && message.t !== 'pong') || message.status?.hash === undefined) return message;
   return { ...message, status: { ...message.status, hash: { ...message.status.hash, hash: 'other' } } };
+}
+
+function nameMachine(id: KioskId): string {
+  return `machine${id}`;
 }
 
 function bothDirections(a: KioskId, b: KioskId): [KioskId, KioskId][] {

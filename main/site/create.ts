@@ -7,11 +7,10 @@ import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { generateBackupCode } from './backupCode';
-import { type KioskFiles, keysFolder, loadKeys, writeKeys } from './keyFiles';
-import { buildKeyring, EMPTY_KEYRING } from './keyring';
+import { type KioskFiles, keysFolder, writeKeys } from './keyFiles';
+import { EMPTY_KEYRING } from './keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from './keys';
-import { loadSite, type Result, siteFilePath, toFailure } from './load';
-import { readLocalKiosks } from './localKiosks';
+import { type Result, siteFilePath, toFailure } from './load';
 
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
@@ -65,10 +64,14 @@ export async function createSite(options: CreateOptions): Promise<Result<SiteFil
  */
 export async function generateSiteKeys(folder: string, draft: SiteFile): Promise<SiteFile> {
   const [rootId, ...otherIds] = draft.kiosks.map(({ id }) => id) as [KioskId, ...KioskId[]];
-  const root = { kiosk: rootId, keys: { ...generateKeys(), backupCode: generateBackupCode() }, keyring: EMPTY_KEYRING };
-  let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root.keys));
-  await writeKeys(folder, { ...root, site });
-  for (const id of otherIds) site = await createKioskKeys(folder, site, id, root);
+  const root = { ...generateKeys(), backupCode: generateBackupCode() };
+  let site = pinKeys(draft, enrolRoot(draft.uid, rootId, root));
+  await writeKeys(folder, { kiosk: rootId, keys: root, keyring: EMPTY_KEYRING });
+  for (const kiosk of otherIds) {
+    const keys = { ...root, ...generateKeys() };
+    site = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: rootId }, root.signing));
+    await writeKeys(folder, { kiosk, keys, keyring: EMPTY_KEYRING });
+  }
   return site;
 }
 
@@ -77,62 +80,11 @@ export function pinKeys(site: SiteFile, { kiosk, ...keys }: Enrolment): SiteFile
   return { ...site, kiosks: site.kiosks.map((spec) => (spec.id === kiosk ? { ...spec, keys } : spec)) };
 }
 
-/**
- * Generates and writes a new kiosk's keys, has `signer` sign its enrolment, and gives it `signer.keyring`. Returns a copy of the site
- * file that pins these keys.
- */
-async function createKioskKeys(folder: string, site: SiteFile, kiosk: KioskId, signer: Omit<KioskFiles, 'site'>): Promise<SiteFile> {
-  const keys = { ...generateKeys(), backupCode: signer.keys.backupCode };
-  const pinnedSite = pinKeys(site, signEnrolment(site.uid, { kiosk, ...derivePublicKeys(keys), by: signer.kiosk }, signer.keys.signing));
-  await writeKeys(folder, { site: pinnedSite, kiosk, keys, keyring: signer.keyring });
-  return pinnedSite;
-}
-
 /** Writes a kiosk's keys, its keyring and, last, the site file into a site's folder. @throws the system's error */
 export async function writeKioskFiles(folder: string, files: KioskFiles): Promise<void> {
   await makeSiteFolder(folder, FOLDER_MODE);
   await writeKeys(folder, files);
   await writeSite(siteFilePath(folder), files.site);
-}
-
-export interface AddOptions {
-  readonly folder: string;
-  readonly kiosk: KioskId;
-  /** The new kiosk's host. It defaults to the host of the site's other kiosks, provided that they all share one. */
-  readonly host?: string;
-  /** The new kiosk's port. The default is the highest port assigned on that host, plus one. */
-  readonly port?: number;
-}
-
-/**
- * Adds a kiosk to the site file and generates its keys. The enrolment is signed by an existing kiosk that has its keys in the folder and is
- * in good standing.
- */
-export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
-  const { folder, kiosk } = options;
-  const file = siteFilePath(folder);
-  const loaded = await loadSite(file);
-  if (!loaded.ok) return loaded;
-  const site = loaded.value;
-  const local = readLocalKiosks(folder);
-  if (local.failure !== null) return local.failure;
-  const keyring = buildKeyring(site, local.keyring);
-  if (site.kiosks.some(({ id }) => id === kiosk) || keyring.isNumberUsed(kiosk))
-    return toFailure(`the site has or had a kiosk ${kiosk}, and a number is never used twice; choose another one`);
-  const [signer] = site.kiosks.flatMap(({ id }) => {
-    const files = loadKeys(folder, site, id);
-    return files.ok && keyring.isInGoodStanding(id) ? [{ kiosk: id, keys: files.value.keys, keyring: local.keyring }] : [];
-  });
-  if (signer === undefined)
-    return toFailure(`${folder} holds no keys of a kiosk that may enrol another; add the kiosk where the site was made, or invite it`);
-  const address = findFreeAddress(site, options);
-  if (!address.ok) return address;
-  const spec: KioskSpec = { id: kiosk, name: `Kiosk ${kiosk}`, ...address.value, priority: 0 };
-  const kiosks = [...site.kiosks, spec].sort((a, b) => a.id - b.id);
-  const parsed = parseSite(JSON.stringify({ ...site, kiosks }));
-  if (!parsed.ok) return toFailure(`kiosk ${kiosk} can't be added: ${parsed.message}`);
-  await writeSite(file, await createKioskKeys(folder, parsed.site, kiosk, signer));
-  return { ok: true, value: spec };
 }
 
 /** Returns a random `uid` for a new site. */
@@ -163,15 +115,6 @@ function buildDraftSite(options: CreateOptions): SiteFile {
     members: kiosks.slice(0, options.members).map(({ id }) => id),
     events: [...options.events],
   };
-}
-
-function findFreeAddress(site: SiteFile, options: AddOptions): Result<{ host: string; port: number }> {
-  const hosts = new Set(site.kiosks.map((kiosk) => kiosk.host));
-  const [onlyHost] = hosts;
-  const host = options.host ?? (hosts.size === 1 ? onlyHost : undefined);
-  if (host === undefined) return toFailure(`the kiosks of this site have several hosts: say --host for kiosk ${options.kiosk}`);
-  const ports = site.kiosks.filter((kiosk) => kiosk.host === host).map(({ port }) => port);
-  return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };
 }
 
 /** Replaces a site file atomically. Every user may read it, because it has no private keys. @throws the system's error */

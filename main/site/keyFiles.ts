@@ -4,7 +4,6 @@ import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
-import { type Enrolment, enrolmentSchema } from '../../shared/domain/enrolment';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
@@ -21,15 +20,13 @@ const keysFileSchema = z.strictObject({
   link: z.string(),
   signing: z.string(),
   certificate: z.string(),
-  chain: z.array(enrolmentSchema),
   backupCode: z.string(),
 });
 
-/** The contents of a kiosk's keys.json: its private keys, its certificate, its chain of enrolments and the backup code. */
+/** The contents of a kiosk's keys.json: its private keys, its certificate and the backup code. */
 export interface KioskKeys extends PrivateKeys {
   /** The self-signed certificate of the link key, in PEM. */
   readonly certificate: string;
-  readonly chain: readonly Enrolment[];
   /** The code that encrypts the site's backups. It is the same at every kiosk, and is printed on the recovery sheet. */
   readonly backupCode: string;
 }
@@ -49,34 +46,34 @@ export interface KioskFiles {
   /** The site file. It lists this kiosk and pins its keys. */
   readonly site: SiteFile;
   readonly kiosk: KioskId;
-  readonly keys: Omit<KioskKeys, 'certificate' | 'chain'>;
-  /** What the kiosk knows before it has a log. No log can tell it which keys are lost. */
+  readonly keys: Omit<KioskKeys, 'certificate'>;
+  /** What the kiosk knows before it has a log. */
   readonly keyring: SavedKeyring;
 }
 
 /**
- * Writes a new kiosk's keyring, and its keys with a new certificate and its chain of enrolments.
+ * Writes a new kiosk's keyring, and its keys with a new certificate.
  * @throws the system's error
  */
-export async function writeKeys(siteFolder: string, { site, kiosk, keys, keyring }: KioskFiles): Promise<void> {
+export async function writeKeys(siteFolder: string, { kiosk, keys, keyring }: Omit<KioskFiles, 'site'>): Promise<void> {
   // Import the certificate library lazily, because it is large and a running kiosk does not need it.
   const { createCertificate } = await import('./certificate');
-  const credentials = { certificate: await createCertificate(keys.link), chain: buildKeyring(site, keyring).chain(kiosk) };
+  const certificate = await createCertificate(keys.link);
   const folder = keysFolder(siteFolder, kiosk);
   await makeFolder(folder, FOLDER_MODE);
   await ignoreInGit(folder, ['*']);
   await writeKeyring(siteFolder, kiosk, keyring);
-  await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), ...credentials, backupCode: keys.backupCode }));
+  await writeDurably(keysFile(siteFolder, kiosk), JSON.stringify({ ...exportKeys(keys), certificate, backupCode: keys.backupCode }));
 }
 
 /** Reads a kiosk's keys synchronously. At startup, reading a small file is faster than waiting for the thread pool. */
 export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> {
   const file = keysFile(siteFolder, kiosk);
   try {
-    const { certificate, chain, backupCode, ...pems } = keysFileSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
+    const { certificate, backupCode, ...pems } = keysFileSchema.parse(tryParseJson(readFileSync(file, 'utf8')));
     const keys = importKeys(pems);
     if (!new X509Certificate(certificate).checkPrivateKey(keys.link)) throw new Error('the certificate is for another key');
-    return { ok: true, value: { ...keys, certificate, chain, backupCode } };
+    return { ok: true, value: { ...keys, certificate, backupCode } };
   } catch (error) {
     return describeReadError(`the keys of kiosk ${kiosk}`, file, error);
   }

@@ -6,8 +6,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { unwrap } from '../cli/command';
 import { cli, failure } from '../cli/testing/run';
-import { keysFile, keysFolder, loadKeys, readKeyring, writeKeyring } from './keyFiles';
-import { EMPTY_KEYRING } from './keyring';
+import { keysFile, keysFolder, writeKeyring } from './keyFiles';
 import { findKiosk, loadSite, siteFilePath } from './load';
 import { readSiteFiles } from './siteFiles';
 
@@ -137,7 +136,7 @@ describe('create', () => {
     ],
     [['create', 'x'], '--site ID'],
     [['create', 'x', '--site', 'a/b'], '"a/b" does not'],
-    [['create', 'x', '--site', 'a', '--kiosks', '0'], '--kiosks is a whole number from 1 to 255, not "0"'],
+    [['create', 'x', '--site', 'a', '--kiosks', '0'], '--kiosks is a whole number from 1 to 32, not "0"'],
     [['create', 'x', '--site', 'a', '--kiosks', '1e2'], 'not "1e2"'],
     [['create', 'x', '--site', 'a', '--kiosks', '2', '--members', '3'], '--members 3 is more than the 2 kiosks'],
     [['create', 'x', '--site', 'a', '--members', '7'], '--members 7 is more than the 5 kiosks'],
@@ -154,11 +153,8 @@ describe('create', () => {
     [['create', 'x', '--site', 'a', '--currency', 'EUX'], 'not "EUX"'],
     [['create', 'x', '--site', 'a', '--time-zone', 'Europe/Bonn'], '--time-zone is a name such as Europe/Berlin, not "Europe/Bonn"'],
     [['create', 'x', '--site'], "option '--site <id>' argument missing"],
-    [['create', 'x', '--site', 'a', '--kiosks', '-3'], '--kiosks is a whole number from 1 to 255, not "-3"'],
+    [['create', 'x', '--site', 'a', '--kiosks', '-3'], '--kiosks is a whole number from 1 to 32, not "-3"'],
     [['remove', 'x'], 'there is no command "remove"'],
-    [['add', 'x'], "required option '--kiosk <id>' not specified"],
-    [['add', 'x', '--kiosk', '256'], 'a whole number from 1 to 255'],
-    [['add', 'x', '--kiosk', '6', '--port', '0'], '--port is a whole number from 1 to 65535, not "0"'],
     [['check', 'x', '--kiosk', '6'], '--kiosk'],
     [['list'], "missing required argument 'folder'"],
   ])('refuses %j as a usage error', async (args, expectedError) => {
@@ -185,63 +181,6 @@ describe('an impossible folder', () => {
       expect(await run('create', invalidPath, '--site', 'arena')).toMatchObject(
         failure(/can't be used \(E\w+\): choose a folder that you can write to/),
       );
-  });
-});
-
-describe('add', () => {
-  beforeEach(createSite);
-
-  it('adds a kiosk to site.json and makes its keys', async () => {
-    expect(await run('add', folder, '--kiosk', '6')).toMatchObject({
-      status: 0,
-      stdout: expect.stringContaining('kiosk 6 added at 127.0.0.1:7404'),
-    });
-    expect(await run('add', folder, '--kiosk', '4', '--host', 'gate.example', '--port', '9000')).toMatchObject({ status: 0 });
-    const { kiosks, members } = await readSite(folder);
-    expect(kiosks.map(({ id }) => id)).toEqual([1, 2, 3, 4, 6]);
-    expect(members).toEqual([1, 2, 3]);
-    expect(await run('check', folder)).toMatchObject({ status: 0, stdout: expect.stringContaining('5 kiosks') });
-    // The hosts differ now, so there is no default.
-    expect(await run('add', folder, '--kiosk', '7')).toMatchObject(failure('say --host for kiosk 7'));
-    expect(await run('add', folder, '--kiosk', '7', '--host', 'hall.example')).toMatchObject({
-      status: 0,
-      stdout: expect.stringContaining('hall.example:7401'),
-    });
-  });
-
-  it('never uses a number twice, even if its keys are gone or only a keyring knows it', async () => {
-    await rm(keysFolder(folder, 2), { recursive: true });
-    await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [7], retired: [8], dropped: [9], lost: [10] });
-    await rm(keysFile(folder, 3));
-    // A keyring that could not be read again does not replace the saved one.
-    await expect(writeKeyring(folder, 3, { ...EMPTY_KEYRING, epochs: Array(10_001).fill({ slot: 1, hash: '' }) })).rejects.toThrow();
-    for (const kiosk of ['2', '7', '8', '9', '10'])
-      expect(await run('add', folder, '--kiosk', kiosk)).toMatchObject(failure('never used twice'));
-    await writeFile(path.join(keysFolder(folder, 3), 'keyring.json'), 'damaged');
-    expect(await run('add', folder, '--kiosk', '7')).toMatchObject(failure('are damaged'));
-  });
-
-  it.each(['stolen', 'retired', 'dropped', 'lost'])(
-    'does not enrol with a key that a keyring there lists as %s, and passes that on',
-    async (list) => {
-      await rm(keysFolder(folder, 1), { recursive: true });
-      await writeKeyring(folder, 3, { ...EMPTY_KEYRING, [list]: [2] });
-      expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
-      const site = await readSite(folder);
-      expect(listPinnedEnrolments(site).at(-1)).toMatchObject({ kiosk: 4, by: 3 });
-      const [signer, added] = [3, 4].map((kiosk) => unwrap(loadKeys(folder, site, kiosk)).keys.backupCode);
-      expect(added).toBe(signer);
-      expect(unwrap(readKeyring(folder, 4))).toMatchObject({ [list]: [2] });
-      await writeKeyring(folder, 3, { ...EMPTY_KEYRING, stolen: [2, 3, 4] });
-      expect(await run('add', folder, '--kiosk', '5')).toMatchObject(failure('no keys of a kiosk that may enrol'));
-    },
-  );
-
-  it('refuses a used address, missing keys and a missing site', async () => {
-    expect(await run('add', folder, '--kiosk', '4', '--port', '7402')).toMatchObject(failure('address 127.0.0.1:7402 appears twice'));
-    await rm(path.join(folder, 'keys'), { recursive: true });
-    expect(await run('add', folder, '--kiosk', '4')).toMatchObject(failure('add the kiosk where the site was made'));
-    expect(await run('add', tempPath('nowhere'), '--kiosk', '4')).toMatchObject(failure('there is no site file'));
   });
 });
 
@@ -305,7 +244,12 @@ describe('loading at the start of a kiosk', () => {
   it('reads the site file, the keys and the keyring', async () => {
     const { self, keyring } = unwrap(await readSiteFiles(siteFilePath(folder), 2));
     expect(self).toMatchObject({ id: 2, port: 7402 });
-    expect([1, 2, 3, 4].map((kiosk) => keyring.trustLevel(kiosk))).toEqual(['pinned', 'pinned', 'pinned', 'unknown']);
+    expect([1, 2, 3, 4].map((kiosk) => keyring.stateOf(kiosk))).toEqual(['known', 'known', 'known', 'unknown']);
+    keyring.markStolen([3]);
+    await writeKeyring(folder, 2, keyring.serialize());
+    // A keyring that could not be read again does not replace the saved one.
+    await expect(writeKeyring(folder, 2, { keys: [{}], log: null } as never)).rejects.toThrow();
+    expect(unwrap(await readSiteFiles(siteFilePath(folder), 2)).keyring.stateOf(3)).toBe('stolen');
   });
 
   it('reads a site file without keys, but starts no kiosk with it', async () => {

@@ -2,15 +2,11 @@ import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskId } from '../../shared/ballot';
-import { type KioskSpec, listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
-import { withTimeout } from '../timeout';
+import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type KioskKeys, loadKeys, writeKeyring } from './keyFiles';
-import type { Keyring } from './keyring';
+import type { Keyring, SavedKeyring } from './keyring';
 import { findPinnedEnrolment } from './keys';
 import { locateKiosk, parseSiteText, type Result } from './load';
-
-/** How long `add_kiosk` waits for the site file to be read again. */
-const READ_TIMEOUT_MS = 2_000;
 
 export interface LoadedSiteFiles {
   readonly site: SiteFile;
@@ -42,17 +38,18 @@ export class SiteFiles {
   /** The site file's inode, size and mtime at the last check. It starts empty, so that the first check always reloads the file. */
   private lastFileState = '';
   private isChecking = false;
-  private latestReadId = 0;
-  private appliedReadId = 0;
+  /** The keyring as it was when it was last seen to have changed. */
+  private lastKeyring: SavedKeyring;
   private pendingKeyringWrite: Promise<void> = Promise.resolve();
   private isKeyringWriteQueued = false;
-  private pendingRefresh: Promise<void> | null = null;
 
   constructor(
     private readonly sitePath: string,
     private files: LoadedSiteFiles,
     private readonly deps: SiteFilesDeps,
-  ) {}
+  ) {
+    this.lastKeyring = files.keyring.serialize();
+  }
 
   get site(): SiteFile {
     return this.files.site;
@@ -67,21 +64,20 @@ export class SiteFiles {
   }
 
   /**
-   * Changes the keyring at once, and resolves when it is saved. A failed write is not thrown, because the change must take effect even
-   * so. It is logged, and repeated by `flushKeyring`.
+   * Call this after the keyring may have changed. It resolves when the keyring is saved. A failed write is not thrown, because the change
+   * must take effect even so. It is logged, and repeated by `flushKeyring`.
    */
-  updateKeyring(change: (keyring: Keyring) => void): Promise<void> {
-    const { keyring } = this;
-    const previous = keyring.serialize();
-    change(keyring);
-    if (isDeepStrictEqual(keyring.serialize(), previous)) return this.pendingKeyringWrite;
+  saveKeyring(): Promise<void> {
+    const keyring = this.keyring.serialize();
+    if (isDeepStrictEqual(keyring, this.lastKeyring)) return this.pendingKeyringWrite;
+    this.lastKeyring = keyring;
     this.deps.onKeyringChange();
-    return this.saveKeyring();
+    return this.writeKeyring();
   }
 
   /** Resolves when the keyring is saved, or has failed to be saved once more. */
   flushKeyring(): Promise<void> {
-    return this.isKeyringSaved ? this.pendingKeyringWrite : this.saveKeyring();
+    return this.isKeyringSaved ? this.pendingKeyringWrite : this.writeKeyring();
   }
 
   /** Reloads the site file if it has changed. It is called periodically. */
@@ -99,22 +95,16 @@ export class SiteFiles {
     }
   }
 
-  /** Reads the site file now, and waits at most READ_TIMEOUT_MS for it. Concurrent calls share one read. */
-  async refreshSite(): Promise<void> {
-    this.pendingRefresh ??= this.readSite().finally(() => {
-      this.pendingRefresh = null;
-    });
-    await withTimeout(this.pendingRefresh, READ_TIMEOUT_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
-  }
-
   /** Changes that are made during a write share the next one. */
-  private saveKeyring(): Promise<void> {
+  private writeKeyring(): Promise<void> {
     if (this.isKeyringWriteQueued) return this.pendingKeyringWrite;
     this.isKeyringWriteQueued = true;
     this.pendingKeyringWrite = this.pendingKeyringWrite.then(async () => {
       this.isKeyringWriteQueued = false;
       try {
-        await writeKeyring(path.dirname(this.sitePath), this.files.self.id, this.keyring.serialize());
+        const saved = this.keyring.serialize();
+        await writeKeyring(path.dirname(this.sitePath), this.files.self.id, saved);
+        this.keyring.savedCount = saved.keys.length;
         this.isKeyringSaved = true;
       } catch (error) {
         if (this.isKeyringSaved) this.deps.log(`the other kiosks' keys could not be saved: ${(error as Error).message}`);
@@ -124,19 +114,13 @@ export class SiteFiles {
     return this.pendingKeyringWrite;
   }
 
-  /** Reloads the site file. The new contents are ignored if they are unreadable, invalid or incomplete, or do not pin this kiosk's keys. */
+  /** Reloads the site file for its addresses. It is ignored if it is unreadable, invalid or incomplete, or does not pin this kiosk's keys. */
   private async readSite(): Promise<void> {
-    const readId = ++this.latestReadId;
     const siteResult = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));
-    // Discard this result if a later read has already finished, because it would overwrite newer pins.
-    if (readId < this.appliedReadId) return;
-    this.appliedReadId = readId;
     if (!siteResult.ok || siteResult.value.uid !== this.site.uid || !findPinnedEnrolment(siteResult.value, this.files.self.id, this.keys))
       return;
     const site = siteResult.value;
     this.files = { ...this.files, site };
-    this.keyring.setSitePins(listPinnedEnrolments(site));
-    this.deps.onKeyringChange();
     this.deps.onSiteChange(site);
   }
 }

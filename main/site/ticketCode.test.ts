@@ -63,9 +63,9 @@ describe('the code of a ticket', () => {
         (event, number, slot, index, secret, tag) => {
           const ticket = { event, number, sale: `${slot}.${index}${tag}`, secret };
           const code = signTicketCode(ticket, KEY);
-          expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket, signer: 1 });
+          expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket, signer: 1, key: KEYRING.keys[0] });
           expect(measureCode({ ticket, signer: 1 })).toBe(code.length);
-          expect(verifyCode(` ${code.toLowerCase()}\n`, KEYRING)).toEqual({ ok: true, ticket, signer: 1 });
+          expect(verifyCode(` ${code.toLowerCase()}\n`, KEYRING)).toEqual({ ok: true, ticket, signer: 1, key: KEYRING.keys[0] });
         },
       ),
       { numRuns: 60 },
@@ -76,7 +76,7 @@ describe('the code of a ticket', () => {
     const code =
       'QK317V50Q9V92241X5GDYH3SJJN89YPFJSMB5Y34V663SY1BA62PQH4KQEMK86DNA0P69YNCCE3GRNNB71BQZBWZ8W40VXQA2Y9JGPKG6E41KFAVFQF06GG7MG90CS30CHP5MRK2B9J70PQARVCC4';
     expect(signTicketCode(TICKET, KEY)).toBe(code);
-    expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1 });
+    expect(verifyCode(code, KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1, key: KEYRING.keys[0] });
   });
 
   it('has a head in which every character after the site depends on the private key and on all that the code says', () => {
@@ -119,7 +119,7 @@ describe('the code of a ticket', () => {
       return `QK3${toBase32(Buffer.concat([payload.subarray(0, 2), sign(null, message, KEY.key), payload.subarray(2)]))}`;
     };
     const payload = Buffer.concat([bytes.subarray(0, 2), bytes.subarray(2 + 64)]);
-    expect(verifyCode(signPayload(payload), KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1 });
+    expect(verifyCode(signPayload(payload), KEYRING)).toEqual({ ok: true, ticket: TICKET, signer: 1, key: KEYRING.keys[0] });
     for (const extraBytes of [[0], [1], [0x80], [1, 2, 3]])
       expect(verifyCode(signPayload(Buffer.concat([payload, Buffer.from(extraBytes)])), KEYRING)).toMatchObject({
         ok: false,
@@ -178,9 +178,9 @@ describe('npm run verify', () => {
     const check = () => run(code, '--site', siteFilePath(folder));
     expect(await check()).toMatchObject({ status: 1, text: expect.stringMatching(/^NOT CHECKED: .*key of kiosk 9/) });
     const enrolment = signEnrolment(uid, { kiosk: 9, ...derivePublicKeys(keys), by: 1 }, unwrap(readKeys(folder, 1)).signing);
-    await writeKeyring(folder, 2, { enrolments: [enrolment], stolen: [], lost: [] });
+    await writeKeyring(folder, 2, { keys: [{ enrolment, state: 'known' }], log: null });
     expect(await check()).toMatchObject({ status: 0 });
-    await writeKeyring(folder, 3, { enrolments: [], stolen: [9], lost: [] });
+    await writeKeyring(folder, 3, { keys: [{ enrolment, state: 'stolen' }], log: null });
     expect(await check()).toMatchObject({ status: 1, text: expect.stringMatching(/^NOT CHECKED: kiosk 9.* was stolen/) });
   });
 

@@ -1,8 +1,8 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../shared/ballot';
 import { CODE_HEAD_LENGTH, CODE_PREFIX, type SignedTicket, type TicketCode } from '../../shared/domain/codes';
-import type { HandedInKey } from '../../shared/domain/handIn';
 import { joinId, saleIdSchema, saleSecretSchema, splitId } from '../../shared/domain/ids';
+import type { KeyRecord } from '../../shared/domain/keys';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import { fromBase32, toBase32 } from './base32';
@@ -18,8 +18,8 @@ export interface TicketSigner {
 }
 
 export type CodeVerification =
-  /** `hasHandedInKey` is set if the signer is not the kiosk that has this number here, but one of another log. */
-  | ({ readonly ok: true; readonly hasHandedInKey?: true } & SignedTicket)
+  /** `key` is the one that has signed. It may be revoked, and may belong to a kiosk that had the signer's number in another log. */
+  | ({ readonly ok: true; readonly key: KeyRecord } & SignedTicket)
   | ({
       readonly ok: false;
       /**
@@ -30,6 +30,8 @@ export type CodeVerification =
        * - `forged`: the signature is invalid.
        */
       readonly reason: 'unreadable' | 'other_site' | 'unknown_signer' | 'forged';
+      /** For `forged`: the sale that the code names. */
+      readonly sale?: string;
     } & MessageFields);
 
 /**
@@ -73,25 +75,22 @@ export function measureCode({ ticket, signer }: SignedTicket): number {
 }
 
 /**
- * Checks a code's signature, which needs neither the network nor the log. Only pinned keys count, because any kiosk's key can vouch for
- * another. The caller must still check whether the signer is retired or stolen. Only the log knows whether the ticket was
- * refunded or used.
+ * Checks a code's signature, which needs neither the network nor the log. It tries every key of the signer's number, because a
+ * recovery may have missed a pairing, and given that number again. The caller must still check whether the key is revoked. Only the log
+ * knows whether the ticket was refunded or used.
  * @param findByHead is asked if `code` is only a head. It returns what the whole code says, or null if it has no proof of that
- * @param handedInKeys are tried too, because a recovery may have missed a pairing, and given that number again
  */
-export function verifyCode(
-  code: string,
-  keyring: Keyring,
-  findByHead?: (head: string) => SignedTicket | null,
-  handedInKeys: readonly HandedInKey[] = [],
-): CodeVerification {
+export function verifyCode(code: string, keyring: Keyring, findByHead?: (head: string) => SignedTicket | null): CodeVerification {
   const { uid } = keyring;
   const text = code.trim().toUpperCase();
-  const findEnrolment = (signer: KioskId) => keyring.listPinned().find(({ kiosk }) => kiosk === signer);
+  const listKeys = (signer: KioskId) => keyring.keys.filter(({ enrolment }) => enrolment.kiosk === signer);
   const unreadable: CodeVerification = { ok: false, reason: 'unreadable', ...messageFields('code_unreadable') };
   if (!text.startsWith(CODE_PREFIX) || text.length > CODE_LENGTH_MAX) return unreadable;
   const known = text.length === CODE_HEAD_LENGTH ? findByHead?.(text) : null;
-  if (known) return findEnrolment(known.signer) === undefined ? refuseSigner(known.signer) : { ok: true, ...known };
+  if (known) {
+    const [key] = listKeys(known.signer);
+    return key === undefined ? refuseSigner(known.signer) : { ok: true, ...known, key };
+  }
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));
   if (bytes === null || bytes.length <= HEADER_BYTES + SIGNATURE_BYTES) return unreadable;
   const signature = bytes.subarray(SITE_HASH_BYTES, SITE_HASH_BYTES + SIGNATURE_BYTES);
@@ -100,13 +99,11 @@ export function verifyCode(
   if (contents === null) return unreadable;
   if (!payload.subarray(0, SITE_HASH_BYTES).equals(hashSite(uid)))
     return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
-  const enrolment = findEnrolment(contents.signer);
-  const otherKeys = handedInKeys.filter(({ kiosk }) => kiosk === contents.signer);
-  const isSigner = ({ signing }: HandedInKey) => isSignedBy(signing, buildSignedMessage(uid, payload), signature);
-  if (enrolment !== undefined && isSigner(enrolment)) return { ok: true, ...contents };
-  if (otherKeys.some(isSigner)) return { ok: true, ...contents, hasHandedInKey: true };
-  if (enrolment === undefined && otherKeys.length === 0) return refuseSigner(contents.signer);
-  return { ok: false, reason: 'forged', ...messageFields('code_forged') };
+  const keys = listKeys(contents.signer);
+  const key = keys.find(({ enrolment }) => isSignedBy(enrolment.signing, buildSignedMessage(uid, payload), signature));
+  if (key !== undefined) return { ok: true, ...contents, key };
+  if (keys.length === 0) return refuseSigner(contents.signer);
+  return { ok: false, reason: 'forged', sale: contents.ticket.sale, ...messageFields('code_forged') };
 }
 
 function refuseSigner(signer: KioskId): CodeVerification {

@@ -52,13 +52,12 @@ it('stays small and rarely writes under a flood of everything, loses no count, a
     const [address, id] = [`${index}`.padEnd(500, 'x'), 1 + (index % 255)];
     for (const reason of LINK_REASONS) incidents.onMeshIncident({ kind: 'refused-link', reason, address });
     for (const reason of MESSAGE_REASONS) incidents.onMeshIncident({ kind: 'refused-message', reason, kiosk: id });
-    incidents.onMeshIncident({ kind: 'vouched-link', kiosk: id, address });
     kiosk.now += 60;
     incidents.tick();
   }
   expect(kiosk.writes).toBeLessThanOrEqual(6);
   for (let index = 0; index < 1_000; index += 1) await incidents.onWrongPin(`clerk${index}`);
-  expect(kiosk.countNew()).toBe(1 + 1_000 * (LINK_REASONS.length + MESSAGE_REASONS.length + 2));
+  expect(kiosk.countNew()).toBe(1 + 1_000 * (LINK_REASONS.length + MESSAGE_REASONS.length + 1));
   expect(incidents.view()).toContainEqual(first);
   expect(JSON.stringify(incidentReportSchema.parse(incidents.report())).length).toBeLessThan(40_000);
 });

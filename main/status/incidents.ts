@@ -76,6 +76,14 @@ export class Incidents {
     return this.flush();
   }
 
+  /** Counts that this kiosk has lost its data and is loading the log again. Resolves once that is saved. */
+  onLostData(): Promise<void> {
+    // The serial number may be lost too, and an old mark at another kiosk must not hide the news.
+    this.serial = Math.max(this.serial, Math.round(this.deps.siteTime()));
+    this.add({ kind: 'lost-data', kiosk: this.deps.self });
+    return this.flush();
+  }
+
   /** Marks each kiosk's incidents as seen, up to the given serial number. */
   markSeen(marks: readonly SeenMark[]): Promise<void> {
     this.marks = [...this.marks.filter(({ at }) => !marks.some((mark) => mark.at === at)), ...marks];
@@ -129,7 +137,7 @@ export class Incidents {
     const index = group.findIndex((row) => isSameSource(row, source));
     const now = Math.round(this.deps.siteTime());
     const old = group[index];
-    const isNews = old === undefined || old.kind === 'wrong-pin' || Math.abs(now - old.lastAt) >= PAUSE_MS;
+    const isNews = old === undefined || old.kind === 'wrong-pin' || old.kind === 'lost-data' || Math.abs(now - old.lastAt) >= PAUSE_MS;
     const { count = 0, unseen = 0, firstAt = now, serial = 0 } = old ?? {};
     if (isNews) this.serial += 1;
     group[old === undefined ? group.length : index] = {

@@ -27,7 +27,7 @@ describe('the log file', () => {
     file.write('two');
     file.write('three');
     file.flushSync();
-    expect(read('kiosk.log')).toMatch(/^one\n(two\n)+three\n/);
+    expect(read('kiosk.log')).toMatch(/^(one\n)+(two\n)+three\n/);
   });
 
   it('has the lines of a process that went on after all', async () => {
@@ -40,7 +40,7 @@ describe('the log file', () => {
     file.flushSync();
     file.write('three');
     await waitForSuffix('three\n');
-    expect(read('kiosk.log')).toMatch(/^one\n(two\n)+three\n$/);
+    expect(read('kiosk.log')).toMatch(/^(one\n)+(two\n)+three\n$/);
   });
 
   it('has a limited size, and drops the oldest lines', async () => {

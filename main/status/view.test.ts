@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { FAILURES, type Fault } from '../../shared/domain/faults';
+import { type KeyRecord, toKnownKey } from '../../shared/domain/keys';
 import type { SiteFile } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
@@ -8,8 +9,16 @@ import type { EngineView } from '../engine';
 import { AddressBook } from '../mesh/addresses';
 import { Keyring } from '../site/keyring';
 import { Tickets } from '../tickets';
-import { fakeEnrolment } from '../tickets/fixtures';
+import { fakeEnrolment, fakeKey } from '../tickets/fixtures';
 import { buildClusterView, classifyConnection, listFaults, type ViewSources } from './view';
+
+const makeKeyring = (...keys: KeyRecord[]) =>
+  new Keyring(
+    'uid',
+    [1, 2, 3, 4, 5].map((kiosk) => fakeKey(kiosk).enrolment),
+    { keys, log: null },
+  );
+const RETIRED = { fence: localized('own_key_retired', 1) };
 
 /** A kiosk in a site of three that has not heard from the others yet. */
 const ISOLATED_KIOSK = {
@@ -23,8 +32,9 @@ const ISOLATED_KIOSK = {
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
   problem: null,
   isStarting: true,
-  reportedRemovedFrom: null,
-  isReportedStolen: false,
+  keyring: makeKeyring(),
+  fence: null,
+  isReplaced: false,
 } as unknown as Parameters<typeof classifyConnection>[0];
 
 function connection(overrides: Partial<Omit<typeof ISOLATED_KIOSK, 'replica'>>, replica: Partial<EngineView> = {}, reached = [1]) {
@@ -39,12 +49,15 @@ describe('the connection on the screen', () => {
     expect(connection({ isStarting: false })).toBe('cut_off');
     expect(connection({ isStarting: false }, {}, [1, 2])).toBe('waiting');
     expect(connection({}, { bootstrap: { kind: 'founding', awaited: [2, 3] } })).toBe('starting');
+    // The only member needs nobody, but a kiosk without a vote needs that member.
+    const members = ISOLATED_KIOSK.replica.members.slice(0, 1);
+    expect([[1], []].map((reached) => connection({ isStarting: false }, { members }, reached))).toEqual(['waiting', 'cut_off']);
   });
 
   it('shows at once what is certain', () => {
     expect(connection({ problem: localized('stopped') })).toBe('cut_off');
-    expect(connection({ reportedRemovedFrom: 7 })).toBe('cut_off');
-    expect(connection({}, { role: 'removed' }, [2, 3])).toBe('waiting');
+    expect(connection(RETIRED)).toBe('cut_off');
+    expect(connection({ keyring: makeKeyring(fakeKey(1, 'retired')) }, {}, [2, 3])).toBe('waiting');
     expect(connection({}, { bootstrap: { kind: 'disagreement', said: localized('founder_of_other_site', 2) } }, [1, 2])).toBe('waiting');
   });
 });
@@ -92,7 +105,6 @@ describe('the list of kiosks', () => {
         applied: 38,
         pending: [],
         bootstrap: null,
-        removedFrom: null,
         catchUpProgress: null,
         lostData: false,
         generation: 1,
@@ -102,48 +114,57 @@ describe('the list of kiosks', () => {
       } as unknown as ViewSources['replica'],
       self: site.kiosks[0]!,
       addresses: new AddressBook(site, 1),
-      keyring: new Keyring('uid', []),
+      keyring: makeKeyring(),
       roster: new Tickets().roster,
       reports: { get: (kiosk) => (kiosk === 2 ? { ...GOOD_REPORT, printer: { label: 'Office', state: 'out_of_paper' } } : null) },
       msSinceHeard: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
       isStarting: false,
       isInJoinGrace: true,
-      reportedRemovedFrom: null,
-      isReportedStolen: false,
+      isPaired: false,
+      keys: { listVotersWithoutKey: (kiosk) => (kiosk === 4 ? [3] : []) },
+      fence: null,
+      isReplaced: false,
       linkError: null,
       ...overrides,
     });
   }
 
   it('has a new machine as joining, which reports missing links only after a while', () => {
-    const withoutLog = { role: 'founding', canPropose: false, bootstrap: { kind: 'no_sales' }, members: [], connectedPeers: [], peers: [] };
-    const enrolments = [fakeEnrolment(2, 'two', null).enrolment, fakeEnrolment(1, 'one', 2).enrolment];
-    const keyring = new Keyring('uid', [], { enrolments, stolen: [], lost: [] });
+    const withoutLog = { role: 'learner', canPropose: false, bootstrap: { kind: 'no_sales' }, members: [], connectedPeers: [], peers: [] };
+    const isPaired = true;
     const lost = { connection: 'cut_off', notSellingCause: { kind: 'no_sales' } };
-    expect(view({ keyring }, withoutLog)).toMatchObject({
+    expect(view({ isPaired }, withoutLog)).toMatchObject({
       isJoining: true,
       connection: 'starting',
       notSellingCause: { kind: 'connecting' },
     });
-    expect(view({ keyring, isInJoinGrace: false }, withoutLog)).toMatchObject(lost);
-    expect(view({ keyring, reportedRemovedFrom: 7 }, withoutLog)).toMatchObject({ isJoining: false, connection: 'cut_off' });
+    expect(view({ isPaired, isInJoinGrace: false }, withoutLog)).toMatchObject(lost);
+    expect(view({ isPaired, ...RETIRED }, withoutLog)).toMatchObject({ isJoining: false, connection: 'cut_off' });
     expect(view({}, withoutLog)).toMatchObject({ ...lost, isJoining: false });
     expect(view({ isStarting: true }, withoutLog)).toMatchObject({ notSellingCause: { kind: 'connecting' } });
-    expect(view({ keyring }).isJoining).toBe(false);
+    expect(view({ isPaired }).isJoining).toBe(false);
   });
 
   it('says who enrolled a kiosk, and whether it is joining or stolen', () => {
     const { roster } = new Tickets();
     const [third, fourth, fifth] = [fakeEnrolment(3, 'third', 2), fakeEnrolment(4, 'fourth', 3), fakeEnrolment(5, 'fifth', 2)];
-    roster.add({ ...fourth, clerk: 'mia', at: 7 });
-    roster.markStolen(5);
-    const keyring = new Keyring('uid', [third.enrolment, fourth.enrolment, fifth.enrolment], { enrolments: [], stolen: [2, 5], lost: [] });
+    roster.enrol({ ...fourth, clerk: 'mia', at: 7 }, true, 2);
+    roster.add([{ enrolment: fifth.enrolment, state: 'stolen' }], 3);
+    const keyring = makeKeyring(fakeKey(2, 'stolen'), toKnownKey(third.enrolment), ...roster.keys);
     expect(view({ roster, keyring }).kiosks.slice(1)).toMatchObject([
       { id: 2, enrolment: null, enrolledKiosks: [3, 4], isJoining: false, stolen: 'here' },
       { id: 3, enrolment: { by: 2, clerk: null, at: null }, enrolledKiosks: [4], isJoining: false, stolen: null },
-      { id: 4, enrolment: { by: 3, clerk: 'mia', at: 7 }, enrolledKiosks: [], isJoining: true, stolen: null },
-      { id: 5, stolen: 'logged' },
+      {
+        id: 4,
+        enrolment: { by: 3, clerk: 'mia', at: 7 },
+        enrolledKiosks: [],
+        isJoining: true,
+        awaitedVoters: [3],
+        key: 'known',
+        stolen: null,
+      },
+      { id: 5, key: 'stolen', stolen: 'logged' },
     ]);
   });
 
@@ -181,19 +202,45 @@ describe('the list of kiosks', () => {
       bootstrap: { kind: 'founding', awaited: [2] },
     };
     expect(view({}, freshReplica).notSellingCause).toMatchObject({ kind: 'founding' });
-    expect(view({ reportedRemovedFrom: 40 }, freshReplica).notSellingCause).toEqual({ kind: 'removed' });
+    expect(view(RETIRED, freshReplica).notSellingCause).toEqual({ kind: 'removed' });
   });
 
-  it.each([
-    ['removed', { reportedRemovedFrom: 40 }, null],
-    ['stolen', { isReportedStolen: true }, 'here'],
-  ])('says everywhere that this kiosk is %s, although its own log lists it as a member', (kind, sources, stolen) => {
-    const { role, notSellingCause, kiosks } = view({ ...sources, isStarting: true }, { canPropose: false });
-    expect([role, notSellingCause, kiosks[0]]).toMatchObject(['removed', { kind }, { membership: 'removed', stolen }]);
+  it('offers a recovery whenever the members that decide are missing', () => {
+    const stuck = { canPropose: false, reachesMajority: false, members: [member(1)] };
+    // The only voter has lost its data, and has loaded the log from a kiosk without a vote.
+    expect(view({}, { ...stuck, role: 'learner', lostData: true })).toMatchObject({ reachableMemberCount: 0, remedy: 'recover' });
+    // The other voter has died before its removal was in force.
+    expect(view({}, { ...stuck, areMembersEffective: false }).remedy).toBe('recover');
+    expect(view({ isStarting: true }, stuck).remedy).toBeNull();
   });
 
-  it('does not call this kiosk stolen while a majority sells with it', () => {
-    expect(view({ isReportedStolen: true }, { canPropose: true })).toMatchObject({ role: 'follower', connection: 'selling' });
+  const REPLACED = localized('own_vote_replaced', 1);
+  it.each<[string, Partial<ViewSources>, object, string | null]>([
+    ['retired, as a peer says', RETIRED, { kind: 'removed' }, null],
+    ['retired, as its log says', { keyring: makeKeyring(fakeKey(1, 'retired')) }, { kind: 'removed' }, null],
+    ['stolen, as a peer says', { fence: localized('own_certificate_revoked', 1) }, { kind: 'stolen' }, 'here'],
+    ['stolen, as its log says', { keyring: makeKeyring(fakeKey(1, 'stolen')) }, { kind: 'stolen' }, 'here'],
+    ['replaced, as a peer says', { fence: REPLACED }, { said: REPLACED }, null],
+    ['replaced, as its log says', { isReplaced: true, problem: REPLACED }, { said: REPLACED }, null],
+  ])('says everywhere that this kiosk is %s, and offers to start over', (_what, sources, notSellingCause, stolen) => {
+    const { kiosks, ...rest } = view({ ...sources, isStarting: true }, { canPropose: false, reachesMajority: false });
+    expect([rest, kiosks[0]]).toMatchObject([
+      { role: 'removed', notSellingCause, remedy: 'start_over' },
+      { membership: 'removed', stolen },
+    ]);
+    // One kiosk's word does not count while a majority sells with this one.
+    expect(view(sources, { canPropose: true }).connection === 'selling').toBe('fence' in sources);
+  });
+
+  it('offers a kiosk without a majority to recover, or to start over if it is shut out', () => {
+    const cutOff = { canPropose: false, reachesMajority: false, peers: [] };
+    expect(view({}, cutOff)).toMatchObject({ role: 'follower', remedy: 'recover' });
+    expect(view({ linkError: localized('shut_out') }, cutOff)).toMatchObject({ role: 'follower', remedy: 'start_over' });
+  });
+
+  it('lets a kiosk without a vote sell, and does not call it joining', () => {
+    const learner = { role: 'learner', members: [2, 3].map(member) };
+    expect(view({}, learner)).toMatchObject({ connection: 'selling', remedy: null, isJoining: false });
   });
 
   it.each(FAILURES)('names the failure %s of a silent member, until it answers again', (failure) => {
@@ -210,11 +257,10 @@ describe('the list of kiosks', () => {
     expect(notSellingCause).toEqual({ kind: 'stalled', faults: [faults[0], { kiosk: 3, kind: failure }] });
   });
 
-  it('shows who lost its data, who is joining, and who was removed', () => {
+  it('shows who lost its data, who is joining, and who has no vote', () => {
     const standings = (replica: object) => view({}, replica).kiosks.map(({ membership }) => membership);
     expect(standings({ peers: [peer(2, { incarnation: 'new' })] })[1]).toBe('lost');
     expect(standings({ areMembersEffective: false })).toEqual(['joining', 'joining', 'joining', 'learner', 'none']);
-    expect(standings({ role: 'removed' })[0]).toBe('removed');
     expect(standings({ lostData: true })[0]).toBe('lost');
     expect(standings({ members: [2, 3].map(member), role: 'learner' })[0]).toBe('learner');
   });

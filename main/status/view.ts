@@ -2,11 +2,12 @@ import type { ConnectionState, KioskSummary, KioskView, NotSelling } from '../..
 import { formatBallot, type KioskId } from '../../shared/ballot';
 import { MINUTE_MS, SECOND_MS } from '../../shared/constants';
 import type { Fault } from '../../shared/domain/faults';
+import { listKiosksIn } from '../../shared/domain/keys';
 import type { KioskSpec } from '../../shared/domain/site';
-import { formatNotSelling, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
+import { formatNotSelling, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { findRemedy } from '../../shared/readiness/remedies';
 import type { KioskReports } from '../driver/kioskReports';
-import type { EngineView } from '../engine';
+import type { Engine, EngineView } from '../engine';
 import type { Member } from '../log/values';
 import type { AddressBook } from '../mesh/addresses';
 import type { Keyring } from '../site/keyring';
@@ -32,10 +33,13 @@ export interface ViewSources {
   readonly isStarting: boolean;
   /** True for a minute after the start, in which a kiosk that is joining reports no missing links. */
   readonly isInJoinGrace: boolean;
-  /** The slot at which this kiosk was removed, according to its peers. */
-  readonly reportedRemovedFrom: number | null;
-  /** True if a peer or the log has said that this kiosk was marked as stolen. */
-  readonly isReportedStolen: boolean;
+  /** Whether this kiosk came to a site that was already running. */
+  readonly isPaired: boolean;
+  readonly keys: Pick<Engine['keys'], 'listVotersWithoutKey'>;
+  /** What a peer has said if this kiosk was retired, stolen or replaced. */
+  readonly fence: LocalizedMessage | null;
+  /** Whether the log has given this kiosk's vote to another incarnation. */
+  readonly isReplaced: boolean;
   /** Why this kiosk can't reach the others, if known. */
   readonly linkError: LocalizedMessage | null;
 }
@@ -48,7 +52,7 @@ export function buildClusterView(sources: ViewSources) {
   const isPatient = isJoining && sources.isInJoinGrace && sources.linkError === null;
   const connection = classifyConnection({ ...sources, isStarting: sources.isStarting || isPatient }, reached);
   // Another log stops only the sales, so it changes neither the connection nor the role.
-  const stop = problem ?? (knowsItIsStolen(sources) ? null : sources.otherLog);
+  const stop = problem ?? (findExclusion(sources)?.kind === 'stolen' ? null : sources.otherLog);
   const cause: NotSelling | null =
     stop !== null ? { kind: 'problem', said: stop } : connection === 'selling' ? null : explainNotSelling(sources, reached);
   const notSellingCause: NotSelling | null = connection === 'starting' && cause?.kind === 'no_sales' ? { kind: 'connecting' } : cause;
@@ -57,13 +61,12 @@ export function buildClusterView(sources: ViewSources) {
     connection,
     reason: notSellingCause === null ? null : formatNotSelling(notSellingCause, self.id),
     notSellingCause,
-    role: problem !== null ? 'faulty' : isExcluded(sources) ? 'removed' : replica.role,
+    role: problem !== null && !sources.isReplaced ? 'faulty' : isExcluded(sources) ? 'removed' : replica.role,
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
     reachableMemberCount: reached.length,
     memberCount: replica.members.length,
     kiosks: listKiosks(sources),
-    lostKiosks: sources.keyring.serialize().lost,
     applied: replica.applied,
     runtime: RUNTIME,
     appVersion: APP_VERSION,
@@ -82,24 +85,27 @@ export function buildClusterView(sources: ViewSources) {
   return { ...view, remedy: findRemedy(view) };
 }
 
-type ExclusionSources = Pick<ViewSources, 'replica' | 'reportedRemovedFrom' | 'isReportedStolen'>;
+type ExclusionSources = Pick<ViewSources, 'replica' | 'self' | 'keyring' | 'fence' | 'isReplaced'>;
 
-/** One member's word does not count against a kiosk that the majority still sells with. */
-function knowsItIsStolen({ replica, isReportedStolen }: ExclusionSources): boolean {
-  return isReportedStolen && !replica.canPropose;
+/** Returns what this kiosk knows, from its log or from a peer, of being retired, stolen or replaced. Its log may still list it as a member. */
+function findExclusion({ replica, self, keyring, fence, isReplaced }: ExclusionSources): NotSelling | null {
+  const key = keyring.stateOf(self.id);
+  // One kiosk's word does not count against a kiosk that the majority still sells with.
+  const hearsay = replica.canPropose ? undefined : fence?.code;
+  if (key === 'stolen' || hearsay === 'own_certificate_revoked') return { kind: 'stolen' };
+  if (key !== 'known' || hearsay === 'own_key_retired') return { kind: 'removed' };
+  return isReplaced || hearsay === 'own_vote_replaced' ? { kind: 'problem', said: localized('own_vote_replaced', self.id) } : null;
 }
 
-/** Reports whether this kiosk knows, from its log or from a peer, that it was retired or stolen. Its log may still list it as a member. */
 function isExcluded(sources: ExclusionSources): boolean {
-  return sources.replica.role === 'removed' || sources.reportedRemovedFrom !== null || knowsItIsStolen(sources);
+  return findExclusion(sources) !== null;
 }
 
-/** Until the log shows this kiosk's enrolment, the keyring tells: only a machine that has joined with a code has its own enrolment there. */
 function isJoiningSite(sources: ViewSources): boolean {
-  const { replica, roster, keyring, self } = sources;
-  if ((replica.role !== 'founding' && replica.role !== 'learner') || replica.lostData || isExcluded(sources)) return false;
-  if (roster.get(self.id) !== undefined) return roster.isJoining(self.id) || replica.members.some(({ node }) => node === self.id);
-  return keyring.serialize().enrolments.some(({ kiosk, by }) => kiosk === self.id && by !== null);
+  const { replica, roster, self, isPaired } = sources;
+  if (replica.role !== 'learner' || replica.lostData || isExcluded(sources)) return false;
+  if (roster.stateOf(self.id) === 'unknown') return isPaired;
+  return roster.isJoining(self.id) || (isPaired && replica.members.some(({ node }) => node === self.id));
 }
 
 /** Returns what is wrong with each member. A member that is silent because it has failed has said why in its last report. */
@@ -110,32 +116,31 @@ export function listFaults({ faults }: Pick<EngineView, 'faults'>, reports: View
 function listReachableMembers(replica: EngineView, self: number): readonly number[] {
   const isReached = ({ node: kiosk, incarnation }: Member) =>
     replica.peers.some((peer) => peer.node === kiosk && peer.incarnation === incarnation && peer.isReachable);
-  return replica.members.filter((member) => member.node === self || isReached(member)).map(({ node }) => node);
+  // A kiosk that has lost its data does not have the vote that goes by its number.
+  return replica.members.filter((member) => (member.node === self ? !replica.lostData : isReached(member))).map(({ node }) => node);
 }
 
 /** Returns the connection state to display. `reached` lists the reachable members, including this kiosk if it is a member. */
 export function classifyConnection(
-  sources: ExclusionSources & Pick<ViewSources, 'self' | 'problem' | 'isStarting'>,
+  sources: ExclusionSources & Pick<ViewSources, 'problem' | 'isStarting'>,
   reached: readonly number[],
 ): ConnectionState {
   const { replica, self, problem, isStarting } = sources;
   if (problem !== null) return 'cut_off';
-  if (replica.canPropose && !replica.isStalled && replica.role !== 'removed') return 'selling';
+  if (replica.canPropose && !replica.isStalled && !isExcluded(sources)) return 'selling';
   // A removal or a disagreement among the initial members is shown immediately, even during startup.
   const isCertain = isExcluded(sources) || replica.bootstrap?.kind === 'disagreement';
   if (isStarting && !isCertain) return 'starting';
   const reachedPeers = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connectedPeers;
-  return reachedPeers.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
+  return reachedPeers.length === 0 && (replica.members.length !== 1 || reached.length === 0) ? 'cut_off' : 'waiting';
 }
 
 function explainNotSelling(sources: ViewSources, reached: readonly number[]): NotSelling {
-  const { replica, reports, reportedRemovedFrom, linkError } = sources;
-  if (knowsItIsStolen(sources)) return { kind: 'stolen' };
+  const { replica, reports, linkError } = sources;
+  const exclusion = findExclusion(sources);
+  if (exclusion !== null) return exclusion;
   const isCutOff = !replica.reachesMajority && !replica.canPropose && replica.bootstrap?.kind !== 'disagreement';
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
-  const removedFrom = reportedRemovedFrom ?? replica.removedFrom;
-  // Check for removal before bootstrap. Otherwise a new machine with a removed kiosk's id would claim to be waiting for the site to open.
-  if (removedFrom !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed' };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };
   const { faults, canPropose, reachesMajority, isStalled } = replica;
@@ -150,14 +155,15 @@ function explainNotSelling(sources: ViewSources, reached: readonly number[]): No
 function listKiosks(sources: ViewSources): readonly KioskSummary[] {
   const { replica, faults, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
-  return addresses.allWithCallers().map(({ kiosk, name, host, port }) => {
+  return addresses.all().map(({ kiosk, name, host, port }) => {
     const movedMember = replica.members.find((member) => member.node === kiosk && (member.host !== host || member.port !== port));
     const peer = replica.peers.find((other) => other.node === kiosk);
     const reachedPeer = peer?.isReachable ? peer : undefined;
     const isSelf = kiosk === self.id;
     const kioskCommitIndex = isSelf ? replica.commitIndex : peer?.commitIndex;
     const by = keyring.get(kiosk)?.by ?? null;
-    const isMarkedHere = keyring.trustLevel(kiosk) === 'stolen' || (isSelf && knowsItIsStolen(sources));
+    const key = keyring.stateOf(kiosk);
+    const isMarkedHere = key === 'stolen' || (isSelf && findExclusion(sources)?.kind === 'stolen');
     const { clerk = null, at = null } = roster.get(kiosk) ?? {};
     return {
       id: kiosk,
@@ -177,38 +183,21 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
       report: reports.get(kiosk),
       fault: faults.find((fault) => fault.kiosk === kiosk)?.kind ?? null,
       enrolment: by === null ? null : { by, clerk, at },
-      enrolledKiosks: listEnrolledBy([kiosk], keyring, addresses, self.id, roster.joiningKiosks),
-      isJoining: roster.isJoining(kiosk) && keyring.trustLevel(kiosk) === 'pinned',
-      isLeftBehind: roster.isDropped(kiosk),
+      enrolledKiosks: listEnrolledBy([kiosk], keyring, self.id),
+      isJoining: roster.isJoining(kiosk) && key === 'known',
+      awaitedVoters: key === 'known' ? sources.keys.listVotersWithoutKey(kiosk) : [],
+      key,
       stolen: roster.isStolen(kiosk) ? 'logged' : isMarkedHere ? 'here' : null,
     };
   });
 }
 
-/**
- * Returns the kiosks that `signers` have enrolled, directly or through other kiosks. A thief can hide behind a key that nobody has pinned,
- * or let a withdrawn machine join again, so for him it also returns those whose signers are unknown, and those that are `joining`. It leaves
- * out `self`, the signers, and kiosks that are no longer trusted.
- */
-export function listEnrolledBy(
-  signers: readonly KioskId[],
-  keyring: Keyring,
-  addresses: AddressBook,
-  self: KioskId,
-  joining: readonly KioskId[],
-): readonly KioskId[] {
-  const kiosks = addresses.allWithCallers().map(({ kiosk }) => kiosk);
-  const isTheft = signers.some((signer) => keyring.trustLevel(signer) === 'stolen');
-  const isSuspect = (kiosk: KioskId) => {
-    const chain = keyring.chain(kiosk);
-    return (
-      chain.some(({ by }) => by !== null && signers.includes(by)) || (isTheft && (chain.at(-1)?.by != null || joining.includes(kiosk)))
-    );
-  };
-  // A kiosk with another site file may be able to verify an enrolment that this one can't.
-  const mayLink = (kiosk: KioskId) =>
-    ['pinned', 'vouched', ...(joining.includes(kiosk) ? ['unknown'] : [])].includes(keyring.trustLevel(kiosk));
-  return kiosks.filter((kiosk) => isSuspect(kiosk) && !signers.includes(kiosk) && kiosk !== self && mayLink(kiosk));
+/** Returns the known kiosks that `signers` have enrolled, directly or through other kiosks. It leaves out `self` and the signers. */
+export function listEnrolledBy(signers: readonly KioskId[], { keys }: Pick<Keyring, 'keys'>, self: KioskId): readonly KioskId[] {
+  const family = new Set(signers);
+  // A key is always added after the one that has enrolled it.
+  for (const { enrolment } of keys) if (enrolment.by !== null && family.has(enrolment.by)) family.add(enrolment.kiosk);
+  return listKiosksIn(keys, 'known').filter((kiosk) => family.has(kiosk) && !signers.includes(kiosk) && kiosk !== self);
 }
 
 /**

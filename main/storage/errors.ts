@@ -31,6 +31,11 @@ export function requireFormat(file: string, format: unknown): void {
   if (refusal !== null) throw new StorageError('format', refusal);
 }
 
+/** Reports whether a write has failed because its file or folder was deleted. */
+export function isMissingFile(error: StorageError): boolean {
+  return error.said.code === 'file_failed' && error.said.values[2] === 'ENOENT';
+}
+
 /** Wraps a system error in a StorageError whose message names the error code, the file and a remedy. */
 export function ioError(operation: FileOperation, file: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error;

@@ -15,7 +15,7 @@ const LEDGER = 'ledger.db';
 const MANIFEST = 'snapshot/manifest-000000000001.db';
 
 const file = (name = '') => tempPath('data', name);
-const open = (rejoin = false) => Store.open({ folder: file(), marksFolder: tempPath('marks'), kiosk: 1, uid: 'uid00000', rejoin });
+const open = () => Store.open({ folder: file(), marksFolder: tempPath('marks'), kiosk: 1, uid: 'uid00000' });
 
 /** Writes a data folder in which these files are marked with another format, or with none. */
 async function writeFolder(format: number | undefined, names: readonly string[]): Promise<void> {
@@ -46,11 +46,11 @@ describe.each([
     ['has lost its journal', () => rm(file(JOURNAL))],
     ['has a damaged marker', () => writeFile(file(MARKER_FILE), '{')],
     ['was about to be quarantined', () => writeFile(file(RETIRED_FILE), 'it was damaged')],
-  ])('of a data folder that %s is refused, even to rejoin, and nothing changes', async (_, spoil) => {
+  ])('of a data folder that %s is refused, and nothing changes', async (_, spoil) => {
     await writeFolder(format, [JOURNAL, MARKER_FILE, LEDGER, MANIFEST]);
     await spoil();
     const before = await readFolder();
-    for (const rejoin of [false, true]) await expect(open(rejoin)).rejects.toThrow(message);
+    await expect(open()).rejects.toThrow(message);
     expect(await openSource(file())).toMatchObject({ ok: false, message: expect.stringMatching(message) });
     expect(await readFolder()).toEqual(before);
   });

@@ -1,5 +1,7 @@
+import { createReadStream } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
 import { requireFormat } from './errors';
@@ -9,8 +11,10 @@ import { decodeLine } from './line';
 
 /** The file that distinguishes a new data folder from one that has lost its journal. */
 export const MARKER_FILE = 'journal.exists';
-const MARKER_BYTES_MAX = 65_536;
+/** More than a marker file or a segment's header needs. */
+const HEAD_BYTES = 1024 * 1024;
 
+const ownerSchema = z.object({ uid: z.string(), kiosk: z.number() });
 const markerSchema = z.object({ version: z.int().optional() });
 const firstLineSchema = z.object({ h: z.object({ version: z.int() }) });
 
@@ -30,11 +34,20 @@ export async function requireFolderFormat(folder: string): Promise<void> {
   if (marker !== undefined) requireFormat(folder, marker.version);
 }
 
-/** Returns the site and kiosk that own a data folder, or null if the path is not a data folder. */
-export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
-  const file = path.join(data, MARKER_FILE);
-  // On a drive, the file may be huge, or a pipe that never ends.
-  const stats = await stat(file).catch(() => null);
-  const text = stats?.isFile() && stats.size <= MARKER_BYTES_MAX ? await readFile(file, 'utf8').catch(() => '') : '';
-  return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
+/**
+ * Returns the site and kiosk that own a data folder, or null if the path is not a data folder. The journal stands in for a damaged marker
+ * file, so that data that were set aside for that reason can be restored.
+ */
+export async function readOwner(data: string): Promise<Readonly<z.infer<typeof ownerSchema>> | null> {
+  const owner = ownerSchema.safeParse(tryParseJson(await readHead(path.join(data, MARKER_FILE)))).data;
+  if (owner !== undefined) return owner;
+  const segment = (await readdir(data).catch(() => [])).find((name) => SEGMENT_NAME.test(name));
+  const [line = ''] = segment === undefined ? [] : (await readHead(path.join(data, segment))).split('\n', 1);
+  return z.object({ h: ownerSchema }).safeParse(tryParseJson(decodeLine(line) ?? '')).data?.h ?? null;
+}
+
+/** Returns the start of a file, or '' if it can't be read. On a drive, the file may be huge, or a pipe that never ends. */
+async function readHead(file: string): Promise<string> {
+  if (!(await stat(file).catch(() => null))?.isFile()) return '';
+  return text(createReadStream(file, { end: HEAD_BYTES - 1, encoding: 'latin1' })).catch(() => '');
 }

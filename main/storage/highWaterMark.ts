@@ -51,7 +51,7 @@ export class HighWaterMark {
 
   /** Opens the mark for writing. `lastId` is the number of the newest journal record. */
   static async open(options: MarkOptions, incarnation: Incarnation, lastId: number): Promise<HighWaterMark> {
-    // A mark that this user may no longer read can't be withdrawn. If it is final, it would later vouch for an old copy of the journal.
+    // A mark that this user may no longer read can't be withdrawn. If it is final, it would later let an old copy of the journal pass.
     const [file, fallback] = markPaths(options, incarnation);
     if (lastId > 1 && (await readMark(fallback)) === null)
       await readFile(file).catch((error: NodeJS.ErrnoException) => {

@@ -96,7 +96,7 @@ describe('an archive that is ahead of the journal after a crash', () => {
     await store.append([accept(1), { ...accept(2), value: { kind: 'version', version: 2 } } as JournalRecord]);
     await store.archive.append(entries(1, 2));
     const reopenedStore = await reopen();
-    expect(reopenedStore).toMatchObject({ isRejoining: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
+    expect(reopenedStore).toMatchObject({ mayBootstrap: false, notes: [expect.stringContaining('hold different entries in slot 2')] });
   });
 
   it('stops the kiosk if an entry now has another result', async () => {
@@ -104,7 +104,10 @@ describe('an archive that is ahead of the journal after a crash', () => {
     await store.archive.append(entries(1, 3));
     const reopenedStore = await reopen();
     const changedEntries = entries(1, 3).map((entry) => ({ ...entry, hash: 'b'.repeat(64) }));
-    await expect(reopenedStore.archive.append(changedEntries)).rejects.toThrow(/differ up to slot 3.*--rejoin/);
+    await expect(reopenedStore.archive.append(changedEntries)).rejects.toMatchObject({
+      fault: 'damaged',
+      message: expect.stringContaining('differ up to slot 3'),
+    });
   });
 });
 
@@ -147,8 +150,8 @@ describe('snapshots on disk', () => {
     const [name = ''] = (await listFiles('snapshot')).filter((file) => file.startsWith('part'));
     await writeFile(path.join(options.folder, 'snapshot', name), 'fivf');
     const reopenedStore = await reopen();
-    expect(reopenedStore.isRejoining).toBe(true);
-    expect(reopenedStore.notes.join()).toMatch(/part-.* is damaged or missing.*change readmit 1/);
+    expect(reopenedStore.mayBootstrap).toBe(false);
+    expect(reopenedStore.notes.join()).toMatch(/part-.* is damaged or missing.*were set aside/);
   });
 });
 
@@ -223,7 +226,7 @@ describe('the journal below a snapshot', () => {
     await close();
     await writeFile(path.join(options.folder, 'journal-000001.db'), oldSegment);
     const reopenedStore = await reopen();
-    expect(reopenedStore.isRejoining).toBe(false);
+    expect(reopenedStore.mayBootstrap).toBe(true);
     expect(reopenedStore.takeState().records).toEqual([accept(1), accept(2)]);
     await reopenedStore.checkpoint([]);
     expect(await listSegments()).toEqual(['journal-000002.db', 'journal-000003.db']);
@@ -369,7 +372,7 @@ describe('the archive', () => {
     expect(await store.archive.read(3, 1_000)).toEqual([]);
     expect(store.archive.firstSlot).toBe(10);
     expect((await listFiles('archive')).some((name) => name.endsWith('.damaged'))).toBe(true);
-    expect(store.isRejoining).toBe(false);
+    expect(store.mayBootstrap).toBe(true);
     await store.archive.insert(entries(1, 9));
     expect(store.archive.firstSlot).toBe(1);
   });

@@ -1,5 +1,5 @@
 export { Archive, readArchive } from './archive';
-export { StorageError, type StorageFault } from './errors';
+export { isMissingFile, StorageError, type StorageFault } from './errors';
 export { readFences, writeFences } from './fenceFile';
 export { readLedger } from './ledgerFile';
 export { SnapshotFolder } from './snapshots';

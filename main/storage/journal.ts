@@ -39,8 +39,8 @@ const headerSchema = z.strictObject({
   snapshot: z.int().min(0),
   /** The number of the oldest segment that is still needed. The snapshot covers everything in earlier ones. */
   first: z.int().min(1),
-  /** True if this kiosk's earlier data were lost or quarantined, in which case it must not bootstrap a site. */
-  rejoins: z.boolean(),
+  /** False if this kiosk's earlier data were lost or set aside, because the site may then have a log already. */
+  mayBootstrap: z.boolean(),
 });
 export type SegmentHeader = z.infer<typeof headerSchema>;
 

@@ -152,7 +152,7 @@ export class LedgerFile {
   }
 }
 
-/** Writes the counter with a checksum, because a digit that has flipped could vouch for an old ledger. @throws StorageError */
+/** Writes the counter with a checksum, because a digit that has flipped could let an old ledger pass. @throws StorageError */
 export function writeCounter(file: string, recordCount: number): Promise<void> {
   return writeDurably(file, encodeLines([String(recordCount)])).catch((error: unknown) => Promise.reject(ioError('write', file, error)));
 }

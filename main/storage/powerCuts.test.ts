@@ -43,7 +43,7 @@ function formatSnapshot(snapshot: Snapshot | null): string {
 /** Makes random calls to a store, and keeps track of what the store must return after a restart. */
 class Kiosk {
   private incarnation: string | null = null;
-  private isRejoining = false;
+  private mayBootstrap = true;
   private retired: 'no' | 'maybe' | 'yes' = 'no';
   /** The journal records that the store has acknowledged, and those that are being written. */
   private records: readonly JournalRecord[] = [];
@@ -90,14 +90,14 @@ class Kiosk {
 
   private async check(store: Store): Promise<void> {
     const restoredState = store.takeState();
-    const { incarnation, isRejoining, notes } = store;
+    const { incarnation, mayBootstrap, notes } = store;
     if (this.retired === 'yes' || (this.retired === 'maybe' && incarnation !== this.incarnation)) {
       expect(incarnation).not.toBe(this.incarnation);
-      Object.assign(this, new Kiosk(this.random), { isRejoining: true });
+      Object.assign(this, new Kiosk(this.random), { mayBootstrap: false });
     }
-    expect({ incarnation, isRejoining }, notes.join()).toEqual({
+    expect({ incarnation, mayBootstrap }, notes.join()).toEqual({
       incarnation: this.incarnation ?? incarnation,
-      isRejoining: this.isRejoining,
+      mayBootstrap: this.mayBootstrap,
     });
     const { snapshot, records } = restoredState;
     expect([formatSnapshot(this.snapshot), formatSnapshot(this.pendingSnapshot)]).toContain(formatSnapshot(snapshot));

@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { tryParseJson } from '../json';
-import { exists, FOLDER_MODE, syncFolder, writeDurably } from './files';
+import { exists, FOLDER_MODE, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
 import { GITIGNORE } from './gitignore';
 
 /** A marker file that records why the data in its folder must not be used again. */
@@ -9,8 +9,19 @@ export const RETIRED_FILE = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
 /** The folder with the data that the machine had before it started over. */
 export const FORMER_FOLDER = 'former';
-/** The files and folders that are never quarantined, because they have nothing to do with the replicated log. */
-const NEVER_QUARANTINED = new Set([QUARANTINE_FOLDER, FORMER_FOLDER, GITIGNORE, 'endpoint', 'logs', 'pins.json', 'incidents.json']);
+const PRINT_FOLDER = 'printing';
+/** The files in a data folder that hold the machine's settings: the window's, the chosen printer, and the receipt printers. */
+export const SETTINGS_FILES = ['window.db', path.join(PRINT_FOLDER, 'choice.db'), path.join(PRINT_FOLDER, 'printers.db')];
+/** What is never quarantined, because it has nothing to do with the replicated log. `window` is the profile of a window that is open. */
+const NEVER_QUARANTINED = new Set([
+  ...[QUARANTINE_FOLDER, FORMER_FOLDER, PRINT_FOLDER, GITIGNORE, 'endpoint', 'logs', 'window', 'pins.json', 'incidents.json'],
+  ...SETTINGS_FILES,
+]);
+
+/** Reports whether a folder holds data that a kiosk has set aside. */
+export function isSetAside(folder: string): boolean {
+  return path.basename(path.dirname(folder)) === QUARANTINE_FOLDER;
+}
 
 /** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
 export async function retire(folder: string, reason: string): Promise<void> {
@@ -32,14 +43,19 @@ export async function readRetirementReason(folder: string): Promise<string | nul
  * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {
-  const names = (await readdir(folder)).filter((name) => name !== RETIRED_FILE && !NEVER_QUARANTINED.has(name) && !name.endsWith('.sock'));
+  const printFiles = (await readdir(path.join(folder, PRINT_FOLDER)).catch(nullIfNoSuchPath)) ?? [];
+  const names = [...(await readdir(folder)), ...printFiles.map((name) => path.join(PRINT_FOLDER, name))].filter(
+    (name) => name !== RETIRED_FILE && !NEVER_QUARANTINED.has(name) && !name.endsWith('.sock'),
+  );
   const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });
   let number = (await readdir(quarantineRoot)).length + 1;
   while (await exists(path.join(quarantineRoot, String(number)))) number += 1;
   const targetFolder = path.join(quarantineRoot, String(number));
   await mkdir(targetFolder, { mode: FOLDER_MODE });
+  if (printFiles.length > 0) await mkdir(path.join(targetFolder, PRINT_FOLDER), { mode: FOLDER_MODE });
   for (const name of names) await rename(path.join(folder, name), path.join(targetFolder, name));
+  if (printFiles.length > 0) for (const parent of [targetFolder, folder]) await syncFolder(path.join(parent, PRINT_FOLDER));
   await syncFolder(targetFolder);
   await syncFolder(folder);
   return targetFolder;

@@ -14,6 +14,7 @@ import { HighWaterMark } from './highWaterMark';
 import { StorageError, Store, type StoreOptions } from './index';
 import { encodeLine, lineBytes, scan } from './line';
 import { lockAddress } from './lock';
+import { SETTINGS_FILES } from './quarantine';
 import { spyOnSync } from './testing/sync';
 
 let options: StoreOptions;
@@ -40,17 +41,17 @@ async function cutPower(): Promise<void> {
 
 async function reopen(overrides: Partial<StoreOptions> = {}) {
   const store = await Store.open({ ...options, ...overrides });
-  const { notes, incarnation, isRejoining } = store;
+  const { notes, incarnation, mayBootstrap } = store;
   const { records, snapshot } = store.takeState();
   await store.close();
-  return { records, snapshot, notes, incarnation, isRejoining };
+  return { records, snapshot, notes, incarnation, mayBootstrap };
 }
 
 /** Expects that the damaged data are quarantined, and that the kiosk joins as a new incarnation that may not bootstrap a site. */
-async function expectRejoin(oldIncarnation: string, reason: RegExp): Promise<void> {
+async function expectSetAside(oldIncarnation: string, reason: RegExp): Promise<void> {
   const store = await reopen();
   expect(store.notes.join()).toMatch(reason);
-  expect(store).toMatchObject({ isRejoining: true, snapshot: null, records: [] });
+  expect(store).toMatchObject({ mayBootstrap: false, snapshot: null, records: [] });
   expect(store.incarnation).not.toBe(oldIncarnation);
   const quarantineFolders = await readdir(path.join(options.folder, 'aside'));
   expect(quarantineFolders.length).toBeGreaterThan(0);
@@ -83,7 +84,7 @@ describe('the journal', () => {
     const firstGroup: JournalRecord[] = [{ t: 'promise', ballot: ballot(3) }, accept(1), accept(2, 'line\u2028end \u0085 Käthe')];
     const records = await writeJournal([firstGroup, [{ t: 'commit', commitIndex: 2 }]]);
     const incarnation = await readIncarnation();
-    expect(await reopen()).toEqual({ records, incarnation, notes: [], snapshot: null, isRejoining: false });
+    expect(await reopen()).toEqual({ records, incarnation, notes: [], snapshot: null, mayBootstrap: true });
   });
 
   slowIt('continues over several segments, and checks that none is missing', async () => {
@@ -92,7 +93,7 @@ describe('the journal', () => {
     expect((await readdir(options.folder)).filter((name) => name.endsWith('.db'))).toHaveLength(3);
     expect((await reopen()).records).toEqual(records);
     await rm(journalFile(2));
-    await expectRejoin(await readIncarnation(), /lacks its segment 2/);
+    await expectSetAside(await readIncarnation(), /lacks its segment 2/);
   });
 
   it('does not resolve an append before it is durable', async () => {
@@ -188,7 +189,7 @@ describe('a damaged journal', () => {
     const bytes = await readFile(journalFile());
     const cutBytes = Buffer.concat([bytes.subarray(0, 700), bytes.subarray(705)]);
     await writeFile(journalFile(), cutBytes);
-    await expectRejoin(await readIncarnation(), /is damaged at byte/);
+    await expectSetAside(await readIncarnation(), /is damaged at byte/);
   });
 
   slowIt('of 300 records is refused after any single bit flip', async () => {
@@ -252,9 +253,9 @@ describe('a damaged journal', () => {
       flippedBytes[bit >> 3]! ^= 1 << (bit & 7);
       await writeFile(journalFile(), flippedBytes);
       const store = await reopen();
-      expect({ bit, isRejoining: store.isRejoining, same: store.incarnation === incarnation }).toEqual({
+      expect({ bit, mayBootstrap: store.mayBootstrap, same: store.incarnation === incarnation }).toEqual({
         bit,
-        isRejoining: true,
+        mayBootstrap: false,
         same: false,
       });
       expect(store.records).toEqual([]);
@@ -302,7 +303,7 @@ describe('a damaged journal', () => {
       await append(store, 5);
       await store.close();
       await writeFile(file, zeroSector(await readFile(file), Math.floor(size / 512), size));
-      if (isAcknowledged) return expectRejoin(store.incarnation, /is older than|lacks records/);
+      if (isAcknowledged) return expectSetAside(store.incarnation, /is older than|lacks records/);
       await writeFile(mark, earlierMark);
       expect(await reopen()).toMatchObject({ incarnation: store.incarnation, notes: [expect.stringContaining('cut short by a crash')] });
       expect((await stat(file)).size).toBe(size);
@@ -317,7 +318,7 @@ describe('a damaged journal', () => {
     const lines = (await readFile(journalFile(), 'utf8')).split(/^/m);
     const damagedText = order.map((index) => lines[index]).join('');
     await writeFile(journalFile(), damagedText);
-    await expectRejoin(await readIncarnation(), /holds record 3 after/);
+    await expectSetAside(await readIncarnation(), /holds record 3 after/);
     expect(await readFile(path.join(options.folder, 'aside/1/journal-000001.db'), 'utf8')).toBe(damagedText);
   });
 
@@ -331,9 +332,9 @@ describe('a damaged journal', () => {
   it('that was emptied or deleted is not taken for a new folder', async () => {
     await writeJournal(groups);
     await truncate(journalFile(), 0);
-    await expectRejoin(await readIncarnation(), /is empty/);
+    await expectSetAside(await readIncarnation(), /is empty/);
     await rm(journalFile());
-    await expectRejoin(await readIncarnation(), /journal is gone/);
+    await expectSetAside(await readIncarnation(), /journal is gone/);
   });
 
   it('that was emptied after a checkpoint is not taken for a new folder either', async () => {
@@ -343,7 +344,7 @@ describe('a damaged journal', () => {
     await store.checkpoint([]);
     await store.close();
     await truncate(journalFile(2), 0);
-    await expectRejoin(store.incarnation, /is empty/);
+    await expectSetAside(store.incarnation, /is empty/);
   });
 
   it('is created again after a kill during its creation', async () => {
@@ -394,7 +395,7 @@ describe('a data folder', () => {
     const copy = path.join(machineFolder, 'kiosk-1');
     await cp(options.folder, copy, { recursive: true });
     options = { ...options, folder: copy, marksFolder: path.join(machineFolder, 'state') };
-    await expectRejoin(oldIncarnation, /is a copy, for example from a backup/);
+    await expectSetAside(oldIncarnation, /is a copy, for example from a backup/);
   });
 
   it.each([
@@ -414,7 +415,7 @@ describe('a data folder', () => {
       if (!isRestored(name)) await rm(path.join(options.folder, name), { recursive: true });
       else if ((await stat(file)).isFile()) await writeFile(path.join(options.folder, name), await readFile(file));
     }
-    await expectRejoin(oldIncarnation, /is older than what this kiosk has written there/);
+    await expectSetAside(oldIncarnation, /is older than what this kiosk has written there/);
   });
 
   it('is not trusted if any bit of the number in its high-water mark has flipped', async () => {
@@ -431,7 +432,7 @@ describe('a data folder', () => {
       await flip(bit);
       await expect(HighWaterMark.read(options, oldIncarnation), `bit ${bit}`).rejects.toThrow(/is damaged/);
     }
-    await expectRejoin(oldIncarnation, /nothing shows that the data folder is complete/);
+    await expectSetAside(oldIncarnation, /nothing shows that the data folder is complete/);
   });
 
   it('that was restored with the whole home folder is recognized as a copy', async () => {
@@ -442,7 +443,7 @@ describe('a data folder', () => {
     await writeJournal([[accept(2)]]);
     await rm(tempPath('home'), { recursive: true });
     await cp(tempPath('copy'), tempPath('home'), { recursive: true, preserveTimestamps: true });
-    await expectRejoin(oldIncarnation, /is a copy/);
+    await expectSetAside(oldIncarnation, /is a copy/);
   });
 
   it('that was restored is recognized as a copy even without a high-water mark', async () => {
@@ -453,7 +454,7 @@ describe('a data folder', () => {
     await rm(options.marksFolder, { recursive: true });
     for (const name of await readdir(options.folder)) await rm(path.join(options.folder, name), { recursive: true });
     await cp(copy, options.folder, { recursive: true, preserveTimestamps: true });
-    await expectRejoin(oldIncarnation, /is a copy/);
+    await expectSetAside(oldIncarnation, /is a copy/);
   });
 
   it('keeps its identity after a move, or when all inodes change', async () => {
@@ -485,37 +486,36 @@ describe('a data folder', () => {
     await expect(Store.open(options)).rejects.toThrow(/already uses a copy of the data folder/);
     await store.append([accept(2)]);
     await store.close();
-    await expectRejoin(store.incarnation, /is older than what this kiosk has written there/);
+    await expectSetAside(store.incarnation, /is older than what this kiosk has written there/);
   });
 
   it('that is new opens no site whose tickets were sold on this machine, by whichever kiosk', async () => {
     await writeJournal([]);
     await rm(options.folder, { recursive: true });
     const storeWithoutSales = await Store.open(options);
-    expect(storeWithoutSales.isRejoining).toBe(false);
+    expect(storeWithoutSales.mayBootstrap).toBe(true);
     await storeWithoutSales.append([accept(1)]);
     await storeWithoutSales.close();
     await rm(options.folder, { recursive: true });
     for (const kiosk of [1, 2]) {
       const store = await reopen({ folder: tempPath(`new-${kiosk}`), kiosk });
       expect(store.notes.join()).toMatch(/were sold on this machine before/);
-      expect(store.isRejoining).toBe(true);
+      expect(store.mayBootstrap).toBe(false);
     }
     const newcomer = await reopen({ folder: tempPath('new-4'), kiosk: 4, joinsLater: true });
-    expect(newcomer).toMatchObject({ notes: [], isRejoining: true });
-    expect((await reopen({ uid: 'uid00001' })).isRejoining).toBe(false);
+    expect(newcomer).toMatchObject({ notes: [], mayBootstrap: false });
+    expect((await reopen({ uid: 'uid00001' })).mayBootstrap).toBe(true);
   });
 
-  it('that an initial member gives up before the site is open leaves it an initial member', async () => {
-    const store = await Store.open(options);
-    await store.append([{ t: 'promise', ballot: ballot(1) }]);
-    await store.close();
-    const reopened = await Store.open({ ...options, rejoin: true });
-    expect(reopened.incarnation).not.toBe(store.incarnation);
-    expect(reopened.isRejoining).toBe(false);
-    await reopened.append([{ t: 'learn', slot: 1, ballot: ballot(1), value: { kind: 'no-op' } }]);
-    await reopened.close();
-    expect((await reopen({ rejoin: true })).isRejoining).toBe(true);
+  it("that is set aside leaves the machine's settings and the window's profile in place", async () => {
+    await writeJournal([]);
+    const kept = [...SETTINGS_FILES, 'window/Preferences'];
+    for (const name of ['printing', 'window']) await mkdir(path.join(options.folder, name));
+    for (const name of [...kept, 'printing/jobs.db', 'journal.exists']) await writeFile(path.join(options.folder, name), '{');
+    await reopen();
+    const names = await readdir(options.folder, { recursive: true });
+    expect(names).toEqual(expect.arrayContaining([...kept, 'aside/1/printing/jobs.db'].map(path.normalize)));
+    expect(names).not.toContain(path.join('printing', 'jobs.db'));
   });
 
   it('that must not vote again is quarantined at the next start', async () => {
@@ -523,7 +523,7 @@ describe('a data folder', () => {
     await store.append([accept(1)]);
     await store.retire('its disk has lost data');
     await store.close();
-    await expectRejoin(store.incarnation, /its disk has lost data/);
+    await expectSetAside(store.incarnation, /its disk has lost data/);
   });
 
   it('serves one process at a time, and is free again after kill -9', async () => {

@@ -46,8 +46,8 @@ const INCARNATION_BYTES = 8;
 const ARCHIVE_PAGE_BYTES = 512 * 1024;
 
 export interface StoreOptions extends JournalOwner, MarkOptions {
-  /** If true, the data are quarantined and the kiosk begins a new incarnation, as `--rejoin` requests. */
-  readonly rejoin?: boolean;
+  /** True if a restore is about to fill the folder. If that is interrupted, the folder must not bootstrap a site. */
+  readonly isRestoring?: boolean;
   /** True for a kiosk that is not an initial member. It always starts with an empty folder, and joins the others. */
   readonly joinsLater?: boolean;
 }
@@ -66,8 +66,8 @@ type Journal = Pick<JournalReader, 'summary' | 'segments' | 'lastId'> & { lastSe
 /** One kiosk's data folder: journal, snapshots, archive and ledger. */
 export class Store {
   readonly incarnation: Incarnation;
-  /** True if this kiosk's earlier data were lost or quarantined. It may then join a site, but not bootstrap one. */
-  readonly isRejoining: boolean;
+  /** False if this kiosk's earlier data were lost or set aside. It may then join a site, but not bootstrap one. */
+  readonly mayBootstrap: boolean;
   readonly archive: Archive;
   private snapshotSlot: Slot;
   private firstError: StorageError | null = null;
@@ -85,7 +85,7 @@ export class Store {
     readonly notes: readonly string[],
   ) {
     this.incarnation = header.incarnation;
-    this.isRejoining = header.rejoins;
+    this.mayBootstrap = header.mayBootstrap;
     this.archive = files.archive;
     this.snapshotSlot = persistedState?.snapshot?.slot ?? 0;
   }
@@ -203,7 +203,7 @@ export class Store {
       last: this.journal.lastId,
       snapshot: this.snapshotSlot,
       first: firstNeeded,
-      rejoins: this.isRejoining,
+      mayBootstrap: this.mayBootstrap,
     };
     const headerId = this.journal.lastId + 1;
     this.journal.lastId = headerId;
@@ -214,7 +214,7 @@ export class Store {
     await previousSegment.close();
   }
 
-  /** Marks the data as unusable. At its next start, the kiosk quarantines the data and rejoins the site. @throws StorageError */
+  /** Marks the data as unusable. The next `open` sets them aside, and begins a new incarnation. @throws StorageError */
   async retire(reason: string): Promise<void> {
     const { folder } = this.options;
     await retire(folder, reason).catch((error: Error) => {
@@ -249,40 +249,15 @@ async function createSegment(options: StoreOptions, number: number, documents: r
 
 async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
-  let mayBootstrap = false;
-  if (options.rejoin && (await readMarker(options).catch(nullIfDamaged)) !== null) {
-    // Normally, a kiosk that rejoins must not bootstrap a site. Make an exception if its journal has no chosen entry. The site may then
-    // still be waiting to bootstrap, which needs every initial member, including this one.
-    mayBootstrap = !(await hasChosenEntries(options));
-    await retire(folder, 'the operator asked for it');
-  }
   const retirementReason = await readRetirementReason(folder);
-  if (retirementReason !== null) return rejoin(options, lock, retirementReason, mayBootstrap);
+  if (retirementReason !== null) return setAside(options, lock, retirementReason);
   try {
     return await loadStore(options, lock);
   } catch (error) {
-    // The damaged data may have held a vote, so quarantine the folder's contents and rejoin as a new incarnation.
+    // The damaged data may have held a vote, so this incarnation must never vote again.
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
     await retire(folder, error.message);
-    return rejoin(options, lock, error.message);
-  }
-}
-
-function nullIfDamaged(error: unknown): null {
-  if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
-  return null;
-}
-
-/** Reports whether the journal records any chosen entry. To be safe, it returns true if the journal is damaged or unreadable for this version. */
-async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
-  const reader = new JournalReader(options, []);
-  try {
-    const segmentNumbers = await listSegments(options.folder);
-    for (const number of segmentNumbers) await reader.read(number, number === segmentNumbers.at(-1), true);
-    return reader.summary.commitIndex > 0;
-  } catch (error) {
-    if (!(error instanceof StorageError) || error.fault === 'io') throw error;
-    return true;
+    return setAside(options, lock, error.message);
   }
 }
 
@@ -305,7 +280,7 @@ async function loadStore(options: StoreOptions, lock: Lock): Promise<Store> {
     const hasLostSales = await hasSalesMarker(options, options.uid);
     if (hasLostSales && !options.joinsLater)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
-    return beginIncarnation(options, lock, { notes, rejoins: options.rejoin === true || hasLostSales });
+    return beginIncarnation(options, lock, { notes, mayBootstrap: !options.isRestoring && !hasLostSales });
   }
   const { header } = reader;
   if (segmentNumbers[0]! > header.first)
@@ -373,7 +348,7 @@ async function findEntriesOnlyInArchive(
 async function beginIncarnation(
   options: StoreOptions,
   lock: Lock,
-  startup: { readonly notes: readonly string[]; readonly rejoins: boolean },
+  startup: { readonly notes: readonly string[]; readonly mayBootstrap: boolean },
 ): Promise<Store> {
   const incarnation = randomBytes(INCARNATION_BYTES).toString('hex');
   await lock.add(incarnation);
@@ -386,7 +361,7 @@ async function beginIncarnation(
     last: 0,
     snapshot: 0,
     first: 1,
-    rejoins: startup.rejoins,
+    mayBootstrap: startup.mayBootstrap,
   };
   const snapshots = new SnapshotFolder(options.folder);
   await snapshots.load();
@@ -399,17 +374,12 @@ async function beginIncarnation(
   return new Store(options, header, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, startup.notes);
 }
 
-/**
- * Quarantines the data and begins a new incarnation. If the site has already been bootstrapped, the kiosk does not vote until it is
- * readmitted.
- */
-async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBootstrap = false): Promise<Store> {
+/** Sets the data aside, and begins a new incarnation, which has to load the log from the others. */
+async function setAside(options: StoreOptions, lock: Lock, reason: string): Promise<Store> {
   const quarantineFolder = await quarantine(options.folder);
   const store = await beginIncarnation(options, lock, {
-    notes: [
-      `${reason}. The data were put aside in ${quarantineFolder}; this kiosk joins the site again${mayBootstrap ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
-    ],
-    rejoins: !mayBootstrap,
+    notes: [`${reason}. The data were set aside in ${quarantineFolder}; this kiosk loads the log from the others, as a new incarnation`],
+    mayBootstrap: false,
   });
   await rm(path.join(options.folder, RETIRED_FILE), { force: true });
   await syncFolder(options.folder);

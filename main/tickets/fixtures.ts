@@ -2,6 +2,7 @@ import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { COMMANDS_VERSION } from '../../shared/constants';
+import type { KeyRecord, KeyState } from '../../shared/domain/keys';
 import type { EventSpec } from '../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { Bootstrap, Recovery, Value } from '../log/values';
@@ -25,7 +26,15 @@ export function event(id: string, capacity: number): EventSpec {
 
 export function bootstrap(...events: EventSpec[]): Bootstrap {
   const member = { node: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
-  return { kind: 'bootstrap', uid: 'uid00000', locality: VENUE_SETTINGS, members: [member], events, version: COMMANDS_VERSION };
+  return {
+    kind: 'bootstrap',
+    uid: 'uid00000',
+    locality: VENUE_SETTINGS,
+    members: [member],
+    enrolments: [fakeEnrolment(1, 'site1', null).enrolment],
+    events,
+    version: COMMANDS_VERSION,
+  };
 }
 
 /** Returns the state of a new site with these events. */
@@ -42,6 +51,7 @@ export function recovery(unseen?: Recovery['unseen']): Recovery {
     generation: 2,
     tag: 'k3f',
     members: bootstrap().members,
+    keys: [],
     at: 0,
     ...(unseen === undefined ? {} : { unseen }),
   };
@@ -67,7 +77,12 @@ export function buy(requestId: string, items: string, origin: Origin = {}): BuyC
   };
 }
 
-export function change(requestId: string, kind: 'add' | 'remove', kiosk: number, rest: Partial<ChangeCommand> = {}): ChangeCommand {
+export function change(
+  requestId: string,
+  kind: 'add' | 'remove' | 'retire',
+  kiosk: number,
+  rest: Partial<ChangeCommand> = {},
+): ChangeCommand {
   return { op: 'change', requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, change: { kind, kiosk }, ...rest };
 }
 
@@ -93,5 +108,10 @@ export function applyOne(tickets: Tickets, command: PartialCommand) {
 /** Returns the fields of an `enrol` command. The state machine checks no signature, so the keys are made up from the machine's name. */
 export function fakeEnrolment(kiosk: number, machine: string, by: number | null) {
   const enrolment = { kiosk, link: machine.padEnd(43, 'l'), signing: machine.padEnd(43, 's'), by, signature: '0'.repeat(86) };
-  return { enrolment, name: machine, host: '127.0.0.1', port: 7_400 + kiosk };
+  return { enrolment, name: machine, host: '127.0.0.1', port: 7_400 + kiosk, votes: true };
+}
+
+/** Returns a record of the key that `fakeEnrolment` makes up. By default, that is the key of a site file. */
+export function fakeKey(kiosk: number, state: KeyState = 'known', machine = `site${kiosk}`): KeyRecord {
+  return { enrolment: fakeEnrolment(kiosk, machine, null).enrolment, state };
 }

@@ -30,7 +30,12 @@ export class LogTags {
 
   /** Reports whether an id was given out by a log that a recovery has left behind, in an entry that this log does not have. */
   isLost(id: string): boolean {
+    return this.list.length > 0 && this.isOfOtherLog(id);
+  }
+
+  /** Like `isLost`, but also true for an id from a recovery that this log knows nothing of. */
+  isOfOtherLog(id: string): boolean {
     const { slot, tag } = splitId(id);
-    return this.list.length > 0 && tag !== this.find(slot);
+    return tag !== this.find(slot);
   }
 }

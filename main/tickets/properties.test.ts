@@ -8,7 +8,7 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
 import { Random } from '../simulator/random';
-import { batch, bootstrap, event, fakeEnrolment, PIN, setTime } from './fixtures';
+import { batch, bootstrap, event, fakeEnrolment, fakeKey, PIN, setTime } from './fixtures';
 import { Tickets } from './index';
 import { listTickets, Model } from './testing/model';
 
@@ -32,9 +32,9 @@ const OUTCOMES = {
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
   shift: 'ok shift_open_already shift_closed drawer_short float_spent',
-  change: 'ok change_pending no_member withdrawn',
+  change: 'ok change_pending no_such_kiosk withdrawn',
   enrol: 'ok number_taken enrolment_of_other',
-  stolen: 'ok stolen_self',
+  stolen: 'ok stolen_self no_such_kiosk',
 };
 
 /** Generates a random command. It usually refers to existing sales, holds and shifts, and often uses boundary values as amounts. */
@@ -147,7 +147,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   );
 }
 
-/** Generates an enrolment or a theft. Numbers, keys and request ids often clash. */
+/** Generates an enrolment or a theft. Numbers, keys and request ids often clash. roster.test.ts has logs with all that can happen to a key. */
 function drawRosterCommand(random: Random): Command {
   const contents = random.chance(0.8)
     ? { op: 'enrol', ...fakeEnrolment(random.pick([1, 4, 4, 5]), random.pick(['one', 'two']), random.pick([1, 1, 1, 2, null])) }
@@ -169,7 +169,8 @@ function drawLog(seed: number) {
   const tickets = new Tickets();
   const commands: Command[] = [];
   const entries: { slot: number; value: Value; results: readonly CommandResult[]; hash: string }[] = [];
-  let value: Value = { ...bootstrap(...EVENTS), locality: { ...VENUE_SETTINGS, currency: random.pick(['USD', 'CHF']) } };
+  const enrolments = [1, 2].map((kiosk) => fakeKey(kiosk).enrolment);
+  let value: Value = { ...bootstrap(...EVENTS), enrolments, locality: { ...VENUE_SETTINGS, currency: random.pick(['USD', 'CHF']) } };
   for (let slot = 1; slot <= SLOT_COUNT; slot += 1) {
     entries.push({ slot, value, results: tickets.apply(slot, value), hash: tickets.hash });
     // The time jumps ahead now and then, and is set back by a little or by a lot.

@@ -1,90 +1,100 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import { findKey, type KeyRecord, type KeyState, listKiosksIn, mergeKeys, type Revocation, toKnownKey } from '../../shared/domain/keys';
 import type { EnrolledKiosk, RosterState } from '../log/snapshot';
-import type { Recovery } from '../log/values';
 
-/** Tracks the kiosks that were enrolled through the log, and those that are joining, were left out by a recovery, or are stolen. */
+/** The log's keys, and the kiosks that wait for a vote or for their retirement. Who votes is in the memberships. */
 export class Roster {
   constructor(
-    private readonly current: RosterState = { enrolled: [], joining: [], dropped: [], retired: [], stolen: [], withdrawals: [] },
+    private readonly current: RosterState = { keys: [], revocations: [], enrolled: [], joining: [], retiring: null, withdrawals: [] },
   ) {}
 
-  /** The kiosks that were enrolled through the log, oldest first. This excludes kiosks whose keys were created with the site file. */
+  /** In log order. A change replaces the list. */
+  get keys(): readonly KeyRecord[] {
+    return this.current.keys;
+  }
+
+  /** The kiosks that were paired, oldest first. The keys of the site file are not among them. */
   get enrolledKiosks(): readonly EnrolledKiosk[] {
     return this.current.enrolled;
   }
 
-  get joiningKiosks(): readonly KioskId[] {
-    return this.current.joining;
-  }
-
-  get stolenKiosks(): readonly KioskId[] {
-    return this.current.stolen;
-  }
-
-  /** The keys of the kiosks whose enrolments a restore has lost. */
-  get missedKeys(): readonly Enrolment[] {
-    return this.current.missed ?? [];
-  }
-
-  /** The kiosks that a recovery has named as retired or missed. The log may say nothing else about them. */
-  get retiredKiosks(): readonly KioskId[] {
-    return this.current.retired;
-  }
-
-  /** Returns the state to store in a snapshot, or null if it is empty. */
-  state(): RosterState | null {
-    return Object.values(this.current).every((list = []) => list.length === 0) ? null : this.current;
+  /** Returns the state to store in a snapshot. */
+  state(): RosterState {
+    return this.current;
   }
 
   get(kiosk: KioskId): EnrolledKiosk | undefined {
     return this.enrolledKiosks.find(({ enrolment }) => enrolment.kiosk === kiosk);
   }
 
-  /** Returns the enrolment that has the same link key or the same signing key. */
-  findByKey({ link, signing }: Pick<Enrolment, 'link' | 'signing'>): Enrolment | undefined {
-    return this.enrolledKiosks.find(({ enrolment }) => enrolment.link === link || enrolment.signing === signing)?.enrolment;
+  stateOf(kiosk: KioskId): KeyState | 'unknown' {
+    return findKey(this.keys, kiosk)?.state ?? 'unknown';
   }
 
-  /** Reports whether a kiosk is enrolled but not yet a member, and is allowed to add itself as one. */
+  isStolen(kiosk: KioskId): boolean {
+    // Every command asks this, and most sites have revoked nothing.
+    return this.current.revocations.length > 0 && this.stateOf(kiosk) === 'stolen';
+  }
+
+  /** Returns the slot in which a kiosk's key was first revoked, or was revoked for this reason. It is null if there is none. */
+  findRevocationSlot(kiosk: KioskId, reason?: Revocation): Slot | null {
+    return this.current.revocations.find((other) => other.kiosk === kiosk && other.reason === (reason ?? other.reason))?.slot ?? null;
+  }
+
+  /** Returns the record that has the same link key or the same signing key. */
+  findByKey({ link, signing }: Pick<Enrolment, 'link' | 'signing'>): KeyRecord | undefined {
+    return this.keys.find(({ enrolment }) => enrolment.link === link || enrolment.signing === signing);
+  }
+
+  /** Reports whether a kiosk was paired to vote, and is still waiting for that vote. It asks for it by itself. */
   isJoining(kiosk: KioskId): boolean {
     return this.current.joining.includes(kiosk);
   }
 
-  /** Reports whether a recovery has left out a kiosk that was a member or joining, and not known to be retired. */
-  isDropped(kiosk: KioskId): boolean {
-    return this.current.dropped.includes(kiosk);
+  /** Adds keys, or advances them, in the entry of `slot`. */
+  add(keys: readonly KeyRecord[], slot: Slot): void {
+    const before = this.keys;
+    this.current.keys = mergeKeys(before, keys);
+    for (const [index, record] of this.keys.entries()) {
+      const { kiosk } = record.enrolment;
+      if (record === before[index] || record.state === 'known' || findKey(this.keys, kiosk) !== record) continue;
+      this.current.revocations.push({ kiosk, reason: record.state, slot });
+      this.endJoining(kiosk);
+    }
   }
 
-  isStolen(kiosk: KioskId): boolean {
-    return this.stolenKiosks.includes(kiosk);
+  enrol(record: EnrolledKiosk, votes: boolean, slot: Slot): void {
+    this.add([toKnownKey(record.enrolment)], slot);
+    this.current.enrolled.push(record);
+    if (votes) this.current.joining.push(record.enrolment.kiosk);
   }
 
-  /** Allows a kiosk to join. If it is already enrolled, its original record is kept. */
-  add(record: EnrolledKiosk): void {
-    const { kiosk } = record.enrolment;
-    if (this.isJoining(kiosk)) return;
-    if (this.get(kiosk) === undefined) this.current.enrolled.push(record);
-    this.welcome(kiosk);
-    this.current.joining.push(kiosk);
+  /** Does nothing if the number has no key. */
+  revoke(kiosk: KioskId, reason: Revocation, slot: Slot): void {
+    const record = findKey(this.keys, kiosk);
+    if (record !== undefined) this.add([{ ...record, state: reason }], slot);
   }
 
-  /** Notes that a kiosk belongs to the site, so that it is no longer joining, dropped or retired. */
-  welcome(kiosk: KioskId): void {
-    for (const list of ['joining', 'dropped', 'retired'] as const)
-      this.current[list] = this.current[list].filter((other) => other !== kiosk);
+  /** Notes that the newest configuration retires a kiosk. Its key stays known until that is in force, because its vote may be needed. */
+  beginRetirement(kiosk: KioskId): void {
+    this.current.retiring = kiosk;
   }
 
-  /** Revokes a kiosk's permission to add itself as a member. Returns whether it had that permission. */
-  endJoining(kiosk: KioskId): boolean {
-    const wasJoining = this.isJoining(kiosk);
+  /** Call this in the slot in which the newest configuration takes over. */
+  finishRetirement(slot: Slot): void {
+    if (this.current.retiring !== null) this.revoke(this.current.retiring, 'retired', slot);
+    this.current.retiring = null;
+  }
+
+  endJoining(kiosk: KioskId): void {
     this.current.joining = this.current.joining.filter((other) => other !== kiosk);
-    return wasJoining;
   }
 
-  /** Withdraws the requests to add a kiosk that were issued before `slot`. */
+  /** Withdraws the requests to give a kiosk a vote that were issued before `slot`. */
   withdrawAdditions(kiosk: KioskId, slot: Slot): void {
+    this.endJoining(kiosk);
     this.current.withdrawals = [...this.current.withdrawals.filter((other) => other.kiosk !== kiosk), { kiosk, slot }];
   }
 
@@ -94,29 +104,15 @@ export class Roster {
   }
 
   /**
-   * Applies a recovery. It also drops the kiosks that are joining, because the lost entries may have made them members.
-   * @returns the kiosks that it drops
+   * Applies a recovery, which leaves every key but the survivor's behind.
+   * @param keyring the survivor's keys. The entries that added or revoked some of them may be among the lost ones
+   * @returns the kiosks that it leaves behind
    */
-  recover(formerMembers: readonly KioskId[], { retired = [], missed = [] }: Pick<Recovery, 'retired' | 'missed'>): KioskId[] {
-    const { current } = this;
-    const missedKiosks = missed.map(({ kiosk }) => kiosk);
-    if (missed.length > 0) current.missed = [...this.missedKeys, ...missed];
-    current.retired = [...new Set([...current.retired, ...retired, ...missedKiosks])];
-    const isNotRetired = (kiosk: KioskId) => !retired.includes(kiosk);
-    const dropped = [...current.joining.splice(0), ...formerMembers, ...missedKiosks].filter(isNotRetired);
-    current.dropped = [...current.dropped.filter(isNotRetired), ...dropped];
-    return dropped;
-  }
-
-  /** Retires a kiosk that a recovery has left behind, so that it can no longer stop the sales. */
-  retireIfDropped(kiosk: KioskId): void {
-    if (!this.isDropped(kiosk)) return;
-    this.current.dropped = this.current.dropped.filter((other) => other !== kiosk);
-    this.current.retired = [...new Set([...this.current.retired, kiosk])];
-  }
-
-  markStolen(kiosk: KioskId): void {
-    this.endJoining(kiosk);
-    if (!this.isStolen(kiosk)) this.current.stolen.push(kiosk);
+  recover(survivor: KioskId, keyring: readonly KeyRecord[], slot: Slot): KioskId[] {
+    const earlier = listKiosksIn(this.keys, 'left_behind');
+    this.add(keyring, slot);
+    for (const kiosk of listKiosksIn(this.keys, 'known')) if (kiosk !== survivor) this.revoke(kiosk, 'left_behind', slot);
+    this.current.retiring = null;
+    return listKiosksIn(this.keys, 'left_behind').filter((kiosk) => !earlier.includes(kiosk));
   }
 }

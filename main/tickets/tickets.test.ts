@@ -274,7 +274,7 @@ describe('change', () => {
     expect(results).toMatchObject([
       { ok: true, op: 'change', slot: 2 },
       { ok: false, op: 'change', reason: 'change_pending', message: 'another membership change is still pending; try again later' },
-      { ok: false, op: 'change', reason: 'unknown_kiosk', message: 'kiosk 7 is not a member of this site; status lists the members' },
+      { ok: false, op: 'change', reason: 'unknown_kiosk', message: 'this site has no kiosk 7, so nothing was changed; check the number' },
       { ok: false, op: 'change', reason: 'not_allowed', message: "kiosk 7 is the last member and can't be removed; add another one first" },
     ]);
     expect(applyOne(tickets, change('plain', 'add', 4))).toMatchObject({ ok: false, reason: 'not_allowed' });
@@ -358,7 +358,8 @@ describe('the hash chain', () => {
     tickets.apply(3, NO_OP);
     // The expected hash input is written out by hand. It has sorted keys, and contains no ballots or message texts.
     const bootstrapJson =
-      '{"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"bootstrap",' +
+      `{"enrolments":[{"by":null,"kiosk":1,"link":"${'site1'.padEnd(43, 'l')}","signature":"${'0'.repeat(86)}","signing":"${'site1'.padEnd(43, 's')}"}],` +
+      '"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"bootstrap",' +
       '"locality":{"currency":"USD","place":"Harder Stadium","timeZone":"America/Los_Angeles"},' +
       '"members":[{"host":"127.0.0.1","incarnation":"incarnation1","name":"One","node":1,"port":7401,"priority":0}],"uid":"uid00000",' +
       `"version":${COMMANDS_VERSION}}`;

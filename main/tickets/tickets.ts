@@ -8,8 +8,8 @@ import { PERMISSIONS } from '../../shared/constants';
 import type { Clerk } from '../../shared/domain/clerks';
 import type { TicketCode } from '../../shared/domain/codes';
 import type { EventState } from '../../shared/domain/events';
-import type { HandedInKey } from '../../shared/domain/handIn';
 import type { RequestId } from '../../shared/domain/ids';
+import { listKiosksIn, toKnownKey } from '../../shared/domain/keys';
 import type { VenueSettings } from '../../shared/domain/site';
 import type { Updates } from '../../shared/domain/updates';
 import type { MessageFields } from '../../shared/i18n/messages';
@@ -29,7 +29,7 @@ import { Admissions } from './admissions';
 import { CodeDigests } from './codeDigests';
 import { admit } from './commands/admit';
 import { buy } from './commands/buy';
-import { change } from './commands/change';
+import { applyNewMembers, change } from './commands/change';
 import { clerk, resetCode } from './commands/clerk';
 import { event } from './commands/event';
 import type { CommandHandler, State } from './commands/handler';
@@ -39,7 +39,7 @@ import { confirm, print } from './commands/print';
 import { replace } from './commands/replace';
 import { importSale, lend, settle, writeOff } from './commands/reserve';
 import { cancel, voidSale } from './commands/reversal';
-import { enrol, recordThefts, stolen } from './commands/roster';
+import { enrol, stolen, withholdStolenReserves } from './commands/roster';
 import { site } from './commands/site';
 import { update } from './commands/update';
 import { HashChain, INITIAL_HASH } from './hashChain';
@@ -61,7 +61,6 @@ import { Roster } from './roster';
 import { Rows } from './rows';
 import { findTicketIndex, formatSaleId, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
 import { Shifts, toTransaction } from './shifts';
-import { listRetiredKiosks } from './signers';
 import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
 
 /** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */
@@ -147,7 +146,6 @@ export class Tickets implements State {
   readonly inventory: Inventory;
   readonly reserves: Reserves;
   readonly roster: Roster;
-  handedInKeys: readonly HandedInKey[];
   /** Oldest first; see `epochs.ts`. */
   epochs: readonly EpochRecord[];
   /** The results that never expire: those of successful membership changes and of commands that were executed offline. */
@@ -187,7 +185,6 @@ export class Tickets implements State {
     this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
-    this.handedInKeys = header.handedInKeys ?? [];
     this.epochs = header.epochs;
     this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.logTags, this.tables.sales, header.replacements);
     this.reversals = new Reversals(this.tables.undone);
@@ -205,7 +202,6 @@ export class Tickets implements State {
   snapshot(): Snapshot {
     const tableParts = TABLE_KINDS.flatMap((kind) => this.tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
     const reserves = this.reserves.state();
-    const roster = this.roster.state();
     const reportedSince = [...this.shifts.reportedSince];
     const header: SnapshotHeader = {
       slot: this.slot,
@@ -224,8 +220,7 @@ export class Tickets implements State {
       ...(this.shifts.corrections.length === 0 ? {} : { corrections: [...this.shifts.corrections] }),
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
-      ...(roster === null ? {} : { roster }),
-      ...(this.handedInKeys.length === 0 ? {} : { handedInKeys: this.handedInKeys }),
+      roster: this.roster.state(),
       epochs: this.epochs,
       ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
       firstRows: mapTables((kind) => this.tables[kind].first),
@@ -248,6 +243,12 @@ export class Tickets implements State {
 
   wasEverMember(kiosk: KioskId): boolean {
     return this.membership.some(({ members }) => members.some((member) => member.node === kiosk));
+  }
+
+  /** Reports whether an incarnation's vote has gone to another one with the same key. It never gets one again. */
+  isReplaced({ node, incarnation }: Pick<Member, 'node' | 'incarnation'>): boolean {
+    const holders = this.membership.flatMap(({ members }) => members.filter((member) => member.node === node));
+    return holders.at(-1)?.incarnation !== incarnation && holders.some((holder) => holder.incarnation === incarnation);
   }
 
   /**
@@ -311,9 +312,11 @@ export class Tickets implements State {
     if (value.kind === 'batch' && value.setsTimeBack) this.setTime(value.at);
     else if (value.kind === 'batch' || value.kind === 'recovery') this.setTime(Math.max(this.time, value.at));
     const kiosksBefore = commandsIn(value).some(mayStartEpoch) ? this.kiosksDigest : null;
+    // This comes first, because the entry may be the next configuration.
+    const isInForce = slot > 1 && slot === getFirstGovernedSlot(this.membership.at(-1)!);
+    if (isInForce) this.roster.finishRetirement(slot);
     const results = this.execute(slot, value);
     this.chain.add(slot, value, results);
-    const isInForce = slot > 1 && slot === getFirstGovernedSlot(this.membership.at(-1)!);
     const haveKiosksChanged = kiosksBefore !== null && kiosksBefore !== this.kiosksDigest;
     if (isInForce || value.kind === 'configuration' || value.kind === 'recovery' || haveKiosksChanged) this.startEpoch();
     return results;
@@ -321,16 +324,11 @@ export class Tickets implements State {
 
   /** The hash covers part of the state as well as the log, because a false snapshot could come with the hash of the true log. */
   private startEpoch(): void {
-    const { slot, roster } = this;
-    const voters = this.membership.findLast((entry) => entry.kind === 'recovery' || getFirstGovernedSlot(entry) <= slot)?.members ?? [];
-    const retired = listRetiredKiosks(this).filter((kiosk) => !voters.some(({ node }) => node === kiosk));
     const epoch = {
-      slot,
+      slot: this.slot,
       seed: digestForEpoch([this.hash, [...this.clerks.values()], this.resetCodeHash]),
       kiosks: this.kiosksDigest,
-      barred: [...roster.stolenKiosks, ...retired],
-      enrolledCount: roster.enrolledKiosks.length,
-      stolenCount: roster.stolenKiosks.length,
+      revoked: this.roster.state().revocations.flatMap(({ kiosk, slot }) => (slot === this.slot ? kiosk : [])),
     };
     this.epochs = [...this.epochs, { ...epoch, hash: digestForEpoch(epoch) }];
   }
@@ -341,7 +339,7 @@ export class Tickets implements State {
     return this.epochs.every(isSound) && (this.epochs.at(-1)?.kiosks ?? this.kiosksDigest) === this.kiosksDigest;
   }
 
-  /** A digest of the enrolments, thefts and members. It changes only with a new epoch. */
+  /** A digest of the keys and the members. It changes only with a new epoch. */
   get kiosksDigest(): string {
     return digestForEpoch([this.roster.state(), this.memberships]);
   }
@@ -447,16 +445,7 @@ export class Tickets implements State {
       previousMembership === undefined ? null : { ...previousMembership, fromSlot: getFirstGovernedSlot(previousMembership) },
     );
     if (membership !== null) this.membership.push(membership);
-    const leftBehind =
-      value.kind === 'recovery'
-        ? this.roster.recover(
-            previousMembership!.members.map(({ node }) => node),
-            value,
-          )
-        : [];
-    for (const { node: kiosk } of membership?.members ?? []) this.roster.welcome(kiosk);
-    if (value.kind === 'configuration' && membership !== null && value.command.change.kind === 'remove')
-      this.roster.withdrawAdditions(value.command.change.kiosk, slot);
+    for (const { node: kiosk } of membership?.members ?? []) this.roster.endJoining(kiosk);
     switch (value.kind) {
       case 'bootstrap':
         this.bootstrap(value);
@@ -465,8 +454,8 @@ export class Tickets implements State {
         return [];
       case 'recovery':
         this.logTags.add(slot, value.tag);
-        this.holdBack(slot, value, leftBehind, previousMembership!);
-        recordThefts(this, value.stolen ?? []);
+        this.holdBack(slot, value, this.roster.recover(value.members[0]!.node, value.keys, slot), previousMembership!);
+        withholdStolenReserves(this, listKiosksIn(this.roster.keys, 'stolen'));
         return [];
       case 'version':
         this.version = Math.max(this.version, value.version);
@@ -479,16 +468,16 @@ export class Tickets implements State {
   }
 
   /** Turns the selling order of each event round, and holds back what the kiosks that a recovery has left behind may have sold. */
-  private holdBack(slot: Slot, { unseen, members }: Recovery, leftBehind: readonly KioskId[], before: MembershipEntry): void {
+  private holdBack(slot: Slot, { unseen }: Recovery, kiosks: KioskId[], before: MembershipEntry): void {
     const items = this.inventory.pools.flatMap(
       (pool) => pool.recover(unseen?.find(({ event }) => event === pool.spec.id)?.n, this.maxReserves(before)) ?? [],
     );
-    const kiosks = leftBehind.filter((kiosk) => kiosk !== members[0]!.node);
     if (items.length > 0)
       this.reserves.heldBack.all.push({ id: this.logTags.formatId(slot, 1), kiosks, since: this.time, state: 'open', items });
   }
 
-  private bootstrap({ events, locality, manager, version }: Bootstrap): void {
+  private bootstrap({ enrolments, events, locality, manager, version }: Bootstrap): void {
+    this.roster.add(enrolments.map(toKnownKey), 1);
     this.version = version;
     this.venueSettings = locality;
     if (manager !== undefined) {
@@ -510,8 +499,7 @@ export class Tickets implements State {
   private applyConfiguration(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
     const storedResult = this.findEarlierResult(command);
     if (storedResult !== null) return { ...storedResult, duplicate: true };
-    if (changed) this.reserves.onMembershipChanged(command.change.kiosk);
-    const result: CommandResult = change.apply(this, { ...command, outcome: changed ? 'done' : 'change_pending' }, slot, 1);
+    const result = applyNewMembers(this, command, changed, slot);
     this.storeResult(command, result);
     return result;
   }

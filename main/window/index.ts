@@ -40,9 +40,7 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
       `an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafeSwitch}`,
     );
 
-  // Share the environment variables with the worker, so that it sees the change if `openWindow` sets TMPDIR later.
-  const worker = new Worker(resolveBuildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
-  registerKioskThread(worker);
+  const worker = startWorker();
 
   // Usually the window can open now, before any more code is loaded.
   const spec = peekWindowSpec(argv, isInstalled());
@@ -54,7 +52,14 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
   if (kiosk === null) return;
   const window = earlyWindow ?? (await loadSpecAndOpenWindow(kiosk));
   if (window === null) return;
-  await startKioskInWorker(worker, kiosk, window);
+  await startKioskInWorker(worker, startWorker, kiosk, window);
+}
+
+function startWorker(): Worker {
+  // Share the environment variables with the worker, so that it sees the change if `openWindow` sets TMPDIR later.
+  const worker = new Worker(resolveBuildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
+  registerKioskThread(worker);
+  return worker;
 }
 
 /** Applies the settings that Electron accepts only before it is ready, and sets a deadline for quitting. */

@@ -6,7 +6,7 @@ import { matchLanguage } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
 import { findJoinedKiosk, parseKioskArguments, withUsage } from '../cli/kioskArguments';
 import type { KioskArguments } from '../kiosk';
-import { armShutdownWatchdog, attachLogFile, log } from '../kiosk/failStop';
+import { armShutdownWatchdog, attachLogFile, HEALING, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
@@ -77,19 +77,27 @@ export async function loadSpecAndOpenWindow({ args, installation }: KioskLaunchO
  *
  * If an installed kiosk fails to start, the window shows the error and the start is retried, because the machine may be unattended. A disk
  * error is retried in the same way for any kiosk. Any other failure ends the process.
+ *
+ * A kiosk that heals is started again in a new thread from `startWorker`, so that nothing of its old state is left. Its window stays open.
  */
 export async function startKioskInWorker(
-  worker: Worker,
+  firstWorker: Worker,
+  startWorker: () => Worker,
   { args, installation }: KioskLaunchOptions,
   kioskWindow: KioskWindow,
 ): Promise<void> {
   const { window, ipc } = kioskWindow;
   const mode = chooseWindowMode(installation);
-  let { rejoin } = args;
+  let worker = firstWorker;
+  let onMessage: (message: unknown) => void;
+  let unwatch = () => {};
+  let healCount = 0;
+  let isStopping = false;
   let restartsAfterStop = false;
   // After a failed start, the page keeps showing the error until a later start has succeeded.
   const isShowingKiosk = () => kioskWindow.failure === null;
   const stop = () => {
+    isStopping = true;
     kioskWindow.mayClose = true;
     armShutdownWatchdog();
     void kiosk.stop();
@@ -109,8 +117,6 @@ export async function startKioskInWorker(
       stop();
     },
     onFolderLocked(folder) {
-      // `--rejoin` moves the old data into quarantine. Clear the flag, so that a retry of a failed start does not do that a second time.
-      rejoin = false;
       attachLogFile(new LogFile(folder));
     },
     onStartupRoutes(routes) {
@@ -122,47 +128,75 @@ export async function startKioskInWorker(
     },
     onMenuTexts(texts) {
       // In `counter` mode, the window has no menu.
-      if (mode !== 'counter') setupMenu(texts, stop);
+      if (mode !== 'counter') setupMenu(texts, () => kioskWindow.stop());
     },
     onStopping: armShutdownWatchdog,
-    onStopped(status) {
+    onStopped(ending) {
+      if (ending === HEALING && !isStopping) return void heal();
       kioskWindow.mayClose = true;
       if (restartsAfterStop) relaunch();
-      else exitApp(status);
+      else exitApp(ending === HEALING ? 0 : ending);
     },
   };
   const kiosk = createBirpc<KioskThread, MainThread>(functions, {
     post: (message) => worker.postMessage(message),
-    on: (listener) => worker.on('message', listener),
+    on(listener) {
+      onMessage = listener;
+      worker.on('message', listener);
+    },
     timeout: -1,
   });
   const screenshotFile = readSwitch('picture');
   const updateScreenshot = screenshotFile === '' ? null : setupScreenshots(window, kiosk.isSelling, screenshotFile, log);
 
   const systemLanguage = matchLanguage(app.getLocale());
-  const start = () => kiosk.start({ args: { ...args, rejoin }, installation, mode, systemLanguage });
-  let startResult = await start();
-  while (!startResult.ok) {
-    if (installation === null && startResult.said.code !== 'file_failed') return exitWithError(startResult.message);
-    await showStartFailure(kioskWindow, startResult, installation !== null);
-    // A kiosk that does not run needs no turn, and the other package may be the remedy.
-    if ((await findReplacement()) !== null) return relaunchAfterFailure(kioskWindow);
-    startResult = await start();
-  }
+  /** Starts the kiosk, and gives it the window. Returns null if the process is ending instead. */
+  const run = async () => {
+    const start = () => kiosk.start({ args, installation, mode, systemLanguage, healCount });
+    let startResult = await start();
+    while (!startResult.ok) {
+      if (installation === null && startResult.said.code !== 'file_failed') {
+        exitWithError(startResult.message);
+        return null;
+      }
+      await showStartFailure(kioskWindow, startResult, installation !== null);
+      // A kiosk that does not run needs no turn, and the other package may be the remedy.
+      if ((await findReplacement()) !== null) {
+        relaunchAfterFailure(kioskWindow);
+        return null;
+      }
+      startResult = await start();
+    }
+    kioskWindow.stop = stop;
+    unwatch = watchKioskThread(worker, kiosk.ping);
+    ipc.serve(kiosk.call);
+    clearStartFailure(kioskWindow);
+    return startResult.value;
+  };
+  const heal = async () => {
+    const oldWorker = worker;
+    unwatch();
+    healCount += 1;
+    kioskWindow.stop = () => exitApp(0);
+    // The page's calls wait until the new thread serves their routes.
+    ipc.serve(kiosk.call, []);
+    worker = startWorker().on('message', onMessage);
+    await oldWorker.off('message', onMessage).terminate();
+    window.webContents.reload();
+    await run();
+  };
+  const readyInfo = await run();
+  if (readyInfo === null) return;
 
   // In the demo, stdout is a pipe to `npm start`. If that script is killed, the broken pipe must not crash the kiosk.
   if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
-  kioskWindow.stop = stop;
   app.on('before-quit', (event) => {
     event.preventDefault();
-    stop();
+    kioskWindow.stop();
   });
   if (installation !== null) keepDisplayAwake();
   watchSuspendAndResume(() => void kiosk.onSuspendOrResume());
-  watchKioskThread(worker, kiosk.ping);
-  ipc.serve(kiosk.call);
-  clearStartFailure(kioskWindow);
-  writeLines(process.stdout, `ready ${JSON.stringify(startResult.value)}`);
+  writeLines(process.stdout, `ready ${JSON.stringify(readyInfo)}`);
 }
 
 function chooseWindowMode(installation: Installation | null): WindowMode {

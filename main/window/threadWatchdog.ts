@@ -11,20 +11,26 @@ const MISSED_PINGS_MAX = 30;
  * Watches the kiosk's thread. If the thread exits or stops responding, this throws an uncaught error to end the process, so that the window
  * does not keep showing stale data. Pings are counted rather than timed, so suspending the process or the machine is not mistaken for a
  * hang.
+ * @returns a function that ends the watch
  */
-export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unknown>): void {
-  worker.once('exit', (status) => {
+export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unknown>): () => void {
+  const onExit = (status: number) => {
     throw new Error(`the kiosk's thread exited with status ${status}`);
-  });
+  };
+  worker.once('exit', onExit);
   let missedPings = 0;
   const onResponse = () => {
     missedPings = 0;
   };
-  setInterval(() => {
+  const timer = setInterval(() => {
     missedPings += 1;
     if (missedPings > MISSED_PINGS_MAX) throw new Error("the kiosk's thread does not respond");
     void ping().then(onResponse);
   }, PING_INTERVAL_MS);
+  return () => {
+    clearInterval(timer);
+    worker.off('exit', onExit);
+  };
 }
 
 /**

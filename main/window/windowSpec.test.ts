@@ -29,14 +29,14 @@ describe('the kiosk to open a window for', () => {
 
   it('has the data folder that the kiosk will use, among the switches of Chromium', async () => {
     await writeJson(sitePath, SITE);
-    const argv = ['--lang=de', `--site=${sitePath}`, '--metrics', '9100', '--demo', '1', '--data', 'a=b', '--rejoin'];
+    const argv = ['--lang=de', `--site=${sitePath}`, '--metrics', '9100', '--demo', '1', '--data', 'a=b', '--headless'];
     const dataPath = resolveUserPath('a=b');
     expect(peekWindowSpec(argv, false)?.folder).toBe(dataPath);
     const metrics = { host: '127.0.0.1', port: 9100 };
-    expect(parseKioskArguments(argv)).toEqual({ ok: true, value: { kiosk: 1, sitePath: sitePath, dataPath, metrics, rejoin: true } });
+    expect(parseKioskArguments(argv)).toEqual({ ok: true, value: { kiosk: 1, sitePath: sitePath, dataPath, metrics } });
   });
 
-  it.each([[['1', '2']], [['one']], [['1', '--data']], [['1', '--data=']], [['1', '--data', '--rejoin']]])(
+  it.each([[['1', '2']], [['one']], [['1', '--data']], [['1', '--data=']], [['1', '--data', '--headless']]])(
     'is none for %j, which the kiosk refuses',
     async (invalidArgs) => {
       await writeJson(sitePath, SITE);

@@ -11,7 +11,7 @@ import type { Catalogue } from '../../shared/i18n/catalogue';
 import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
 import { type KioskArguments, type RunningKiosk, startKiosk } from '../kiosk';
-import { armShutdownWatchdog } from '../kiosk/failStop';
+import { armShutdownWatchdog, type Ending } from '../kiosk/failStop';
 import { type DocumentRenderer, type Drivers, type PrintQueue, ReceiptSpooler, type Spooler } from '../printing';
 import { getPrintFolder, PrintQueueStore, type SavedQueue } from '../printing/store';
 import { Guide } from '../routes/guide';
@@ -35,6 +35,7 @@ interface StartOptions {
   readonly installation: Installation | null;
   readonly mode: WindowMode;
   readonly systemLanguage: Language;
+  readonly healCount: number;
 }
 
 /** The functions that the main thread can call in the kiosk's thread. */
@@ -59,8 +60,10 @@ export interface MainThread extends Desktop, Omit<KioskLifecycle, 'isInstalled'>
   onStartupRoutes(routes: readonly string[]): void;
   onUpdate(route: string, update: RouteUpdate): void;
   onMenuTexts(texts: Catalogue['menu']): void;
+  /** Stops the kiosk, and starts the program again. */
+  restart(): Promise<void>;
   onStopping(): void;
-  onStopped(status: number): void;
+  onStopped(ending: Ending): void;
   renderPdf: DocumentRenderer;
   renderBitmap: DocumentRenderer;
   /** Prepares `renderBitmap` and `encodeBand`, so that the first ticket is as fast as later ones. */
@@ -114,6 +117,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
   let unsubscribe = () => {};
   const startResult = await startKiosk({
     ...options.args,
+    healCount: options.healCount,
     log,
     async onFolderLocked(folder) {
       void main.onFolderLocked(folder);
@@ -210,7 +214,7 @@ function setupServices(
       preloadPrintPage: main.preloadPrintPage,
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
-    lifecycle: { isInstalled: installation !== null, restart: main.restart, startOver: main.startOver },
+    lifecycle: { isInstalled: installation !== null, startOver: main.startOver },
     getPrintDeps: () => createPageDeps(printingDeps),
     drivers,
     openDrawer,

@@ -112,15 +112,17 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
 function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
   const eventIds = events.map(({ id }) => id);
   const ticketTypes = events.flatMap(({ id, categories }) => [id, ...categories.map((category) => `${id}/${category.id}`)]);
-  const kioskIds = kiosks.map(({ id }) => String(id));
+  const listIds = (...states: string[]) => kiosks.filter(({ key }) => states.includes(key)).map(({ id }) => String(id));
+  const kioskIds = listIds('known');
   return {
     commands: COMMAND_NAMES,
     argumentWords: {
       buy: ticketTypes,
       show: eventIds,
       help: COMMAND_NAMES,
-      change: ['add', 'remove', 'readmit', 'leader', 'address', ...kioskIds],
+      change: ['add', 'remove', 'leader', 'address', ...kioskIds],
       add_kiosk: kioskIds,
+      retire: listIds('known', 'left_behind'),
       event: ['create', 'open', 'close', 'postpone', 'revalidate', 'cancel', 'change', ...eventIds],
       clerk: ['add', 'change', 'disable', 'enable', ...session.clerks.map(({ id }) => id)],
       shift: ['open', 'close', 'in', 'out'],

@@ -8,13 +8,10 @@ const kiosks = [
 ];
 const view = { kiosks, site: { currency: 'USD' } } as unknown as KioskView;
 
-it.each(['add_kiosk 4', 'add_kiosk --id a 4', 'change add 4', 'change readmit 4'])(
-  'says to start the kiosk that `%s` waits for',
-  (line) => {
-    expect(getWaitingText(line, view)).toBe('Waiting for kiosk 4. If it isn’t running, start it first.');
-  },
-);
+it.each(['add_kiosk 4', 'add_kiosk --id a 4', 'change add 4'])('says to start the kiosk that `%s` waits for', (line) => {
+  expect(getWaitingText(line, view)).toBe('Waiting for kiosk 4. If it isn’t running, start it first.');
+});
 
-it.each(['add_kiosk 5', 'change remove 4', 'buy 4', 'add_kiosk'])('says nothing of the kind for `%s`', (line) => {
+it.each(['add_kiosk 5', 'change remove 4', 'retire 4', 'buy 4', 'add_kiosk'])('says nothing of the kind for `%s`', (line) => {
   expect(getWaitingText(line, view)).toBe('…');
 });

@@ -6,7 +6,7 @@ import { messages } from '../messages';
 export function getWaitingText(line: string, { kiosks, site }: KioskView): string {
   const parsed = parseLine(line, site.currency);
   const request = parsed?.ok ? parsed.request : null;
-  const needsKiosk = request?.op === 'add_kiosk' || (request?.op === 'change' && ['add', 'readmit'].includes(request.change));
+  const needsKiosk = request?.op === 'add_kiosk' || (request?.op === 'change' && request.change === 'add');
   if (!needsKiosk || kiosks.some(({ id, isConnected }) => id === request.kiosk && isConnected)) return messages.commandConsole.running;
   return messages.kiosks.startFirst(request.kiosk);
 }

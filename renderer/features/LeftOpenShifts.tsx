@@ -1,16 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import { isMember } from '../../shared/readiness/members';
+import { isKnown } from '../../shared/readiness/members';
 import { routeQuery } from '../api/queries';
 import { messages } from '../messages';
 
 /** How many recent shifts to check. */
 const SHIFTS_MAX = 50;
 
-/** Warns the manager about shifts that were left open at a stolen or removed kiosk. */
+/** Warns the manager about shifts that were left open at a kiosk that no longer belongs to the site. */
 export function LeftOpenShifts({ view }: { view: KioskView }) {
-  const formerKioskIds = view.kiosks.filter((kiosk) => kiosk.stolen !== null || !isMember(kiosk)).map(({ id }) => id);
+  const formerKioskIds = view.kiosks.filter((kiosk) => !isKnown(kiosk)).map(({ id }) => id);
   const enabled = formerKioskIds.length > 0 && hasAccess(view.session, ['reports']);
   const { data: shifts = [] } = useQuery({ ...routeQuery('shifts', { before: null, limit: SHIFTS_MAX }), enabled });
   return shifts

@@ -9,7 +9,7 @@ interface EventField {
   readonly event: string;
   readonly label: string;
   /** Without it, the input starts empty. */
-  readonly initial?: number;
+  readonly initial?: number | undefined;
 }
 
 /**

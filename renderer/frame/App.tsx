@@ -21,7 +21,7 @@ import { useTouchInput } from '../input/touch';
 import { useIgnoredScan } from '../input/useScan';
 import type { Flow } from '../kiosks/flows/flow';
 import { type KioskActivity, useKioskActivity } from '../kiosks/useKioskActivity';
-import { findBlockedReason, useMembershipChange } from '../kiosks/useMembershipChange';
+import { useMembershipChange } from '../kiosks/useMembershipChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
 import { MessagesDialog } from '../open-sales/MessagesDialog';
@@ -132,7 +132,7 @@ function isDisconnected({ connection }: KioskView): boolean {
 
 function SignedOut({ view }: { view: KioskView }) {
   const [messagesOpen, setMessagesOpen] = useState(false);
-  const notices = [...listStateNotices(view, useFreshness(isDisconnected(view)), null, null), ...listUpdateNotices(view, null)];
+  const notices = [...listStateNotices(view, useFreshness(isDisconnected(view)), null), ...listUpdateNotices(view, null)];
   return (
     <div className="stage fill flex-column">
       <Header view={view} offlineText={describeOfflineState(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
@@ -229,17 +229,8 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   }, [isSelling]);
 
   const freshness = useFreshness(screen === 'log' || isDisconnected(view));
-  const readmit = (kiosk: number) => {
-    setScreen('kiosks');
-    membershipChange.run({ op: 'change', change: 'readmit', kiosk });
-  };
   const notices = [
-    ...listStateNotices(
-      view,
-      freshness,
-      screens.includes('kiosks') && findBlockedReason(view, membershipChange) === null ? readmit : null,
-      setFlow,
-    ),
+    ...listStateNotices(view, freshness, setFlow),
     ...listPrinterNotices(queue, () => setScreen('printing')),
     ...reports,
     ...listUnprintableNotices(view, queue?.blockedSaleCount ?? 0),
@@ -320,7 +311,11 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
       </div>
       {sale.dialog}
       {membershipChange.pinDialog}
-      <Suspense>{flow !== null && <FlowHost flow={flow} view={view} onFlowChange={setFlow} onNavigate={setScreen} />}</Suspense>
+      <Suspense>
+        {flow !== null && (
+          <FlowHost flow={flow} view={view} onChange={membershipChange.run} onFlowChange={setFlow} onNavigate={setScreen} />
+        )}
+      </Suspense>
       {messagesOpen && (
         <MessagesDialog unfinishedItems={unfinishedItems} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
           <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />

@@ -80,7 +80,6 @@ export function NoticeRows({ notices, onDone }: { notices: readonly Notice[]; on
         </span>
         {action !== undefined && (
           <Button
-            disabled={action.disabled}
             onClick={() => {
               onDone();
               action.run();

@@ -9,11 +9,17 @@ function reachesMajority({ reachableMemberCount, memberCount }: KioskView): bool
   return 2 * reachableMemberCount > memberCount;
 }
 
+/** Reports whether a new kiosk has yet to sell. One whose vote has to wait is a kiosk like any other. */
+export function isJoining(view: KioskView): boolean {
+  const isLoading = view.connection === 'waiting' && (view.memberCount === 0 || view.notSellingCause?.kind === 'fetching');
+  return view.isJoining && (view.connection === 'starting' || (isLoading && view.remedy === null));
+}
+
 /** Names the kiosk's state, unless it sells offline. A kiosk that has its majority says what else it waits for. */
 export function nameConnection(view: KioskView): string {
   const status = sellingStatus(view);
   const cause = view.notSellingCause?.kind;
-  if (view.isJoining && (status === 'starting' || status === 'waiting')) return messages.majority.joining;
+  if (isJoining(view) && (status === 'starting' || status === 'waiting')) return messages.majority.joining;
   if (
     status === 'waiting' &&
     showsProtocol(view) &&
@@ -30,7 +36,7 @@ export function describeConnection(view: KioskView): string {
   const cause = view.notSellingCause?.kind;
   if (cause === 'stolen') return texts.stolen;
   if (view.role === 'removed') return texts.notMember;
-  if (view.role === 'faulty') return isTooOld(view) ? texts.update : texts.startAgain;
+  if (view.role === 'faulty') return isTooOld(view) ? texts.update : texts.seeMessage;
   if (cause === 'problem') return texts.otherLog;
   if (view.connection === 'starting') return texts.connecting;
   const unreportedCount = view.reserve?.unreported.length ?? 0;

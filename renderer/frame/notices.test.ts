@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
+import { localized } from '../../shared/i18n/messages';
 import { AWAY, createSite } from '../../shared/readiness/fixtures';
 import {
   describeOfflineState,
   formatNotes,
+  listStateNotices,
   listUnfinishedItemNotices,
   listUnprintableNotices,
   listUpdateNotices,
@@ -61,6 +63,21 @@ it('counts each sort of unfinished item as a message of its own', () => {
     { kind: 'waiting', title: '1 action is being checked' },
     { kind: 'note', title: '1 late result: tap to see it' },
     { kind: 'note', title: '1 sale is not printed' },
+  ]);
+});
+
+it('says nothing of a kiosk without a vote, even one that waits for its vote', () => {
+  const site = createSite([{ membership: 'learner' }, {}, { ...AWAY, membership: 'none' }]);
+  const view = { ...site, role: 'learner', isJoining: true, problem: null, remedy: null, warnings: [] };
+  const listIds = (connection: string) => listStateNotices({ ...view, connection } as unknown as KioskView, null, null).map(({ id }) => id);
+  expect([listIds('starting'), listIds('selling')]).toEqual([['joining'], []]);
+});
+
+it('tells a kiosk that is shut out only why it has stopped, and offers to start over', () => {
+  const notSellingCause = { kind: 'linkError', said: localized('shut_out') };
+  const view = { ...createSite([{}, AWAY]), connection: 'cut_off', problem: null, notSellingCause, remedy: 'start_over', warnings: [] };
+  expect(listStateNotices(view as unknown as KioskView, null, () => undefined)).toMatchObject([
+    { kind: 'problem', text: expect.stringContaining("can't link"), action: { label: 'Start over' } },
   ]);
 });
 

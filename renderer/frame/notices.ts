@@ -8,7 +8,7 @@ import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/r
 import { describeIncident } from '../../shared/i18n/incidentText';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
-import { isMember, isOnline } from '../../shared/readiness/members';
+import { isKnown, isMember, isOnline } from '../../shared/readiness/members';
 import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/updates';
 import { groupBy } from '../features/groupBy';
 import { selectNotesToShow } from '../features/notes';
@@ -21,7 +21,7 @@ import { messages } from '../messages';
 import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
-import { nameConnection } from './connectionText';
+import { isJoining, nameConnection } from './connectionText';
 import type { Page } from './screens';
 
 /** The kinds of notices, the most urgent first. */
@@ -38,7 +38,7 @@ export interface Notice {
   readonly text?: string | null;
   /** The error code, which the user can give to support. */
   readonly code?: string;
-  readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean };
+  readonly action?: { readonly label: string; readonly run: () => void };
 }
 
 /** Whether the site has no clerks yet. This is known only once the kiosk has applied the start of the log. */
@@ -48,13 +48,11 @@ export function hasNoClerks({ session, applied }: KioskView): boolean {
 
 /**
  * Returns notices about the kiosk's state, such as why it can't sell, most important first.
- * @param onReadmit readmits a kiosk that has lost its data; if null, the Readmit button is disabled
  * @param onFlowChange opens the guided flow that fixes a problem; null if nobody is signed in
  */
 export function listStateNotices(
   view: KioskView,
   freshness: Freshness | null,
-  onReadmit: ((kiosk: number) => void) | null,
   onFlowChange: ((flow: Flow) => void) | null,
 ): readonly Notice[] {
   const offer = (flow: Flow | null) =>
@@ -66,10 +64,12 @@ export function listStateNotices(
     const codeField = view.notSellingCause?.kind === 'problem' ? { code: view.notSellingCause.said.code } : {};
     return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField, ...remedy }];
   }
-  if (view.isJoining && view.connection !== 'cut_off')
+  if (view.notSellingCause?.kind === 'no_sales' && !view.isJoining)
+    return [{ id: 'no-sales', kind: 'problem', title: messages.state.dataLost, text: reason, ...remedy }];
+  if (isJoining(view))
     return [
       {
-        id: 'learner',
+        id: 'joining',
         kind: 'note',
         title: messages.state.joining,
         text: isStarting && view.notSellingCause?.kind !== 'fetching' ? null : reason,
@@ -78,30 +78,22 @@ export function listStateNotices(
   if (view.role === 'founding' && !isStarting)
     return [{ id: 'founding', kind: 'waiting', title: messages.state.bootstrapping, text: reason, ...remedy }];
   if (view.role === 'removed') {
-    const title = view.notSellingCause?.kind === 'stolen' ? messages.state.stolen : messages.state.removed;
+    const kind = view.notSellingCause?.kind;
+    const title = messages.state[kind === 'stolen' || kind === 'problem' ? kind : 'removed'];
     return [{ id: 'removed', kind: 'problem', title, text: reason, ...remedy }];
   }
+  if (view.remedy === 'start_over' && !isOffline(view))
+    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...remedy }];
   const notices: Notice[] = [];
   if (isOffline(view)) notices.push({ ...createOfflineNotice(view), ...remedy });
   else if (reason !== null && !isStarting)
     notices.push({
       id: 'why',
       kind: 'waiting',
-      title: view.role === 'learner' && !view.hasLostData ? messages.state.learner : nameConnection(view),
+      title: nameConnection(view),
       text: freshness?.confirmed === false ? `${reason}. ${messages.state.lastKnown(freshness.ageSeconds)}` : reason,
       ...remedy,
     });
-  else if (view.role === 'learner' && !view.hasLostData && !isStarting)
-    notices.push({ id: 'learner', kind: 'note', title: messages.state.learner });
-  for (const { id, isSelf, membership } of view.kiosks)
-    if (membership === 'lost')
-      notices.push({
-        id: `lost-${id}`,
-        kind: 'waiting',
-        title: isSelf ? messages.state.dataLost : messages.state.lost(id),
-        text: isSelf ? messages.state.dataLostText : messages.state.lostText,
-        action: { label: messages.kiosks.readmitLabel(id), run: () => onReadmit?.(id), disabled: onReadmit === null },
-      });
   for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
     const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
     if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });
@@ -131,7 +123,7 @@ export function listBackupNotices(
   if (ageMs !== null && ageMs >= BACKUP_STALE_MS) return warn(outdated(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
   if (ageMs !== null) return [];
-  if (view.memberCount > 1) return warn(none, noneText);
+  if (kiosks.filter(isKnown).length > 1) return warn(none, noneText);
   // This is probably a new site, so send the manager to the Kiosks screen, where they can add a kiosk and set up backups.
   return [{ id: 'backup', kind: 'note', title: singleKiosk, text: singleKioskText, action: { label: messages.nav.kiosks, run: onKiosks } }];
 }
@@ -148,7 +140,7 @@ export function listUpdateNotices(view: KioskView, onFlowChange: ((flow: Flow) =
   if (installed !== null) {
     const verdict = assessRestart(view);
     const lacksOthers = verdict === 'needsKiosk' && view.kiosks.some((kiosk) => isMember(kiosk) && !isOnline(kiosk));
-    const notice = ['yes', 'waits'].includes(verdict)
+    const notice = ['yes', 'waits', 'follows'].includes(verdict)
       ? ({ kind: 'note', title: restart.installed, text: restart.byItself } as const)
       : ({ kind: 'waiting', title: restart.needsManager, ...(lacksOthers && { text: restart.startOthers }) } as const);
     notices.push({ id: 'update', ...notice, ...offer({ kind: 'restart' }) });

@@ -9,7 +9,7 @@ import { ErrorLine } from '../ui/errors';
 import { formatNumber, formatTimeRange } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 
-/** Shows managers the wrong PINs and the refused and vouched links of all kiosks. */
+/** Shows managers the wrong PINs, the lost data and the refused links of all kiosks. */
 export function IncidentsDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const { incidents } = view;
   const texts = messages.incidents;

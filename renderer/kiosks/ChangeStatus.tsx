@@ -1,12 +1,21 @@
 import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
+import type { ProgressResponse } from '../../shared/api/responses';
 import type { PendingRequestView } from '../../shared/api/service';
+import { takesVote } from '../../shared/commands/change';
 import { useNow } from '../api/clock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import { StatusLine } from '../ui/layout';
-import { type ChangeController, type ChangeRequest, getChangeKind, type JoinProgress, listSteps } from './useMembershipChange';
+import {
+  type ChangeController,
+  type ChangeRequest,
+  getChangeKind,
+  type JoinGoal,
+  type JoinProgress,
+  listSteps,
+} from './useMembershipChange';
 
 const STAGE_CLASSES = { done: 'step-done', now: 'step-now', later: '' } as const;
 const UNTRACKED_CHANGE_DELAY_MS = 2_000;
@@ -70,31 +79,32 @@ export function UntrackedChanges({ pending, change }: { pending: readonly Pendin
     ));
 }
 
-function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: JoinProgress | null }) {
+function ChangeProgress({ request, progress }: { request: ChangeRequest; progress: ProgressResponse | null }) {
   const kind = getChangeKind(request);
   const title = <strong className="job-title">{messages.kiosks.working[kind](request.kiosk)}</strong>;
-  if (kind === 'remove' && progress?.progress === 'catching_up')
+  if (takesVote({ kind }) && progress?.progress === 'catching_up')
     return (
       <>
         {title}
         <span>{messages.kiosks.loadingHistory(progress.percent)}</span>
       </>
     );
-  if (kind !== 'add' && kind !== 'readmit') return title;
+  if (kind !== 'add') return title;
   return (
     <>
       {title}
-      <JoinSteps progress={progress} />
+      <JoinSteps progress={progress} goal="member" />
       {progress?.progress === 'contacting' && <span>{messages.kiosks.startFirst(request.kiosk)}</span>}
+      {progress?.progress === 'introducing' && <span>{messages.kiosks.awaitsVoters(progress.awaited.join(', '))}</span>}
     </>
   );
 }
 
-/** Shows the steps that a joining kiosk goes through to become a member, and highlights the current step. */
-export function JoinSteps({ progress }: { progress: JoinProgress | null }) {
+/** Shows the steps that a kiosk goes through to sell or to vote, and highlights the current step. */
+export function JoinSteps({ progress, goal }: { progress: JoinProgress | null; goal: JoinGoal }) {
   return (
     <ol className="steps cluster">
-      {listSteps(progress).map(({ step, stage, percent }) => (
+      {listSteps(progress, goal).map(({ step, stage, percent }) => (
         <li key={step} className={STAGE_CLASSES[stage]} aria-current={stage === 'now' ? 'step' : undefined}>
           {messages.kiosks.steps[step]}
           {percent !== null && ` ${messages.kiosks.percent(percent)}`}

@@ -1,41 +1,40 @@
-import { Crown, Link2, Link2Off, OctagonAlert, Plus, Printer, ScrollText, Snail } from 'lucide-react';
+import { Crown, Hand, Hourglass, Link2, Link2Off, OctagonAlert, Plus, Printer, ScrollText, Snail } from 'lucide-react';
 import { needsAttention, type PrinterSummary } from '../../shared/api/printing';
-import type { KioskSummary } from '../../shared/api/service';
-import { SECOND_MS } from '../../shared/constants';
+import type { KioskSummary, KioskView } from '../../shared/api/service';
+import { MEMBERS_MAX, SECOND_MS } from '../../shared/constants';
 import { isFailure } from '../../shared/domain/faults';
-import { isMember, isOnline } from '../../shared/readiness/members';
+import { isKnown, isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
+import { assessSwitchOff } from '../../shared/readiness/switchOff';
 import { notify } from '../api/call';
 import { startKiosks } from '../features/startKiosks';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { describeVoteWait, findSuccessor } from './flows/flow';
 import type { ChangeRequest } from './useMembershipChange';
 
 interface KioskCardProps {
+  readonly view: KioskView;
   readonly kiosk: KioskSummary;
-  /** The kiosk that has joined in order to replace this one, or null. */
-  readonly successor: number | null;
-  /** True for a former member that is not connected. */
-  readonly isRetired: boolean;
   /** True if the kiosk is not running, and the demo can start it. */
   readonly canStart: boolean;
-  /** True while the membership can't be changed. */
+  /** True while no vote can be given or taken. */
   readonly isBlocked: boolean;
-  /** True at a kiosk that was removed. It can change nothing but itself. */
-  readonly isReadOnly: boolean;
   readonly onChange: (request: ChangeRequest) => void;
   readonly onMore: () => void;
 }
 
 export function KioskCard(props: KioskCardProps) {
-  const { kiosk } = props;
-  const isNonMember = !isMember(kiosk);
+  const { view, kiosk } = props;
+  // A kiosk that was removed can change nothing but itself.
+  const isReadOnly = view.role === 'removed';
+  const isActive = isKnown(kiosk) && kiosk.membership !== 'removed' && isOnline(kiosk);
   return (
     <li
-      className={`card kiosk-card ${isNonMember ? 'card-quiet' : ''}`}
+      className={`card kiosk-card ${isMember(kiosk) || isActive ? '' : 'card-quiet'}`}
       data-testid={`kiosk-${kiosk.id}`}
       data-membership={kiosk.membership}
     >
-      <strong className="kiosk-card-id" aria-hidden="true" data-online={!isNonMember && isOnline(kiosk)}>
+      <strong className="kiosk-card-id" aria-hidden="true" data-online={isActive}>
         {kiosk.id}
       </strong>
       <div className="kiosk-card-head flex-row strip">
@@ -43,27 +42,12 @@ export function KioskCard(props: KioskCardProps) {
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
         </h3>
-        {kiosk.stolen !== null ? (
-          <span className="chip chip-lost">{messages.kiosks.stolen}</span>
-        ) : kiosk.isLeader ? (
-          <span className="chip chip-accent">
-            <Crown aria-hidden="true" />
-            {messages.kiosks.leader}
-          </span>
-        ) : (
-          <span className={kiosk.membership === 'member' && !isOnline(kiosk) ? 'chip' : `chip chip-${kiosk.membership}`}>
-            {kiosk.isLeftBehind
-              ? messages.kiosks.leftBehind
-              : props.isRetired
-                ? messages.kiosks.retired
-                : messages.kiosks.standing[kiosk.membership]}
-          </span>
-        )}
+        <StandingChip kiosk={kiosk} />
       </div>
-      <KioskDetails kiosk={kiosk} successor={props.successor} />
+      <KioskDetails view={view} kiosk={kiosk} />
       <div className="kiosk-card-actions strip">
-        {!props.isReadOnly && <MainAction {...props} />}
-        {(!props.isReadOnly || kiosk.isSelf) && (
+        {!isReadOnly && isKnown(kiosk) && <MainAction {...props} />}
+        {(!isReadOnly || kiosk.isSelf) && (
           <Button aria-label={messages.kiosks.moreLabel(kiosk.id)} onClick={props.onMore}>
             {messages.kiosks.more}
           </Button>
@@ -73,63 +57,60 @@ export function KioskCard(props: KioskCardProps) {
   );
 }
 
-function MainAction({
-  kiosk: { id, membership, isLeader, isConnected, isLeftBehind, stolen },
-  isRetired,
-  canStart,
-  isBlocked,
-  onChange,
-}: KioskCardProps) {
-  const onAdd = () => {
-    if (!isConnected) notify('startKiosk', id);
-    onChange({ op: 'add_kiosk', kiosk: id });
-  };
-  const onStart = () => startKiosks([id]);
-  const onReadmit = () => onChange({ op: 'change', change: 'readmit', kiosk: id });
-  const onLead = () => onChange({ op: 'change', change: 'leader', kiosk: id });
+function StandingChip({ kiosk }: { kiosk: KioskSummary }) {
+  const { membership, key } = kiosk;
+  const texts = messages.kiosks;
+  if (kiosk.stolen !== null) return <span className="chip chip-lost">{texts.stolen}</span>;
+  if (membership !== 'removed' && !isKnown(kiosk))
+    return <span className="chip">{key === 'retired' ? texts.retired : texts.leftBehind}</span>;
+  if (kiosk.isLeader)
+    return (
+      <span className="chip chip-accent">
+        <Crown aria-hidden="true" />
+        {texts.leader}
+      </span>
+    );
+  return (
+    <span className={membership === 'member' && !isOnline(kiosk) ? 'chip' : `chip chip-${membership}`}>{texts.standing[membership]}</span>
+  );
+}
+
+/** Gives or takes the kiosk's vote. The demo also starts kiosks here. */
+function MainAction({ view, kiosk, canStart, isBlocked, onChange }: KioskCardProps) {
+  const { id } = kiosk;
+  const texts = messages.kiosks;
   const changeProps = (label: string, onClick: () => void) => ({
     disabled: isBlocked,
     'aria-label': label,
     'aria-describedby': isBlocked ? 'kiosks-blocked' : undefined,
     onClick,
   });
-  if (stolen !== null || isLeftBehind) return null;
-  if (isRetired)
+  const giveVote = () => {
+    if (!kiosk.isConnected) notify('startKiosk', id);
+    onChange({ op: 'add_kiosk', kiosk: id });
+  };
+  const takeVote = () => onChange({ op: 'change', change: 'remove', kiosk: id });
+  if (canStart)
     return (
-      <Button kind="quiet" {...changeProps(messages.kiosks.addLabel(id), onAdd)}>
-        {messages.kiosks.addAgain}
+      <Button kind="primary" aria-label={texts.startLabel(id)} onClick={() => startKiosks([id])}>
+        {texts.start}
       </Button>
     );
-  switch (membership) {
-    case 'member':
-    case 'joining':
-      if (canStart)
-        return (
-          <Button kind="primary" aria-label={messages.kiosks.startLabel(id)} onClick={onStart}>
-            {messages.kiosks.start}
-          </Button>
-        );
-      return isLeader || !isConnected ? null : (
-        <Button {...changeProps(messages.kiosks.makeLeaderLabel(id), onLead)}>{messages.kiosks.makeLeader}</Button>
-      );
-    case 'lost':
-      return (
-        <Button kind="primary" {...changeProps(messages.kiosks.readmitLabel(id), onReadmit)}>
-          {messages.kiosks.readmit}
-        </Button>
-      );
-    case 'learner':
-    case 'removed':
-    case 'none':
-      return (
-        <Button kind="primary" icon={Plus} {...changeProps(messages.kiosks.addLabel(id), onAdd)}>
-          {messages.kiosks.addLabel(id)}
-        </Button>
-      );
-  }
+  if (isMember(kiosk))
+    return view.memberCount === 1 ? null : <Button {...changeProps(texts.takeVoteLabel(id), takeVote)}>{texts.takeVote}</Button>;
+  if (kiosk.isJoining) return <Button {...changeProps(texts.cancelVoteLabel(id), takeVote)}>{texts.cancelVote}</Button>;
+  if (view.memberCount >= MEMBERS_MAX) return null;
+  if (!view.session.demo) return <Button {...changeProps(texts.giveVoteLabel(id), giveVote)}>{texts.giveVote}</Button>;
+  return (
+    <Button kind="primary" icon={Plus} {...changeProps(texts.addLabel(id), giveVote)}>
+      {texts.addLabel(id)}
+    </Button>
+  );
 }
 
-function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'successor'>) {
+function KioskDetails({ view, kiosk }: Pick<KioskCardProps, 'view' | 'kiosk'>) {
+  const successor = isKnown(kiosk) ? findSuccessor(view, kiosk) : undefined;
+  const voteWait = describeVoteWait(view, kiosk);
   const online = isOnline(kiosk);
   const LinkIcon = online ? Link2 : Link2Off;
   const lastSeenText = kiosk.msSinceHeard === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.msSinceHeard / SECOND_MS))}`;
@@ -138,7 +119,7 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
       {kiosk.isSelf ? (
         <li>{messages.kiosks.self}</li>
       ) : (
-        <li className={online || kiosk.membership === 'none' ? '' : 'text-warn'}>
+        <li className={online || !isMember(kiosk) ? '' : 'text-warn'}>
           <LinkIcon aria-hidden="true" />
           {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
         </li>
@@ -164,7 +145,19 @@ function KioskDetails({ kiosk, successor }: Pick<KioskCardProps, 'kiosk' | 'succ
       <PrinterStatus kiosk={kiosk} />
       <li className="kiosk-card-address">{kiosk.address}</li>
       {kiosk.loggedAddress !== null && <li className="kiosk-card-address">{messages.kiosks.loggedAddress(kiosk.loggedAddress)}</li>}
-      {successor !== null && isMember(kiosk) && <li className="text-warn">{messages.flows.replace.unfinished(successor)}</li>}
+      {isNonVoter(kiosk) && assessSwitchOff(view, kiosk).kind === 'unreported' && (
+        <li className="text-warn">
+          <Hand aria-hidden="true" />
+          {messages.kiosks.unreported}
+        </li>
+      )}
+      {voteWait !== null && (
+        <li>
+          <Hourglass aria-hidden="true" />
+          {voteWait}
+        </li>
+      )}
+      {successor !== undefined && <li className="text-warn">{messages.flows.replace.unfinished(successor.id)}</li>}
     </ul>
   );
 }

@@ -1,10 +1,10 @@
 import { ClipboardCheck, DatabaseBackup, Pencil, Plus } from 'lucide-react';
 import type { MembershipChange } from '../../shared/api/reports';
-import type { KioskView } from '../../shared/api/service';
+import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
 import { formatSpan } from '../../shared/i18n/reserveText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { lacksMajority } from '../../shared/readiness/remedies';
+import { isMember, isNonVoter } from '../../shared/readiness/members';
 import { useRoute } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
 import { findName } from '../features/orderText';
@@ -14,11 +14,11 @@ import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ChangeStatus, UntrackedChanges } from './ChangeStatus';
-import { canWriteOff, describeFailureRisk, type Flow, findSuccessor } from './flows/flow';
+import { canWriteOff, describeFailureRisk, type Flow, findRemedyFlow, getFlowButtonLabel } from './flows/flow';
 import { KioskCard } from './KioskCard';
 import { MeshDiagram } from './MeshDiagram';
 import type { KioskActivity } from './useKioskActivity';
-import { type ChangeController, findBlockedReason, useIsRetired } from './useMembershipChange';
+import { type ChangeController, findBlockedReason } from './useMembershipChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
@@ -35,8 +35,31 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
   };
   const siteActions = <SiteActions view={view} onFlowChange={onFlowChange} onReady={onReady} />;
   const blockedReason = findBlockedReason(view, change);
-  const isRetired = useIsRetired();
   const stoppedKiosks = useStoppedKiosks(view);
+  const { groups } = messages.kiosks;
+  const voters = view.kiosks.filter(isMember);
+  const nonVoters = view.kiosks.filter(isNonVoter);
+  const removedSelf = view.kiosks.filter(({ membership }) => membership === 'removed');
+  const former = view.kiosks.filter((kiosk) => kiosk.key !== 'unknown' && ![...removedSelf, ...voters, ...nonVoters].includes(kiosk));
+  const renderCard = (kiosk: KioskSummary) => (
+    <KioskCard
+      key={kiosk.id}
+      view={view}
+      kiosk={kiosk}
+      canStart={stoppedKiosks.includes(kiosk.id)}
+      isBlocked={blockedReason !== null}
+      onChange={change.run}
+      onMore={() => onFlowChange({ kind: 'menu', kiosk: kiosk.id })}
+    />
+  );
+  const renderGroup = (group: 'voters' | 'nonVoters', kiosks: readonly KioskSummary[]) => [
+    nonVoters.length > 0 && kiosks.length > 0 && !view.session.demo && (
+      <li key={group} className="kiosk-group">
+        <strong>{groups[group].title(kiosks.length)}</strong> <span className="note">{groups[group].hint}</span>
+      </li>
+    ),
+    ...kiosks.map(renderCard),
+  ];
   return (
     <div className="page kiosks">
       <div className="kiosks-head flex-row">
@@ -56,21 +79,16 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
         <div className="kiosk-cards">
           {/* In the demo, the site's buttons go below the kiosk cards, because the cards matter most there. */}
           {!view.session.demo && siteActions}
+          {/* It is one list, so that a card keeps the focus when it moves to another group. */}
           <ul className="kiosk-cards">
-            {view.kiosks.map((kiosk) => (
-              <KioskCard
-                key={kiosk.id}
-                kiosk={kiosk}
-                successor={findSuccessor(view, kiosk)?.id ?? null}
-                isRetired={isRetired(kiosk)}
-                canStart={stoppedKiosks.includes(kiosk.id)}
-                isBlocked={blockedReason !== null}
-                isReadOnly={view.role === 'removed'}
-                onChange={change.run}
-                onMore={() => onFlowChange({ kind: 'menu', kiosk: kiosk.id })}
-              />
-            ))}
+            {[...removedSelf.map(renderCard), ...renderGroup('voters', voters), ...renderGroup('nonVoters', nonVoters)]}
           </ul>
+          {former.length > 0 && (
+            <details className="former-kiosks">
+              <summary>{groups.former(former.length)}</summary>
+              <ul className="kiosk-cards">{former.toReversed().map(renderCard)}</ul>
+            </details>
+          )}
           {view.session.demo && siteActions}
         </div>
       </div>
@@ -101,20 +119,26 @@ function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity
 
 /**
  * Shows the buttons for site-wide actions, and this machine's address. It also warns if the site is too small to survive a kiosk failure,
- * or says why this kiosk is no longer part of it.
+ * or says why this kiosk has stopped, beside the button for the remedy.
  */
 function SiteActions({ view, onFlowChange, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlowChange' | 'onReady'>) {
   const machine = useRoute('machine').data;
   const { flows } = messages;
   const isRemoved = view.role === 'removed';
-  const warning = isRemoved
+  const remedy = findRemedyFlow(view);
+  const isStopped = isRemoved || (remedy !== null && remedy.kind !== 'recover');
+  const warning = isStopped
     ? view.notSellingCause && `${capitalize(messages.notSelling(view.notSellingCause, view.kiosk.id))}.`
     : describeFailureRisk(view.memberCount);
   return (
     <section className="card site-actions cluster" aria-label={flows.site}>
       {warning !== null && <p className="dialog-warning">{warning}</p>}
-      {lacksMajority(view) && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{flows.recover.offer}</Button>}
-      {!lacksMajority(view) && !isRemoved && (
+      {remedy !== null && (
+        <Button kind={isStopped ? 'primary' : undefined} onClick={() => onFlowChange(remedy)}>
+          {getFlowButtonLabel(remedy)}
+        </Button>
+      )}
+      {(remedy === null || view.connection === 'selling') && !isRemoved && (
         <Button kind="primary" icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
           {messages.kiosks.add}
         </Button>
@@ -135,7 +159,7 @@ function SiteActions({ view, onFlowChange, onReady }: Pick<KiosksScreenProps, 'v
   );
 }
 
-/** All membership changes from the log, newest first. */
+/** All changes of the votes and all retirements in the log, newest first. */
 function MembershipHistory({ view }: { view: KioskView }) {
   const { data: changes, error, isPending } = useRoute('membershipChanges');
   return (
@@ -145,7 +169,7 @@ function MembershipHistory({ view }: { view: KioskView }) {
       {isPending && <p className="empty">{messages.common.wait}</p>}
       <ol>
         {changes?.map((change) => (
-          <li key={change.slot} className="text-row history-change">
+          <li key={`${change.slot} ${change.change}`} className="text-row history-change">
             <span>{describeChange(change)}</span>
             <span className="quiet">{messages.membership.members(change.members.map(messages.common.kiosk).join(', '))}</span>
             <span className="quiet">

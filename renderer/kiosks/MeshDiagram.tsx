@@ -1,6 +1,6 @@
 import type { KioskSummary } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import { isOnline } from '../../shared/readiness/members';
+import { isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
 import { messages } from '../messages';
 
 const WIDTH = 340;
@@ -8,9 +8,10 @@ const HEIGHT = 220;
 const MARGIN = 38;
 const NODE_RADIUS = 26;
 
-/** A diagram of the connections between kiosks, with a text alternative for screen readers. */
+/** A diagram of the connections between the voters, with a text alternative for screen readers. It only lists the other running kiosks. */
 export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
-  const nodes = kiosks.filter(({ membership, isConnected }) => isConnected || membership !== 'none');
+  const nodes = kiosks.filter(isMember);
+  const nonVoters = kiosks.filter(isNonVoter).filter(isOnline);
   const positions = layOutKiosks(nodes.length);
   const links = listLinks(nodes);
   const findPosition = (id: number) => positions[nodes.findIndex((kiosk) => kiosk.id === id)]!;
@@ -63,6 +64,14 @@ export function MeshDiagram({ kiosks }: { kiosks: readonly KioskSummary[] }) {
           );
         })}
       </svg>
+      {nonVoters.length > 0 && (
+        <p className="mesh-others cluster">
+          {messages.mesh.nonVoters}
+          {nonVoters.map(({ id }) => (
+            <strong key={id}> {id}</strong>
+          ))}
+        </p>
+      )}
       <figcaption className="mesh-legend cluster">
         <span>{messages.mesh.legendBothWays}</span>
         <span className="mesh-legend-one">{messages.mesh.legendOneWay}</span>

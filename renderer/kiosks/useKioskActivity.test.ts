@@ -15,10 +15,11 @@ it('tells of a dead leader, and then of the next one', () => {
   ]);
 });
 
-it('tells once of a kiosk that joins or leaves, and not of the other members', () => {
+it('tells once of a kiosk that gets or loses its vote, and not of one without a vote that comes or goes', () => {
   const withLearner = [kiosk(1), kiosk(4, { membership: 'learner' })];
   const withJoiner = [1, 4].map((id) => kiosk(id, { membership: 'joining' }));
-  expect(listChanges([kiosk(1)], withLearner)).toEqual(['4 online']);
+  expect(listChanges([kiosk(1)], withLearner)).toEqual([]);
+  expect(listChanges(withLearner, [kiosk(1), kiosk(4, { membership: 'none', commitIndex: null })])).toEqual([]);
   expect(listChanges(withLearner, withJoiner)).toEqual(['4 joined']);
   expect(listChanges(withJoiner, [kiosk(1), kiosk(4)])).toEqual([]);
   expect(listChanges([kiosk(1), kiosk(4)], withLearner)).toEqual(['4 removed']);

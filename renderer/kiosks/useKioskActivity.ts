@@ -16,15 +16,19 @@ export interface KioskActivity {
   readonly at: number;
 }
 
-/** Compares two lists of kiosks and returns the changes. Connection changes come first, because they cause the others. */
+/**
+ * Compares two lists of kiosks and returns the changes. Connection changes come first, because they cause the others. Those of kiosks
+ * without a vote are left out, because these come and go all day.
+ */
 export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly KioskActivity[] {
   const transitions = (kind: KioskActivity['kind'], predicate: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
     to
       .filter((kiosk) => predicate(kiosk) && !from.some((old) => old.id === kiosk.id && predicate(old)))
       .map(({ id }) => ({ kind, kiosk: id, at }));
+  const isOfVoter = ({ kiosk: id }: KioskActivity) => after.some((kiosk) => kiosk.id === id && isMember(kiosk));
   return [
-    ...transitions('offline', isOnline, after, before),
-    ...transitions('online', isOnline, before, after),
+    ...transitions('offline', isOnline, after, before).filter(isOfVoter),
+    ...transitions('online', isOnline, before, after).filter(isOfVoter),
     // When a new kiosk first learns who the members are, do not report them all as having just joined.
     ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.isSelf || kiosk.isLeader)) ? transitions('joined', isMember, before, after) : []),
     ...transitions('removed', isMember, after, before),

@@ -20,14 +20,16 @@ describe('a membership change', () => {
     expect(getChangeKind(ADD_REQUEST)).toBe('add');
     expect(getChangeKind({ op: 'change', change: 'add', kiosk: 4 })).toBe('add');
     expect(getChangeKind(REMOVE_REQUEST)).toBe('remove');
+    expect(getChangeKind({ op: 'retire', kiosk: 4 })).toBe('retire');
   });
 
   it('shows contacting, catching up with a percentage, voting, then member', () => {
     const stages = (response: ProgressResponse | null) =>
-      listSteps(response).map(({ step, stage, percent }) => `${step} ${stage}${percent === null ? '' : ` ${percent}`}`);
+      listSteps(response, 'member').map(({ step, stage, percent }) => `${step} ${stage}${percent === null ? '' : ` ${percent}`}`);
     expect(stages(null)).toEqual(['contacting now', 'catching_up later', 'voting later', 'member later']);
     expect(stages(progress('catching_up', 80))).toEqual(['contacting done', 'catching_up now 80', 'voting later', 'member later']);
-    expect(stages(progress('voting', 100))).toEqual(['contacting done', 'catching_up done', 'voting now', 'member later']);
+    for (const step of ['introducing', 'voting'] as const)
+      expect(stages(progress(step))).toEqual(['contacting done', 'catching_up done', 'voting now', 'member later']);
   });
 
   it('ends as done, withdrawn or refused', () => {

@@ -1,11 +1,10 @@
 import { useState } from 'react';
 import type { Request } from '../../shared/api/requests';
 import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
-import type { KioskSummary, KioskView } from '../../shared/api/service';
+import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
 import type { MembershipChangeSpec } from '../../shared/commands/change';
-import { useRoute } from '../api/queries';
 import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
 import { useGoodNews } from '../features/useGoodNews';
@@ -13,7 +12,7 @@ import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
 
-export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' }>;
+export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' | 'retire' }>;
 
 type ChangeState =
   | { readonly kind: 'none' }
@@ -33,7 +32,7 @@ const NO_CHANGE: ChangeState = { kind: 'none' };
 
 /** Returns the kind of membership change that a request asks for. The `add_kiosk` command counts as `change add`. */
 export function getChangeKind(request: ChangeRequest): MembershipChangeSpec['kind'] {
-  return request.op === 'add_kiosk' ? 'add' : request.change;
+  return request.op === 'change' ? request.change : request.op === 'add_kiosk' ? 'add' : request.op;
 }
 
 export function stateAfterResponse(request: ChangeRequest, response: Response): ChangeState {
@@ -42,19 +41,26 @@ export function stateAfterResponse(request: ChangeRequest, response: Response): 
   return { kind: 'refused', refusal: response };
 }
 
-const STEPS = ['contacting', 'catching_up', 'voting', 'member'] as const;
+/** The steps towards each goal. A new kiosk sells before it has a vote. */
+const STEPS = {
+  member: ['contacting', 'catching_up', 'voting', 'member'],
+  selling: ['contacting', 'catching_up', 'selling'],
+} as const;
+
+export type JoinGoal = keyof typeof STEPS;
 
 interface ChangeStep {
-  readonly step: (typeof STEPS)[number];
+  readonly step: (typeof STEPS)[JoinGoal][number];
   readonly stage: 'done' | 'now' | 'later';
   readonly percent: number | null;
 }
 
 export type JoinProgress = Pick<ProgressResponse, 'progress' | 'percent'>;
 
-export function listSteps(progress: JoinProgress | null): readonly ChangeStep[] {
-  const currentIndex = STEPS.indexOf(progress?.progress ?? 'contacting');
-  return STEPS.map((step, index) => {
+export function listSteps(progress: JoinProgress | null, goal: JoinGoal): readonly ChangeStep[] {
+  const steps: readonly ChangeStep['step'][] = STEPS[goal];
+  const currentIndex = steps.indexOf(progress?.progress === 'introducing' ? 'voting' : (progress?.progress ?? 'contacting'));
+  return steps.map((step, index) => {
     const stage = index < currentIndex ? 'done' : index === currentIndex ? 'now' : 'later';
     return { step, stage, percent: stage === 'now' && step === 'catching_up' ? (progress?.percent ?? 0) : null };
   });
@@ -104,12 +110,4 @@ export function useMembershipChange(visible: boolean) {
 export function findBlockedReason(view: KioskView, change: ChangeController): string | null {
   if (view.connection !== 'selling') return messages.kiosks.blockedMajority;
   return change.state.kind === 'working' ? messages.kiosks.blockedWorking : null;
-}
-
-/** Returns a function that reports whether a kiosk was removed from the members and is not connected. */
-export function useIsRetired(): (kiosk: KioskSummary) => boolean {
-  const changes = useRoute('membershipChanges').data ?? [];
-  return ({ id, membership, isLeftBehind }) => {
-    return membership === 'none' && !isLeftBehind && changes.findIndex(({ members }) => members.includes(id)) > 0;
-  };
 }

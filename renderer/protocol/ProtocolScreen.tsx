@@ -4,7 +4,8 @@ import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { TracedSlot, TraceTopic } from '../../shared/commands/trace';
 import { SHOWN_SLOTS } from '../../shared/commands/traceEvents';
-import { isMember } from '../../shared/readiness/members';
+import { MEMBERS_MAX } from '../../shared/constants';
+import { isKnown, isMember, isNonVoter } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { useRoute, windowMode } from '../api/queries';
 import { countLocalStock, isOffline } from '../features/offline';
@@ -15,7 +16,7 @@ import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
-import { findHousekeeping, findLeader, findOutcome, isAbout, listLanes, listLostKiosks, toRows } from './rows';
+import { findHousekeeping, findLeader, findOutcome, isAbout, listEventsWith, listLanes, listLostKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
 
@@ -66,7 +67,13 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   const [showsHousekeeping, setShowsHousekeeping] = useState(
     () => topic !== null && events.some((event) => event.isHousekeeping && isAbout(event, topic)),
   );
-  const hidden = showsHousekeeping ? undefined : housekeeping;
+  // In a large site, the diagram has no room for the other kiosks without a vote.
+  const isLarge = view.kiosks.filter(isKnown).length > MEMBERS_MAX;
+  const omittedIds = view.kiosks.flatMap((kiosk) => (isLarge && isNonVoter(kiosk) && !kiosk.isSelf ? kiosk.id : [])).join();
+  const hidden = useMemo(
+    () => new Set([...(showsHousekeeping ? [] : housekeeping), ...listEventsWith(events, omittedIds.split(',').map(Number))]),
+    [events, housekeeping, showsHousekeeping, omittedIds],
+  );
   const allRows = useMemo(() => toRows(events, hidden), [events, hidden]);
   const slots = trace.slots.filter(({ isHousekeeping }) => showsHousekeeping || !isHousekeeping).slice(-SHOWN_SLOTS);
   const rows = paused === null || paused.isScrolling ? allRows.slice(-LIVE_ROWS) : allRows;

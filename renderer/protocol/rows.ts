@@ -43,6 +43,13 @@ export function findHousekeeping(events: readonly TraceEvent[]): ReadonlySet<Tra
   return found;
 }
 
+/** Returns the events that involve one of some kiosks. */
+export function listEventsWith(events: readonly TraceEvent[], kiosks: readonly KioskId[]): TraceEvent[] {
+  return events.filter((event) =>
+    ('peer' in event ? [event.peer] : 'from' in event ? [event.from, event.to] : []).some((id) => kiosks.includes(id)),
+  );
+}
+
 /** @param hidden events that get no row, and don't count as skipped either */
 export function toRows(events: readonly TraceEvent[], hidden: ReadonlySet<TraceEvent> = new Set()): Row[] {
   const rows: Row[] = [];

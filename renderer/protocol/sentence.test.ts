@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
-import { findHousekeeping, findLeader, listLanes, listLostKiosks, toRows } from './rows';
+import { findHousekeeping, findLeader, listEventsWith, listLanes, listLostKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { addToTrace } from './useTrace';
 
@@ -111,6 +111,11 @@ describe('the rows', () => {
       [[4], 5],
     ]);
     expect(listLanes([5, 2], rows)).toEqual([1, 2, 3, 4, 5]);
+  });
+
+  it('can leave out some kiosks', () => {
+    const events = toEvents(message(2, 1, 'accept'), message(2, 7, 'commit'), message(8, 2, 'forward'), { kind: 'disconnected', peer: 9 });
+    expect(listLanes([], toRows(events, new Set(listEventsWith(events, [7, 8, 9]))))).toEqual([1, 2]);
   });
 
   it('show who led at the time', () => {

@@ -1,7 +1,7 @@
 import type { GuideStep } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import { isMember } from '../../shared/readiness/members';
+import { isMember, isNonVoter } from '../../shared/readiness/members';
 import { getFirstDemoScreen } from '../features/demoScreens';
 import { messages } from '../messages';
 
@@ -47,7 +47,7 @@ export function describeStep(step: GuideStep | undefined, view: KioskView, canRe
     case 'grow': {
       // The window of kiosk 3 keeps its height until the fifth opens.
       const at = self === 3 || others.includes(3) ? 3 : findWindow('protocol');
-      const grow = how.grow(at, view.kiosks.find((kiosk) => !isMember(kiosk))?.id ?? members.length);
+      const grow = how.grow(at, view.kiosks.find(isNonVoter)?.id ?? members.length);
       // This window may not have seen the outcome of the step before: a kiosk can fetch its slots from any other.
       const isCaughtUp = members.length === 3 && members.every(({ lag }) => lag === 0);
       return [isCaughtUp && how.caughtUp(view.applied), view.isSlowMotion && how.fullSpeed, grow].filter(Boolean).join(' ');

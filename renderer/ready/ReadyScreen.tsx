@@ -50,7 +50,6 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
   const lastKnown = checks.filter(({ isLastKnown }) => isLastKnown);
   const canSwitchOff = switchOff.kind === 'yes';
   const PowerIcon = canSwitchOff ? Power : Hand;
-  const advice = switchOff.kind === 'unreachable' ? texts.maybeOff : texts.keepOn;
   return (
     <li className="card ready-kiosk stack" data-testid={`ready-${kiosk.id}`} data-state={state}>
       <div className="ready-kiosk-head flex-row strip">
@@ -77,7 +76,7 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
       )}
       <div className="ready-switch" data-switch-off={switchOff.kind}>
         <PowerIcon aria-hidden="true" />
-        {canSwitchOff ? texts.canSwitchOff : <strong>{advice}</strong>}
+        {canSwitchOff ? switchOff.advice : <strong>{switchOff.advice}</strong>}
         {!canSwitchOff && <p>{switchOff.text}</p>}
       </div>
     </li>

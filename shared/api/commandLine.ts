@@ -22,14 +22,14 @@ export const HELP_TEXT = `\
 buy N              sell N tickets for the next event
 show               the state, then the committed log
 add_kiosk ID       make a running kiosk a member of the site
-change remove ID   take a member out; change leader ID hands the leadership over
+change remove ID   take its vote away; change leader ID hands the leadership on
 exit               kill this kiosk, as a power cut does
 
 More commands:
   sales    void, cancel, refunds, payment, hold, reprint, replace
   gate     admit, verify
   office   event, clerk, shift, shifts, site
-  kiosks   status, trace, stop, invite, backups, update
+  kiosks   status, trace, stop, invite, retire, backups, update
   losses   stolen, import, write-off, recover
 
 help COMMAND explains a command and its options.`;

@@ -132,7 +132,7 @@ export interface SalesReport {
   readonly clerks: readonly (SalesFigures & { readonly clerk: string; readonly name: string })[];
 }
 
-/** A log entry that changed the membership. */
+/** A log entry that changed the membership, or retired a kiosk. */
 export interface MembershipChange {
   readonly slot: Slot;
   readonly kind: 'founding' | 'configuration' | 'recovery';

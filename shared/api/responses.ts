@@ -27,10 +27,11 @@ export type RefusalReason = AppliedRefusalReason | LocalRefusalReason;
 
 export interface ProgressResponse {
   readonly ok: true;
-  readonly op: 'add_kiosk' | 'change';
+  readonly op: 'add_kiosk' | 'change' | 'retire';
   readonly requestId: RequestId;
   readonly kiosk: KioskId;
-  readonly progress: 'contacting' | 'catching_up' | 'voting';
+  /** `introducing` means that the `awaited` voters have yet to save the kiosk's key. */
+  readonly progress: 'contacting' | 'catching_up' | 'introducing' | 'voting';
   readonly percent: number;
   /** The kiosks that the change waits for: to answer, to catch up, or to vote. */
   readonly awaited: readonly KioskId[];

@@ -6,6 +6,7 @@ import type { Role } from '../commands/status';
 import type { EventState } from '../domain/events';
 import type { FaultKind } from '../domain/faults';
 import type { IncidentView } from '../domain/incidents';
+import type { KeyState } from '../domain/keys';
 import type { PaymentDetails } from '../domain/payment';
 import type { Remedy } from '../domain/remedy';
 import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
@@ -36,7 +37,7 @@ export interface KioskSummary {
    * - member: it votes.
    * - joining: it has been added, but the change has not taken effect yet.
    * - learner: it is connected and receives the log, but does not vote.
-   * - removed: it has been removed from the members.
+   * - removed: it is the local kiosk, and has learned that it was retired, stolen or replaced.
    * - lost: it is a member, but has lost its data.
    * - none: it is neither connected nor a member.
    */
@@ -68,10 +69,12 @@ export interface KioskSummary {
   } | null;
   /** The kiosks that were enrolled by this kiosk, directly or indirectly. Omits the local kiosk and any that are already locked out. */
   readonly enrolledKiosks: readonly KioskId[];
-  /** True if the kiosk has been enrolled and will request membership as soon as it connects. */
+  /** True if the kiosk was paired to vote, and is still waiting for that vote. It comes by itself. */
   readonly isJoining: boolean;
-  /** Whether a recovery or a restore has left it behind, and it has not been retired since. */
-  readonly isLeftBehind: boolean;
+  /** The voters that have to be switched on, or retired, before the kiosk can get its first vote. They lack its key. */
+  readonly awaitedVoters: readonly KioskId[];
+  /** The state of its key in the local kiosk's keyring. Only a `known` kiosk belongs to the site, with or without a vote. */
+  readonly key: KeyState | 'unknown';
   /**
    * Whether the kiosk is marked as stolen. It is `logged` if the mark is in the replicated log, `here` if only the local kiosk has it so
    * far, and null if there is no mark.
@@ -109,11 +112,6 @@ export interface KioskView {
   readonly memberCount: number;
   readonly events: readonly EventState[];
   readonly kiosks: readonly KioskSummary[];
-  /**
-   * The kiosks that belonged to the site before it was restored from a backup. They never connect to the restored site, so there is no way
-   * to stop them from selling.
-   */
-  readonly lostKiosks: readonly KioskId[];
   /** Who is signed in at this kiosk's window. */
   readonly session: SessionView;
   /** The last slot that this kiosk has applied. */
@@ -124,16 +122,16 @@ export interface KioskView {
   readonly clockOffMs: number;
   /** The requests sent by this kiosk that are still awaiting a response. */
   readonly pending: readonly PendingRequestView[];
-  /** True if this kiosk has lost its data. It may still sell, but has no vote until it is readmitted. */
+  /** True if this kiosk has lost its data. It may still sell, and gets its vote back once it has loaded the log. */
   readonly hasLostData: boolean;
-  /** True if this kiosk has joined with a code, and is not a member yet. */
+  /** True if this kiosk was paired, and is still loading the log or waiting for its first vote. */
   readonly isJoining: boolean;
   readonly generation: number;
   /** A description of the fault that has stopped this kiosk, or null if there is none. */
   readonly problem: string | null;
   /** Problems that the operator should correct, but that don't stop sales. */
   readonly warnings: readonly LocalizedMessage[];
-  /** The wrong PINs and the refused and vouched links at all members. The page gets them only while a manager is signed in. */
+  /** The wrong PINs and the refused links at all kiosks. The page gets them only while a manager is signed in. */
   readonly incidents: readonly IncidentView[];
   /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];

@@ -14,9 +14,10 @@ import {
   splitOptions,
 } from './parsing';
 
-const CHANGE_KINDS = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
+const CHANGE_KINDS = ['add', 'remove', 'leader', 'address'] as const;
 
 const changeSchema = z.discriminatedUnion('kind', [
+  /** Gives a kiosk a vote. If the vote belongs to an incarnation that has lost its data, the new one takes it over. */
   z.strictObject({
     kind: z.literal('add'),
     kiosk: kioskIdSchema,
@@ -25,8 +26,8 @@ const changeSchema = z.discriminatedUnion('kind', [
     port: portSchema.optional(),
   }),
   z.strictObject({ kind: z.literal('remove'), kiosk: kioskIdSchema }),
-  /** Lets a member that lost its data vote again, under its new incarnation. */
-  z.strictObject({ kind: z.literal('readmit'), kiosk: kioskIdSchema }),
+  /** Takes a kiosk's vote, if it has one, and then revokes its key. */
+  z.strictObject({ kind: z.literal('retire'), kiosk: kioskIdSchema }),
   z.strictObject({ kind: z.literal('leader'), kiosk: kioskIdSchema }),
   z.strictObject({ kind: z.literal('address'), kiosk: kioskIdSchema, host: hostSchema, port: portSchema }),
 ]);
@@ -42,7 +43,7 @@ const commandSchema = z.strictObject({
    * Set by the leader if the command does not change the member list, for example because it is refused. The command is then logged in an
    * ordinary batch rather than as a configuration entry.
    */
-  outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
+  outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'needed', 'withdrawn', 'lent']).optional(),
 });
 
 export type MembershipChangeSpec = z.infer<typeof changeSchema>;
@@ -50,9 +51,9 @@ export type ChangeRequest = z.infer<typeof requestSchema>;
 export type ChangeCommand = z.infer<typeof commandSchema>;
 export interface ChangeResponse {
   readonly ok: true;
-  readonly op: 'add_kiosk' | 'change';
+  readonly op: 'add_kiosk' | 'change' | 'retire';
   readonly requestId: RequestId;
-  readonly change: ChangeRequest['change'];
+  readonly change: MembershipChangeSpec['kind'];
   readonly kiosk: KioskId;
   readonly members: readonly KioskId[];
   /** The slot at which the new member list takes effect. Omitted if the membership did not need to change. */
@@ -66,10 +67,9 @@ export const change = {
   requestSchema,
   commandSchema,
   help: [
-    { usage: 'change remove <kiosk_id>', description: 'take a member out of the site, or withdraw add_kiosk' },
+    { usage: 'change remove <kiosk_id>', description: 'take its vote away, or withdraw add_kiosk; it goes on selling' },
     { usage: 'change leader <kiosk_id>', description: 'hand the leadership over to a member' },
     { usage: 'change add <kiosk_id>', description: 'the same as add_kiosk' },
-    { usage: 'change readmit <kiosk_id>', description: 'let a member that has lost its data vote again' },
     { usage: 'change address <kiosk_id> <host:port>', description: 'where the kiosk is found from now on' },
   ],
   parse([word, ...words]): ChangeRequest {
@@ -82,23 +82,24 @@ export const change = {
     return { op: 'change', change: kind, ...parseKioskAndAddress(`change ${kind}`, positional), ...parseRequestOptions(options) };
   },
   formatResponse: (response: ChangeResponse) =>
-    `kiosk ${response.kiosk} ${describeOutcome(response)}; members ${response.members.join(' ')}`,
+    `kiosk ${response.kiosk} ${describeOutcome(response)}; members ${response.members.join(' ')}` +
+    (response.change === 'remove' ? `\nit can still sell; to take it out of the site for good: retire ${response.kiosk}` : ''),
   logView: defineLogView({
     command: ({ change }: ChangeCommand) => ({
       change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,
     }),
     result: (_: AppliedResult<'change'>) => ({}),
-    formatCommand: ({ change }) => `change ${change}`.replace('change add', 'add_kiosk'),
+    formatCommand: ({ change }) => `change ${change}`.replace('change add', 'add_kiosk').replace('change retire', 'retire'),
   }),
 } as const satisfies LoggedDefinition;
 
 function describeOutcome({ change, kiosk, members, inForce }: ChangeResponse): string {
+  if (change === 'retire') return 'is retired';
   const isNew = inForce !== undefined;
   // The response to a repeated request has the members of today.
   if (!members.includes(kiosk)) return isNew ? 'is no longer a member' : 'is not a member';
   if (change === 'leader') return 'is the leader';
   if (change === 'address') return isNew ? 'has the new address' : 'already has this address';
-  if (change === 'readmit') return isNew ? 'votes again' : 'already has its vote';
   return isNew ? 'is now a member' : 'is already a member';
 }
 
@@ -114,7 +115,7 @@ export const addKiosk = {
   help: [
     {
       usage: 'add_kiosk <kiosk_id> [host:port]',
-      description: 'make a kiosk a member, once it is running and has caught up; change remove takes it back',
+      description: 'give a kiosk a vote, once it is running and has caught up; change remove takes it back',
     },
   ],
   parse(words): AddKioskRequest {
@@ -123,3 +124,25 @@ export const addKiosk = {
   },
   formatResponse: change.formatResponse,
 } as const satisfies CommandDefinition;
+
+const retireRequestSchema = z.strictObject({ op: z.literal('retire'), kiosk: kioskIdSchema, ...requestFields });
+
+export type RetireRequest = z.infer<typeof retireRequestSchema>;
+
+export const retire = {
+  op: 'retire',
+  permission: 'kiosks',
+  requestSchema: retireRequestSchema,
+  help: [{ usage: 'retire <kiosk_id>', description: 'take a kiosk out of the site for good; its machine can only start over' }],
+  parse(words): RetireRequest {
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+    rejectExtraWords(positional.slice(1), 'retire takes a kiosk id alone');
+    return { op: 'retire', kiosk: parseKioskAndAddress('retire', positional).kiosk, ...parseRequestOptions(options) };
+  },
+  formatResponse: change.formatResponse,
+} as const satisfies CommandDefinition;
+
+/** Reports whether a change takes its kiosk's vote away. */
+export function takesVote({ kind }: Pick<MembershipChangeSpec, 'kind'>): boolean {
+  return kind === 'remove' || kind === 'retire';
+}

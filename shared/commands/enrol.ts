@@ -7,7 +7,13 @@ import { commandFields } from './fields';
 /** The fields that describe a new kiosk: its keys, its name, and the address that it had when it joined. */
 export const newKioskFields = { enrolment: enrolmentSchema, name: z.string().min(1).max(80), host: hostSchema, port: portSchema };
 
-const commandSchema = z.strictObject({ op: z.literal('enrol'), ...commandFields, ...newKioskFields });
+const commandSchema = z.strictObject({
+  op: z.literal('enrol'),
+  ...commandFields,
+  ...newKioskFields,
+  /** Whether the kiosk is to get a vote. */
+  votes: z.boolean(),
+});
 
 export type EnrolCommand = z.infer<typeof commandSchema>;
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { HANDED_IN_KEYS_MAX, handedInKeySchema, saleHistorySchema } from '../domain/handIn';
+import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../domain/handIn';
+import { keyRecordSchema } from '../domain/keys';
 import { reserveSaleSchema } from '../domain/reserves';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
@@ -25,7 +26,7 @@ const commandSchema = z.strictObject({
   /** Set if the sale comes from another log. This log may have the sale already, and lack only its history. */
   history: saleHistorySchema.optional(),
   /** The keys of that log's kiosks that are unknown here. */
-  keys: z.array(handedInKeySchema).max(HANDED_IN_KEYS_MAX).optional(),
+  keys: z.array(keyRecordSchema).max(HANDED_IN_KEYS_MAX).optional(),
 });
 
 export type ImportRequest = z.infer<typeof requestSchema>;

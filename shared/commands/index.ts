@@ -3,7 +3,7 @@ import { admit } from './admit';
 import { backups } from './backups';
 import { buy } from './buy';
 import { cancel } from './cancel';
-import { addKiosk, change } from './change';
+import { addKiosk, change, retire } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
 import { exit, help, stop } from './control';
@@ -58,6 +58,7 @@ export const COMMANDS = [
   trace,
   invite,
   addKiosk,
+  retire,
   change,
   stolen,
   importLedger,

@@ -21,6 +21,8 @@ const requestSchema = z.strictObject({
   op: z.literal('invite'),
   /** The name of the new kiosk. If set, it overrides the name that is typed in on the new machine. */
   name: joinerNameSchema.optional(),
+  /** The new kiosk gets no vote, so it may be switched off at any time. */
+  noVote: z.literal(true).optional(),
   /** Cancels the current invitation instead of creating a new one. */
   cancel: z.literal(true).optional(),
   /** Instead of creating an invitation, shows the current one, or answers its question about a hand-in. */
@@ -85,6 +87,7 @@ export const invite = {
   requestSchema,
   help: [
     { usage: 'invite [--name NAME]', description: 'show a code with which one new machine can join the site within ten minutes' },
+    { usage: 'invite --no-vote [--name NAME]', description: 'the same for a machine that is not always on; it sells, but does not vote' },
     { usage: 'invite cancel', description: 'make that code invalid' },
     { usage: 'invite show', description: 'what became of that code, and what a machine that starts over hands in' },
     { usage: 'invite accept', description: 'enter the sales that it hands in' },
@@ -95,8 +98,9 @@ export const invite = {
     const action = INVITATION_ACTIONS.find((other) => other === words.join());
     if (action !== undefined) return { op: 'invite', action };
     const { before, text: name } = splitFreeText(words, 'name', KIOSK_NAME_LENGTH_MAX);
-    rejectExtraWords(before, 'use invite [--name NAME], or invite cancel, show, accept or decline');
-    return { op: 'invite', name };
+    const noVote = before[0] === '--no-vote';
+    rejectExtraWords(before.slice(noVote ? 1 : 0), 'use invite [--no-vote] [--name NAME], or invite cancel, show, accept or decline');
+    return { op: 'invite', name, ...(noVote && { noVote }) };
   },
   formatResponse(response: InviteResponse, currency: string): string {
     if ('invitation' in response) return formatInvitation(response.invitation, currency);

@@ -48,11 +48,13 @@ export interface StatusResponse {
   readonly notSelling: string | null;
   /** What a manager can do about `notSelling`. It is null if the kiosk sells, or if none of the procedures can help. */
   readonly remedy: Remedy | null;
-  /** Members that have lost their data. They have no vote until they are readmitted with `change readmit`. */
+  /** Members that have lost their data. They get their votes back once they have loaded the log. */
   readonly lost: readonly KioskId[];
+  /** The kiosks that were paired to vote, and the voters that have yet to save their keys; absent if nobody waits. */
+  readonly awaitingVote?: readonly { readonly kiosk: KioskId; readonly awaited: readonly KioskId[] }[];
   /** Descriptions of problems that the operator should correct, including each member that is dead or half broken. */
   readonly warnings: readonly string[];
-  /** The wrong PINs and the refused and vouched links at all members, each with a description; absent if there are none. */
+  /** The wrong PINs and the refused links at all kiosks, each with a description; absent if there are none. */
   readonly incidents?: readonly (IncidentView & { readonly text: string })[];
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
@@ -90,7 +92,9 @@ export const status = {
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
     if (reserve?.scans) lines.push(`scans not yet reported: ${reserve.scans}`);
     for (const lostKiosk of response.lost)
-      lines.push(`kiosk ${lostKiosk} has lost its data, and has no vote until: change readmit ${lostKiosk}`);
+      lines.push(`kiosk ${lostKiosk} has lost its data, and gets its vote back once it has loaded the log`);
+    for (const { kiosk: newcomer, awaited } of response.awaitingVote ?? [])
+      lines.push(`kiosk ${newcomer} gets its vote once kiosk ${awaited.join(', ')} is switched on or retired`);
     for (const warning of response.warnings) lines.push(`warning: ${warning}`);
     for (const { needsAttention, at, text } of response.incidents ?? [])
       if (needsAttention) lines.push(`incident at kiosk ${at.join(', ')}: ${text}`);

@@ -20,7 +20,7 @@ export interface StolenResult extends AppliedResult<'stolen'> {
 
 export interface StolenResponse extends ResponseTo<StolenResult> {
   readonly kiosks: readonly KioskId[];
-  /** Kiosks that have joined through a stolen kiosk, or are still joining. They are trusted, but may belong to the thief. */
+  /** Kiosks that have joined through a stolen kiosk. Their keys are known, but may belong to the thief. */
   readonly enrolled: readonly KioskId[];
 }
 

@@ -5,8 +5,8 @@ import { kioskIdSchema } from '../ballot';
 export const publicKeySchema = z.string().regex(/^[\w-]{43}$/, 'must be a key of 43 characters');
 
 /**
- * A kiosk's public keys, signed by the kiosk that enrolled it. A kiosk id is never reused with different keys. Enrolments form a chain
- * through `by`. The chain ends at a root: a kiosk that created the site or restored it from a backup.
+ * A kiosk's public keys, signed by the kiosk that enrolled it. Enrolments form a chain through `by`. The chain ends at a
+ * root, which is a kiosk that created the site or restored it, and which gives the site its fingerprint.
  */
 export const enrolmentSchema = z.strictObject({
   kiosk: kioskIdSchema,
@@ -20,14 +20,3 @@ export const enrolmentSchema = z.strictObject({
   signature: z.string().regex(/^[\w-]{86}$/, 'must be a signature of 86 characters'),
 });
 export type Enrolment = z.infer<typeof enrolmentSchema>;
-
-/**
- * The level of trust in a kiosk's keys:
- * - `pinned`: the keys are in the site file or the log.
- * - `vouched`: the keys are not pinned, but a chain of enrolments leads from them to a pinned kiosk. No kiosk in the chain is stolen,
- *   retired or lost.
- * - `stolen`: the kiosk was reported as stolen.
- * - `lost`: the keys date from before the site was restored on a new machine.
- * - `unknown`: none of the above.
- */
-export type TrustLevel = 'pinned' | 'vouched' | 'stolen' | 'lost' | 'unknown';

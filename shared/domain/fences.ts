@@ -3,13 +3,11 @@ import { MESSAGE_CODES } from '../i18n/messages';
 
 /**
  * A fence stops a kiosk from selling for a reason that is not recorded in its own log. For example, a peer may report during a handshake
- * that this kiosk was removed. Fences are saved in the data folder.
+ * that this kiosk was retired. Fences are saved in the data folder.
  */
 export const fenceSchema = z.object({
-  /** The message for the clerk. It is absent if the kiosk was removed from the site, in which case `removedFrom` is set. */
-  reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
-  /** The slot at which this kiosk's removal took effect. */
-  removedFrom: z.int().optional(),
+  /** The message for the clerk. */
+  reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }),
   /**
    * Set once the fence is lifted, to the highest commit index known at that time. The kiosk stays fenced until it has caught up to that
    * slot.
@@ -18,7 +16,7 @@ export const fenceSchema = z.object({
 });
 export type Fence = Readonly<z.infer<typeof fenceSchema>>;
 
-export const FENCE_KINDS = ['removed', 'revoked', 'other_log', 'states_differ', 'unreadable'] as const;
+export const FENCE_KINDS = ['revoked', 'other_log', 'states_differ', 'unreadable'] as const;
 
 export type FenceKind = (typeof FENCE_KINDS)[number];
 

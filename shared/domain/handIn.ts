@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../ballot';
 import { MAX_TICKETS_PER_BUY, REASON_LENGTH_MAX } from '../constants';
-import { enrolmentSchema } from './enrolment';
 import { clerkSchema, shiftNumberSchema } from './ids';
 
 /** The most keys that one hand-in may bring. */
@@ -40,7 +39,3 @@ export const saleHistorySchema = z.strictObject({
     .max(MAX_TICKETS_PER_BUY),
 });
 export type SaleHistory = z.infer<typeof saleHistorySchema>;
-
-/** The public key with which a kiosk of another log has signed tickets. It is revoked from the start: it never gets a link. */
-export const handedInKeySchema = z.strictObject({ kiosk: kioskIdSchema, signing: enrolmentSchema.shape.signing });
-export type HandedInKey = z.infer<typeof handedInKeySchema>;

@@ -4,22 +4,21 @@ import { KIOSK_ID_MAX } from '../constants';
 
 /** Why a link was refused. Each reason has a text for managers in `shared/i18n`. */
 export const LINK_REASONS = [
-  /** The peer showed no key, or a key without an enrolment. */
   'no-key',
-  /** The peer's key belongs to another site, or was enrolled by a kiosk that is no longer believed. */
+  /** The peer's key is not in the keyring. */
   'unknown-key',
   'too-many-connections',
   /** The peer tried to join without the code of the open invitation. */
   'wrong-code',
-  'before-restore',
+  'left_behind',
   'stolen',
   'retired',
-  /** Another kiosk vouches for the peer, but it is neither in the site file nor in the log. */
-  'unlisted',
   'other-version',
   /** The peer's hello is malformed, or names another kiosk or site than its key does. */
   'bad-hello',
   'runs-twice',
+  /** The peer's vote has gone to another incarnation with the same key. */
+  'replaced',
   'other-log',
 ] as const;
 export type LinkReason = (typeof LINK_REASONS)[number];
@@ -30,20 +29,19 @@ export type MessageReason = (typeof MESSAGE_REASONS)[number];
 
 /**
  * Something on the network that managers should know of. `kiosk` is set only if the peer has proved that kiosk's key, and `address` is the
- * peer's IP address. A vouched link is one that was accepted only on another kiosk's word.
+ * peer's IP address.
  */
 export type MeshIncident =
   | { readonly kind: 'refused-link'; readonly reason: LinkReason; readonly kiosk?: KioskId | undefined; readonly address: string }
-  | { readonly kind: 'vouched-link'; readonly kiosk: KioskId; readonly address: string }
   | { readonly kind: 'refused-message'; readonly reason: MessageReason; readonly kiosk: KioskId };
 
-const INCIDENT_KINDS = ['wrong-pin', 'refused-link', 'vouched-link', 'refused-message'] as const;
+const INCIDENT_KINDS = ['lost-data', 'wrong-pin', 'refused-link', 'refused-message'] as const;
 
 /** How many clerks or machines a kiosk lists by name for one kind and reason. */
 export const SOURCES_MAX: Readonly<Record<(typeof INCIDENT_KINDS)[number], number>> = {
+  'lost-data': 1,
   'wrong-pin': 50,
   'refused-link': 5,
-  'vouched-link': 10,
   'refused-message': 5,
 };
 /** More rows than `SOURCES_MAX` allows for all kinds and reasons together. */

@@ -11,6 +11,7 @@ import {
 } from '../constants';
 import { isTimeZone } from './day';
 import { type Enrolment, enrolmentSchema } from './enrolment';
+import { KNOWN_KEYS_MAX } from './keys';
 import { pinHashSchema, resetCodeHashSchema } from './pinHash';
 
 /** A human-readable id, such as that of a site, event, category or clerk. */
@@ -108,7 +109,7 @@ export const siteSchema = z
     ...venueSettingsSchema.shape,
     /** Set on a demo site, where each window starts with a signed-in clerk and an open shift. */
     demo: z.literal(true).optional(),
-    kiosks: z.array(kioskSpecSchema).min(1).max(255),
+    kiosks: z.array(kioskSpecSchema).min(1).max(KNOWN_KEYS_MAX),
     members: z.array(kioskIdSchema).min(1).max(9),
     events: z.array(eventSchema).min(1).max(200),
     /** The site's first clerk. If it is absent, everybody has full access until a clerk is added. */

@@ -61,12 +61,11 @@ const STRUCTURED_KEYS = new Set([
   'errors.recover_asks',
   'errors.states_differ',
   'errors.majority_away',
-  'errors.kiosk_nowhere',
+  'errors.vote_awaits_voters',
   'errors.still_joining',
   'errors.change_not_allowed',
   'errors.not_permitted',
   'errors.file_failed',
-  'errors.start_again',
   'errors.page_not_taken',
   'errors.note_admitted_twice',
   'errors.note_admitted_invalid',
@@ -123,14 +122,13 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
       [localized('majority_away', [2, 3], 'stadium'), ['2, 3']],
       [localized('recover_asks', 'stadium', [{ id: 'gala', n: 25 }], [2, 3]), []],
       [localized('states_differ', 1, [2, 3]), ['1', '2', '3']],
-      [localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]), ['4']],
+      [localized('vote_awaits_voters', 4, [2, 3]), ['4', '2, 3']],
       [localized('still_joining', 4, 'contacting', '127.0.0.1:7404'), ['4', '127.0.0.1:7404']],
       [localized('still_joining', 4, 'catching_up', null), ['4']],
       [localized('file_failed', 'journal', '/data', 'ENOSPC'), ['/data', 'ENOSPC']],
       [localized('file_failed', 'history', '/data', 'EBADF'), ['/data', 'EBADF']],
-      [localized('start_again', localized('disk_forgot', 2, 31, 32, 33, 34), 1), ['2', '31', '32', '33', '34']],
       [localized('page_not_taken', 'office', localized('spooler_silent', 'ECONNREFUSED')), ['office', 'ECONNREFUSED']],
-      ...(['add', 'remove', 'readmit', 'leader', 'address'] as const).map(
+      ...(['add', 'remove', 'retire', 'leader', 'address'] as const).map(
         (kind) => [localized('change_not_allowed', kind, 5), ['5']] as const,
       ),
       ...PERMISSIONS.map((permission) => [localized('not_permitted', permission), []] as const),
@@ -186,7 +184,7 @@ describe('refusals', () => {
       ([code, text]) => code !== 'unexpected' && !STRUCTURED_KEYS.has(`errors.${code}`) && !/[;:] \S/.test(render(text)),
     );
     expect(withoutRemedy.map(([code]) => code)).toEqual([]);
-    for (const kind of ['add', 'remove', 'readmit', 'leader', 'address'])
+    for (const kind of ['add', 'remove', 'retire', 'leader', 'address'])
       expect(CATALOGUES[language].formatMessage(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
   });
 });
@@ -200,8 +198,7 @@ it("the client's messages name sales, holds and reserves as tickets do, and leav
 
 describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
   const { errors, formatMessage } = CATALOGUES[language];
-  const commandPattern =
-    /--rejoin|write-off|add_kiosk|change (readmit|remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
+  const commandPattern = /write-off|add_kiosk|change (remove|address)|: (recover|void|clerk|shift) |status (lists|zeigt)|=N/;
 
   it('send nobody to the command line, except from the console', () => {
     const codes = Object.entries(errors)
@@ -211,23 +208,22 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
   });
 
   it('name no command', () => {
-    const rejoinNeeded = localized('history_contradicts', 3);
+    const writeOffNeeded = localized('own_reserve_lost', '3-1');
     const plainMessages = Object.entries(errors)
       .filter(([code]) => !STRUCTURED_KEYS.has(`errors.${code}`))
       .map(([code]) => ({ code: code as MessageCode, values: [1, 2, 3, 4, 5, 6, 7] }));
     const texts = [
       ...plainMessages,
-      localized('unable', 'sold', { kind: 'problem', said: rejoinNeeded }, 2),
+      localized('unable', 'sold', { kind: 'problem', said: writeOffNeeded }, 2),
       localized('majority_away', [2, 3], 'stadium'),
       localized('recover_asks', 'stadium', [{ id: 'gala', n: 25 }], [2, 3]),
       localized('states_differ', 1, [2, 3]),
-      localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]),
+      localized('vote_awaits_voters', 4, [2, 3]),
       localized('still_joining', 4, 'contacting', null),
-      localized('start_again', localized('ledger_gone'), 1),
       localized('change_not_allowed', 'add', 5),
     ].map(formatMessage);
     expect(texts.filter((text) => commandPattern.test(text))).toEqual([]);
-    expect(toEnglish(rejoinNeeded)).toMatch(commandPattern);
+    expect(toEnglish(writeOffNeeded)).toMatch(commandPattern);
   });
 });
 

@@ -14,5 +14,6 @@ export function describeIncident(
     };
   const withAddress = address === undefined ? '' : ` (${address})`;
   const source = kiosk === undefined ? (address ?? texts.otherMachines) : `${texts.kiosk(kiosk)}${withAddress}`;
-  return { title: texts.kinds[kind](source), detail: reason === undefined ? texts.vouched : texts.reasons[reason] };
+  if (kind === 'lost-data') return { title: texts.kinds[kind](source), detail: texts.healed };
+  return { title: texts.kinds[kind](source), detail: reason === undefined ? null : texts.reasons[reason] };
 }

@@ -11,7 +11,7 @@ import { isFailure } from '../domain/faults';
 import type { Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
 import type { Catalogue } from '../i18n/catalogue';
-import { isCaughtUp, isMember, isOnline } from './members';
+import { isCaughtUp, isKnown, isMember, isNonVoter, isOnline } from './members';
 
 export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
 
@@ -83,13 +83,14 @@ export function checkPrinter(printer: PrinterSummary | null, { ready, print }: R
 /** Checks that this kiosk can sell as part of a majority. */
 export function checkCanSell({ kiosk, kiosks, notSellingCause }: SiteFacts, { ready: { sales }, notSelling }: ReadinessTexts): Finding {
   const members = kiosks.filter(isMember);
-  if (notSellingCause === null) return goodFinding(sales.good(members.filter(isOnline).length, members.length));
+  const nonVoterCount = kiosks.filter(isNonVoter).filter(isOnline).length;
+  if (notSellingCause === null) return goodFinding(sales.good(members.filter(isOnline).length, members.length, nonVoterCount));
   const isSpecific = 'said' in notSellingCause || ['stalled', 'removed', 'stolen'].includes(notSellingCause.kind);
   return badFinding(sales.stopped, isSpecific ? notSelling(notSellingCause, kiosk.id) : sales.remedy);
 }
 
 /**
- * Checks that at least one member has a recent backup on a different disk from its data. One backup is enough, because each contains the
+ * Checks that at least one kiosk has a recent backup on a different disk from its data. One backup is enough, because each contains the
  * sales of the whole site.
  */
 export function checkSiteBackup({ kiosks }: SiteFacts, now: number, { ready: { backup } }: ReadinessTexts): Finding {
@@ -115,10 +116,10 @@ export function checkManagers({ session }: SiteFacts, { ready: { managers } }: R
   return warningFinding(managers.noResetCode(what), `${isSingle ? `${managers.singleRemedy} ` : ''}${managers.resetCodeRemedy}`);
 }
 
-/** Returns the member with the newest good backup, and that backup's age, or null if none has reported one. */
+/** Returns the kiosk with the newest good backup, and that backup's age, or null if none has reported one. */
 export function findNewestBackup(kiosks: readonly KioskSummary[], now: number): { readonly kiosk: number; readonly ageMs: number } | null {
   const backups = kiosks.flatMap((kiosk) => {
-    const ageMs = kiosk.report === null || !isMember(kiosk) || kiosk.stolen !== null ? null : getBackupAgeMs(kiosk.report, now);
+    const ageMs = kiosk.report === null || !isKnown(kiosk) || kiosk.stolen !== null ? null : getBackupAgeMs(kiosk.report, now);
     return ageMs === null ? [] : [{ kiosk: kiosk.id, ageMs }];
   });
   return backups.sort((a, b) => a.ageMs - b.ageMs)[0] ?? null;
@@ -135,7 +136,7 @@ function getBackupAgeMs({ backup, clockOffMs }: KioskReport, now: number): numbe
 
 function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed } }: ReadinessTexts): Finding {
   if (kiosk.stolen !== null && isMember(kiosk)) return badFinding(links.stolen, links.stolenRemedy);
-  if (kiosk.membership === 'removed') return notApplicableFinding(links.notMember);
+  if (kiosk.membership === 'removed') return notApplicableFinding(links.removed);
   if (!isOnline(kiosk) && isFailure(kiosk.fault)) return { state: 'bad', ...failed[kiosk.fault] };
   if (!isOnline(kiosk))
     return badFinding(
@@ -143,9 +144,9 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed 
       links.unreachableRemedy,
     );
   if (kiosk.membership === 'lost') return badFinding(links.lost, links.lostRemedy);
-  if (!isMember(kiosk)) return warningFinding(links.notMember, links.notMemberRemedy);
+  // Only the links to voters matter.
   const others = site.kiosks.filter((other) => other !== kiosk && isMember(other));
-  if (others.length === 0) return goodFinding(links.onlyKiosk);
+  if (others.length === 0) return goodFinding(site.kiosks.some(isNonVoter) ? links.onlyVoter : links.onlyKiosk);
   // Check only the links to running kiosks. A kiosk that is switched off is reported once, not as a missing link at every other kiosk.
   const running = others.filter(({ id }) => site.kiosks.some((other) => other.reachablePeers?.includes(id)));
   const missing = running.filter(({ id }) => kiosk.reachablePeers?.includes(id) === false);
@@ -159,7 +160,7 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed 
 
 function checkVersion({ version, awaitsRestart }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
   if (awaitsRestart) return warningFinding(ready.version.awaitsRestart(version), ready.version.restartRemedy);
-  const versions = site.kiosks.filter(isMember).flatMap(({ report }) => report?.version ?? []);
+  const versions = site.kiosks.filter(isKnown).flatMap(({ report }) => report?.version ?? []);
   const newest = [version, ...versions].sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]!;
   return version === newest ? goodFinding(version) : warningFinding(ready.version.older(version, newest), ready.version.remedy);
 }
@@ -174,6 +175,7 @@ function checkReserve(
   if (unreported > 0) return warningFinding(reserve.unreported(unreported), reserve.unreportedRemedy);
   const count = reserves.flatMap(({ state, items }) => (state === 'open' ? items : [])).flatMap(({ tickets }) => tickets).length;
   if (count > 0) return goodFinding(reserve.holds(count));
+  if (isNonVoter(kiosk)) return notApplicableFinding(reserve.noVote);
   return expectsReserve ? warningFinding(reserve.missing, reserve.missingRemedy) : notApplicableFinding(reserve.none);
 }
 

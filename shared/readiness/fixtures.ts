@@ -31,7 +31,8 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       enrolledKiosks: [],
       fault: null,
       isJoining: false,
-      isLeftBehind: false,
+      awaitedVoters: [],
+      key: 'known',
       stolen: null,
       ...differences,
     };

@@ -1,4 +1,5 @@
 import type { KioskSummary, KioskView } from '../api/service';
+import { MEMBERS_MAX } from '../constants';
 
 /**
  * A kiosk that lags by more slots than this is still catching up. A smaller lag is normal during sales, because the lag is measured from
@@ -6,9 +7,25 @@ import type { KioskSummary, KioskView } from '../api/service';
  */
 const LAG_MAX_SLOTS = 100;
 
-/** Reports whether a kiosk is a member according to the latest configuration. */
+/** Reports whether a kiosk belongs to the site, with or without a vote. */
+export function isKnown({ key }: KioskSummary): boolean {
+  return key === 'known';
+}
+
+/** Reports whether a kiosk has a vote, according to the latest configuration. */
 export function isMember({ membership }: KioskSummary): boolean {
   return membership === 'member' || membership === 'joining' || membership === 'lost';
+}
+
+/** Reports whether a kiosk belongs to the site, but has no vote. It sells like any other, and may be off for months. */
+export function isNonVoter(kiosk: KioskSummary): boolean {
+  return isKnown(kiosk) && (kiosk.membership === 'learner' || kiosk.membership === 'none');
+}
+
+/** Returns what keeps a new kiosk from its vote: all votes are `taken`, or some `voters` lack its key. It is null if nothing does. */
+export function findVoteObstacle(kiosks: readonly KioskSummary[], kiosk: KioskSummary): 'taken' | 'voters' | null {
+  if (!kiosk.isJoining || isMember(kiosk)) return null;
+  return kiosks.filter(isMember).length >= MEMBERS_MAX ? 'taken' : kiosk.awaitedVoters.length > 0 ? 'voters' : null;
 }
 
 /**
@@ -21,16 +38,6 @@ export function isOnline({ commitIndex }: KioskSummary): boolean {
 /** Reports whether a kiosk is known to be at most `LAG_MAX_SLOTS` behind in the log. */
 export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
-}
-
-/**
- * Reports whether this kiosk is the site's only member, ignoring members that are stolen or have lost their data. Such a kiosk must not
- * rejoin, because no other kiosk could send it the log or readmit it.
- */
-export function isOnlyMember(view: KioskView): boolean {
-  if (view.memberCount === 0) return false;
-  const withData = view.kiosks.filter((kiosk) => isMember(kiosk) && kiosk.membership !== 'lost');
-  return withData.some(({ isSelf }) => isSelf) && !withData.some(({ isSelf, stolen }) => !isSelf && stolen === null);
 }
 
 /** Reports whether kiosk `id` might be selling offline, because it is unreachable and has an open reserve. */

@@ -39,11 +39,21 @@ it('finds no fault in a good site, even one of a single kiosk', () => {
   ).toBe('links version clock disk printer reserve backup');
 });
 
+it('finds no fault in a kiosk without a vote, whether it is on or off', () => {
+  const kiosks = [
+    BACKED_UP,
+    { membership: 'learner', report: { expectsReserve: true } },
+    { ...AWAY, membership: 'none', report: { disk: 100 } },
+  ] as const;
+  expect(listFaults(kiosks)).toEqual([]);
+  expect(assess(kiosks).kiosks.map(({ switchOff }) => switchOff.advice)).toEqual(['Keep it on', 'Can be switched off at any time']);
+});
+
 it.each(['removed', 'stolen'] as const)('tells a %s kiosk only why it can’t sell, and blames no other', (kind) => {
   const kiosks = [{ membership: 'removed' }, AWAY, AWAY] as const;
   expect(listFaults(kiosks, { notSellingCause: { kind } })).toEqual(['sales, bad: This kiosk can’t sell together with the others']);
   expect(assess(kiosks, { notSellingCause: { kind } })).toMatchObject({
-    site: [{ remedy: expect.stringContaining(kind) }],
+    site: [{ remedy: expect.stringContaining(kind === 'removed' ? 'retired' : kind) }],
     kiosks: [{ switchOff: { kind: 'yes' } }],
   });
 });
@@ -51,13 +61,13 @@ it.each(['removed', 'stolen'] as const)('tells a %s kiosk only why it can’t se
 it.each<[string, Differences]>([
   ['links, bad: Can’t be reached; last heard 3 min ago', AWAY],
   ['links, bad: Can’t be reached; not heard since this kiosk started', { ...AWAY, msSinceHeard: null, report: null }],
-  ['links, bad: Marked as stolen, but still a member', { ...AWAY, stolen: 'here' }],
+  ['links, bad: Marked as stolen, but still a voter', { ...AWAY, stolen: 'here' }],
   ['links, bad: Stopped: disk is full', { ...AWAY, fault: 'disk_full' }],
   ['links, bad: It has lost its data, and has no vote', { membership: 'lost' }],
   ['links, bad: Linked, but not selling', { report: { isSelling: false } }],
   ['links, warning: No link with kiosk 3', { reachablePeers: [1] }],
   ['links, warning: Catching up with the others', { lag: 500 }],
-  ['links, warning: Not a member of the site', { membership: 'learner' }],
+  ['links, warning: No link with kiosk 3', { membership: 'learner', reachablePeers: [1] }],
   ['version, warning: 1.8.10; an update is installed and waits for a restart', { report: { version: '1.8.10', awaitsRestart: true } }],
   ['version, warning: 1.8.10, but another kiosk has 1.9.0', { report: { version: '1.8.10' } }],
   ['clock, warning: 2 min behind the others', { report: { clockOffMs: -120_000 } }],
@@ -96,7 +106,12 @@ it('takes the reserves from the log', () => {
 });
 
 it('shows what was last known of an unreachable member first, and leaves out a retired kiosk', () => {
-  const { kiosks, faultCount } = assess([BACKED_UP, {}, { ...AWAY, report: { disk: 100 } }, { ...AWAY, membership: 'none' }]);
+  const { kiosks, faultCount } = assess([
+    BACKED_UP,
+    {},
+    { ...AWAY, report: { disk: 100 } },
+    { ...AWAY, membership: 'none', key: 'retired' },
+  ]);
   expect([kiosks.length, faultCount]).toEqual([3, 1]);
   expect(kiosks[0]!.checks).toContainEqual(expect.objectContaining({ name: 'disk', what: '100 MB free', isLastKnown: true }));
 });
@@ -120,7 +135,8 @@ it.each<[string, readonly Differences[], string]>([
   ['one at a kiosk whose clock is days behind', [{}, { report: { ...backupOf(100), clockOffMs: -99 * HOUR_MS } }], 'good'],
   ['one on a kiosk’s own disk, and an old one on a stick', [ON_OWN_DISK, { report: backupOf(40) }], 'warning'],
   ['one from the future', [{}, { report: backupOf(-100) }], 'warning'],
-  ['one at a retired kiosk', [{}, { ...BACKED_UP, membership: 'none' }], 'warning'],
+  ['one at a kiosk without a vote', [{}, { ...BACKED_UP, membership: 'learner' }], 'good'],
+  ['one at a retired kiosk', [{}, { ...BACKED_UP, membership: 'none', key: 'retired' }], 'warning'],
   ['one at a stolen kiosk', [{}, { ...BACKED_UP, stolen: 'here' }], 'warning'],
 ])('judges the backups of the site: %s', (_name, kiosks, state) => {
   expect(assess(kiosks).site).toContainEqual(expect.objectContaining({ name: 'backups', state }));

@@ -14,7 +14,8 @@ export interface KioskReadiness {
    * fault.
    */
   readonly checks: readonly (Check<CheckName> & { readonly isLastKnown: boolean })[];
-  readonly switchOff: { readonly kind: SwitchOffVerdict['kind']; readonly text: string };
+  /** `advice` says whether it may be switched off, and `text` why. */
+  readonly switchOff: { readonly kind: SwitchOffVerdict['kind']; readonly advice: string; readonly text: string };
 }
 
 export interface Readiness {
@@ -22,7 +23,7 @@ export interface Readiness {
   readonly state: Finding['state'];
   readonly faultCount: number;
   readonly site: readonly Check<'sales' | 'backups' | 'managers'>[];
-  /** The members, and any other kiosks that are connected. Those with the worst faults come first. */
+  /** The voters, and the other kiosks that are switched on. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
 
@@ -54,11 +55,10 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
 export function listLocalChecks(facts: SiteFacts, now: number, texts: ReadinessTexts): readonly Check[] {
   const { site, kiosks } = assessReadiness(facts, now, texts);
   const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.isSelf)!;
-  const advice = switchOff.kind === 'yes' ? texts.ready.canSwitchOff : texts.ready.keepOn;
   return [
     ...checks.map(({ name, state, what, remedy }) => ({ name, state, what, remedy })),
     ...site,
-    { name: 'switching off', state: 'good', what: `${advice}. ${switchOff.text}`, remedy: null },
+    { name: 'switching off', state: 'good', what: `${switchOff.advice}. ${switchOff.text}`, remedy: null },
   ];
 }
 
@@ -67,10 +67,20 @@ function assessKiosk(site: SiteFacts, kiosk: KioskSummary, now: number, texts: R
     const finding = KIOSK_CHECKS[name]({ site, kiosk, now }, texts);
     return finding === null ? [] : [{ name, ...finding, isLastKnown: name !== 'links' && !isOnline(kiosk) }];
   });
-  const switchOff = assessSwitchOff(site, kiosk);
-  const reasons = texts.ready.switchOff;
-  const text = 'blockingKiosks' in switchOff ? reasons[switchOff.kind](switchOff.blockingKiosks.join(', ')) : reasons[switchOff.kind];
-  return { kiosk, state: findWorstState(checks), checks, switchOff: { kind: switchOff.kind, text } };
+  return { kiosk, state: findWorstState(checks), checks, switchOff: describeSwitchOff(site, kiosk, texts) };
+}
+
+function describeSwitchOff(site: SiteFacts, kiosk: KioskSummary, { ready }: ReadinessTexts): KioskReadiness['switchOff'] {
+  const verdict = assessSwitchOff(site, kiosk);
+  const { kind } = verdict;
+  if (kind === 'yes' && !isMember(kiosk)) return { kind, advice: ready.canSwitchOffAnyTime, text: ready.switchOff.noVote };
+  const advice = kind === 'yes' ? ready.canSwitchOff : kind === 'unreachable' ? ready.maybeOff : ready.keepOn;
+  const reasons = ready.switchOff;
+  return {
+    kind,
+    advice,
+    text: 'blockingKiosks' in verdict ? reasons[verdict.kind](verdict.blockingKiosks.join(', ')) : reasons[verdict.kind],
+  };
 }
 
 function findWorstState(findings: readonly Finding[]): Finding['state'] {

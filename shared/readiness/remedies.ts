@@ -7,16 +7,18 @@ import type { MessageCode, NotSelling } from '../i18n/messages';
  * For `write_off` the message's first value must be the reserve.
  */
 export const REMEDIES: Partial<Record<MessageCode | NotSelling['kind'], Remedy>> = {
-  no_sales: 'start_over',
+  no_sales: 'restore',
   removed: 'start_over',
   stolen: 'start_over',
   own_certificate_revoked: 'start_over',
+  own_key_retired: 'start_over',
+  own_vote_replaced: 'start_over',
+  shut_out: 'start_over',
+  deceived: 'start_over',
   runs_twice: 'start_over',
   other_log_sells: 'start_over',
-  snapshot_damaged: 'rejoin',
-  history_contradicts: 'rejoin',
-  start_again: 'rejoin',
-  states_differ: 'rejoin',
+  states_differ: 'start_over',
+  keeps_losing_data: 'start_over',
   reserve_lost: 'write_off',
   own_reserve_lost: 'write_off',
 };
@@ -26,12 +28,16 @@ type Standing = Pick<KioskView, 'connection' | 'problem' | 'role' | 'reachableMe
 /** Returns what could get a kiosk selling again. It is null if the kiosk sells, or if no guided flow can help. */
 export function findRemedy(view: Standing & Pick<KioskView, 'notSellingCause'>): Remedy | null {
   const cause = view.notSellingCause;
-  const remedy = cause === null ? undefined : REMEDIES['said' in cause ? cause.said.code : cause.kind];
-  return remedy ?? (lacksMajority(view) ? 'recover' : null);
+  // Once the kiosk with the other state has been stopped, only the fence is left, and this one has to go on without it.
+  const isLeftAlone = cause?.kind === 'linkError' && cause.said.code === 'states_differ';
+  const remedy = cause === null || isLeftAlone ? undefined : REMEDIES['said' in cause ? cause.said.code : cause.kind];
+  // Until new members are in force, the old ones decide, so counting the new ones is not enough.
+  const isToldSo = cause?.kind === 'no_majority' && view.connection !== 'starting';
+  return remedy ?? (isToldSo || lacksMajority(view) ? 'recover' : null);
 }
 
-/** Reports whether this kiosk is a healthy member that can't reach a majority. Only such a kiosk can recover the site. */
-export function lacksMajority({ connection, problem, role, reachableMemberCount, memberCount }: Standing): boolean {
+/** Reports whether this kiosk is healthy, but can't reach a majority. Only such a kiosk can recover the site. */
+function lacksMajority({ connection, problem, role, reachableMemberCount, memberCount }: Standing): boolean {
   if (connection === 'selling' || connection === 'starting' || problem !== null || role === 'removed') return false;
   return memberCount > 0 && 2 * reachableMemberCount <= memberCount;
 }

@@ -39,11 +39,12 @@ it.each([1, 2, 3, 4, 5])('says yes exactly if the others outvote all absent memb
       const votes = others.filter(({ vote }) => vote).length;
       const absent = states.filter(({ seat }) => seat).length - votes;
       const sellsOn = !own.seat || own.name === 'lost' || votes > absent;
-      const keepsHistory = own.name === 'no history' || others.some(({ history }) => history);
+      const keepsHistory = !own.seat || own.name === 'no history' || others.some(({ history }) => history);
       const isSafe = own.name !== 'away' && sellsOn && keepsHistory && own.name !== 'unreported';
       const isAllowed = judge(site, index + 1).kind === 'yes';
       const isAllowedInChange = judge({ ...site, pending: [CHANGE] }, index + 1).kind === 'yes';
-      if (isAllowed !== isSafe || isAllowedInChange) mistakes.push(`kiosk ${index + 1} of ${states.map(({ name }) => name).join(', ')}`);
+      if (isAllowed !== isSafe || isAllowedInChange === own.seat)
+        mistakes.push(`kiosk ${index + 1} of ${states.map(({ name }) => name).join(', ')}`);
     }
   }
   expect(mistakes.slice(0, 5)).toEqual([]);
@@ -86,6 +87,9 @@ it.each<[string, readonly Differences[], object]>([
   ['a link in one direction', [{}, { reachablePeers: [1] }, {}], { kind: 'weakLinks' }],
   ['a change that is not in force', [{}, {}, { membership: 'joining' }], { kind: 'changing' }],
   ['a newcomer that is about to add itself', [{}, {}, {}, { membership: 'learner', isJoining: true }], { kind: 'changing' }],
+  ['a newcomer that waits for a free vote', [...Array(9).fill({}), { membership: 'learner', isJoining: true }], { kind: 'yes' }],
+  ['a newcomer that waits for a voter', [{ membership: 'learner', isJoining: true, awaitedVoters: [4] }, {}, {}, AWAY], { kind: 'yes' }],
+  ['offline work without a vote', [{ membership: 'learner', report: { unreported: 1 } }, {}], { kind: 'unreported' }],
   ['a newcomer that never came', [{}, {}, {}, { ...AWAY, membership: 'none', isJoining: true }], { kind: 'yes' }],
   ['a stolen member', [{}, {}, {}, {}, { ...AWAY, stolen: 'logged' }], { kind: 'changing' }],
   ['the only history', [{}, { report: { hasHistory: false } }, { report: { hasHistory: false } }], { kind: 'onlyHistory' }],

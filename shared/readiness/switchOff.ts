@@ -1,7 +1,7 @@
 import type { KioskSummary } from '../api/service';
 import type { KioskId } from '../ballot';
 import { type SiteFacts, SKEW_CRITICAL_MS } from './checks';
-import { isCaughtUp, isMember, isOnline } from './members';
+import { findVoteObstacle, isCaughtUp, isMember, isOnline } from './members';
 
 /** A disk with less free space than this may fill up while another kiosk is off. */
 const DISK_NEARLY_FULL_MB = 20;
@@ -24,10 +24,13 @@ export type SwitchOffVerdict =
 export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 'pending'>, kiosk: KioskSummary): SwitchOffVerdict {
   // An unreachable kiosk may still be running and selling from its reserve, so it is not known to be safe to switch off.
   if (!isOnline(kiosk)) return { kind: 'unreachable' };
+  const ownWork = { kind: (kiosk.report?.unreported ?? 0) > 0 ? 'unreported' : 'yes' } as const;
+  // The voters need nothing from a kiosk without a vote.
+  if (!isMember(kiosk)) return hasPendingMembershipChange(kiosks, kiosk) ? { kind: 'changing' } : ownWork;
   const members = kiosks.filter(isMember);
   const others = members.filter(({ id }) => id !== kiosk.id);
-  // Skip these checks for a kiosk without a vote, because it can't affect the majority.
-  if (isMember(kiosk) && kiosk.membership !== 'lost') {
+  // A voter that has lost its data can't affect the majority.
+  if (kiosk.membership !== 'lost') {
     if (members.length <= 2) return { kind: members.length === 1 ? 'onlyKiosk' : 'twoKiosks' };
     const majority = Math.floor(members.length / 2) + 1;
     const voters = others.filter(canVote);
@@ -41,10 +44,9 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
     if (running.every(hasWrongClock)) return { kind: 'wrongClock', blockingKiosks: running.map(({ id }) => id) };
   }
   // Wait for a membership change to finish, because the old and the new members may need different majorities.
-  if (pending.some(({ op }) => op === 'change') || kiosks.some(hasPendingMembershipChange)) return { kind: 'changing' };
-  // A removed kiosk can't reach the members, and so can't see that they have the history.
-  if (kiosk.membership !== 'removed' && kiosk.report?.hasHistory && !others.some(hasWholeLog)) return { kind: 'onlyHistory' };
-  return { kind: (kiosk.report?.unreported ?? 0) > 0 ? 'unreported' : 'yes' };
+  if (pending.some(({ op }) => op === 'change') || kiosks.some((other) => hasPendingMembershipChange(kiosks, other)))
+    return { kind: 'changing' };
+  return kiosk.report?.hasHistory && !others.some(hasWholeLog) ? { kind: 'onlyHistory' } : ownWork;
 }
 
 /** Reports whether a member can be relied on to vote. An idle kiosk with a full disk still looks healthy, but fails at the next sale. */
@@ -71,9 +73,10 @@ function areLinked(a: KioskSummary, b: KioskSummary): boolean {
 }
 
 /**
- * Reports whether a membership change for this kiosk is under way or will start automatically. Two changes are automatic: a newly enrolled
- * kiosk adds itself once it is connected, and a stolen member is removed by the others.
+ * Reports whether a membership change for this kiosk is under way or is about to start by itself: a new kiosk asks for its vote, and the
+ * others take that of a stolen one. A vote that has to wait does not count, because it may wait for good.
  */
-function hasPendingMembershipChange(kiosk: KioskSummary): boolean {
-  return kiosk.membership === 'joining' || (kiosk.isJoining && kiosk.isConnected) || (kiosk.stolen !== null && isMember(kiosk));
+function hasPendingMembershipChange(kiosks: readonly KioskSummary[], kiosk: KioskSummary): boolean {
+  const getsVote = kiosk.isJoining && kiosk.isConnected && findVoteObstacle(kiosks, kiosk) === null;
+  return kiosk.membership === 'joining' || getsVote || (kiosk.stolen !== null && isMember(kiosk));
 }

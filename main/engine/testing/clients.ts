@@ -18,7 +18,6 @@ export function makeRequests({ soldOffline = false } = {}) {
       emit: (effect) => effect.type === 'response' && resolvers[effect.handle]!(effect.outcome),
     },
     { findResult: ({ requestId }) => fakeEngine.known.get(requestId) ?? null, wasServedOffline: () => soldOffline },
-    () => {},
   );
   const start = (command: Command, timeoutMs: number) =>
     new Promise<Outcome>((resolve) => requests.start({ type: 'request', handle: resolvers.push(resolve) - 1, command, timeoutMs }));

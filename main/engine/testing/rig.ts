@@ -59,21 +59,17 @@ export class EscrowRig {
       config: this.config as unknown as EngineConfig,
       replica: this.replica as unknown as EngineDeps['replica'],
       progress: this.replica as unknown as EngineDeps['progress'],
-      forwarder: { isSending: (id) => this.proposed.some(({ requestId }) => requestId === id), listAdditions: () => [] },
+      forwarder: { isSending: (id) => this.proposed.some(({ requestId }) => requestId === id) },
       tickets: () => this.office.tickets,
       now: () => this.now,
       enqueueInput: (input) => this.inputs.push(input),
       submit: (input) => this.inputs.push(input),
       emit: (effect) => this.effects.push(effect),
     };
-    this.requests = new PendingRequests(
-      deps,
-      {
-        findResult: (command) => this.office.tickets.findKnownResult(command),
-        wasServedOffline: (id) => this.escrow.ledger.has(id),
-      },
-      () => {},
-    );
+    this.requests = new PendingRequests(deps, {
+      findResult: (command) => this.office.tickets.findKnownResult(command),
+      wasServedOffline: (id) => this.escrow.ledger.has(id),
+    });
     for (const command of pending) this.requests.restore(command);
     const { onLedgerResult } = this.requests;
     this.requests.onLedgerResult = (command, result) => {

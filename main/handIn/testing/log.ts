@@ -4,7 +4,6 @@ import { tempPath } from '../../../shared/testing/folder';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import type { Value } from '../../log/values';
 import { ballot } from '../../paxos/fixtures';
-import { Keyring } from '../../site/keyring';
 import { Tickets } from '../../tickets';
 import { batch, bootstrap, event, type PartialCommand } from '../../tickets/fixtures';
 import { enterHandIn, type HandIn, handInSchema, type Receiver, toHandIn } from '..';
@@ -21,7 +20,7 @@ export class TestLog implements Receiver {
   readonly self = { id: 1 };
   readonly engine = this;
   readonly config = { dataFolder: tempPath('receiver') };
-  readonly files = { site: { uid: UID }, keyring: new Keyring(UID, []) };
+  readonly files = { site: { uid: UID } };
 
   constructor(values: readonly Value[] = [bootstrap(event('match', 100))]) {
     for (const value of values) this.apply(value);

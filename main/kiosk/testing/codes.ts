@@ -33,7 +33,7 @@ async function readAllFiles(folder: string, triesLeft = 10): Promise<readonly st
 /** Returns the code that a kiosk would print on a ticket. */
 export async function encodeTicket(site: Site, ticket: TicketCode, kiosk = 1): Promise<string> {
   const { uid } = await site.readSite();
-  const keys = readKeys(site.siteFolder, kiosk);
+  const keys = readKeys(site.siteFolderOf(kiosk), kiosk);
   if (!keys.ok) throw new Error(keys.message);
   return signTicketCode(ticket, { uid, kiosk, key: keys.value.signing });
 }

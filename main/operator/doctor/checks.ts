@@ -43,9 +43,9 @@ export function checkRuntime(version: string): Check {
 
 /** Checks that a kiosk's keys are still trusted by the site, and that no other user of this machine can read them. */
 export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyring): Promise<Check> {
-  const trust = keyring.trustLevel(kiosk);
-  if (trust === 'stolen' || trust === 'lost')
-    return badCheck('keys', `they were marked as ${trust}, so no kiosk links with this one`, 'let it start over');
+  const state = keyring.stateOf(kiosk);
+  if (state !== 'known')
+    return badCheck('keys', `they are ${state.replace('_', ' ')}, so no kiosk links with this one`, 'let it start over');
   const file = keysFile(siteFolder, kiosk);
   if (isAccessibleToOthers(await stat(file))) return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
   return goodCheck(

@@ -6,7 +6,6 @@ import os from 'node:os';
 import path from 'node:path';
 import { createServer as createTlsServer } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { poseAsKiosk } from '../../../e2e/harness/kioskServer';
 import { Namespace } from '../../../e2e/harness/namespace';
 import { findFreePorts } from '../../../scripts/ports.mjs';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
@@ -22,9 +21,9 @@ import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
 import { tlsOptions } from '../../mesh/tls';
-import { keysFile, loadKeys, readKeys, writeKeyring } from '../../site/keyFiles';
-import { EMPTY_KEYRING } from '../../site/keyring';
+import { keysFile, loadKeys, readKeys } from '../../site/keyFiles';
 import { siteFilePath } from '../../site/load';
+import { saveKeyStates } from '../testing/sold';
 import { checkRuntime } from './checks';
 import { checkClocks } from './clocks';
 import { runChecks } from './doctor';
@@ -58,7 +57,7 @@ async function startPeer(kiosk: number, keysOf = kiosk, date: string | null = nu
     if (date !== null) response.setHeader('date', date);
     response.writeHead(404).end();
   });
-  await once(poseAsKiosk(server, keys).listen(site.kiosks[kiosk - 1]!.port, '127.0.0.1'), 'listening');
+  await once(server.listen(site.kiosks[kiosk - 1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => {
     server.closeAllConnections();
     server.close();
@@ -102,7 +101,7 @@ describe('the doctor', () => {
   it('sends nothing to a machine of another site, or to a stolen kiosk', async () => {
     const otherFolder = tempPath('other');
     await cli('site', 'create', otherFolder, '--site', 'test', '--kiosks', '3');
-    await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [3] });
+    await saveKeyStates(folder, 1, { 3: 'stolen' });
     const onRequest = vi.fn();
     for (const server of [await startPeer(2, 2, null, otherFolder), await startPeer(3)]) server.on('request', onRequest);
     expect(await examine()).toMatchObject({ 'kiosk 2': check('bad', 'its key is not known here'), 'kiosk 3': check('bad', 'stolen') });
@@ -115,10 +114,10 @@ describe('the doctor', () => {
     await mkdir(data);
     await Promise.all([chmod(file, 0o644), chmod(data, 0o755)]);
     expect(await examine()).toMatchObject({ keys: check('bad', '', 'chmod 600'), 'data folder': check('warning', '', 'chmod 700') });
-    await writeKeyring(folder, 1, { ...EMPTY_KEYRING, stolen: [1] });
+    await saveKeyStates(folder, 1, { 1: 'stolen' });
     await chmod(data, 0o700);
     await writeFile(path.join(data, 'journal.exists'), JSON.stringify({ version: DATA_FORMAT, kiosk: 2, uid: site.uid }));
-    expect(await examine()).toMatchObject({ keys: check('bad', 'marked as stolen'), 'data folder': check('bad', 'belongs to kiosk 2') });
+    expect(await examine()).toMatchObject({ keys: check('bad', 'they are stolen'), 'data folder': check('bad', 'belongs to kiosk 2') });
     await writeFile(file, await readFile(keysFile(folder, 2)));
     expect(await examine()).toMatchObject({ keys: check('bad', 'not those that the site file pins') });
     await rm(file);
@@ -140,7 +139,7 @@ describe('the doctor', () => {
       connected: [],
       members: [1, 2, 3],
       problem: null,
-      notSelling: 'kiosk 2 continued the site as generation 2; start each with --rejoin',
+      notSelling: 'kiosk 2 continued the site as generation 2; start over on each',
       version: '0',
     };
     const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Response) } as unknown as KioskService);
@@ -151,7 +150,7 @@ describe('the doctor', () => {
     await startPeer(1);
     expect(await examine()).toMatchObject({
       port: check('good', "is this kiosk's"),
-      kiosk: check('bad', 'linked with nobody of the members 1, 2, 3', 'start each with --rejoin'),
+      kiosk: check('bad', 'linked with nobody of the members 1, 2, 3', 'start over on each'),
     });
   });
 
@@ -267,7 +266,7 @@ it('gives up on a peer that trickles its response', async () => {
     // Once the request has arrived, let the doctor's time limit pass.
     socket.once('data', () => vi.advanceTimersByTime(3_000));
   });
-  await once(poseAsKiosk(server, keys).listen(site.kiosks[1]!.port, '127.0.0.1'), 'listening');
+  await once(server.listen(site.kiosks[1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => server.close());
   expect(await checkPeer(site, site.kiosks[1]!, unwrap(loadKeys(folder, site, 1)))).toMatchObject([
     { what: expect.stringContaining('(no answer)') },

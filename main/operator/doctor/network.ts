@@ -54,7 +54,11 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
       status.notSelling ?? 'start the others, or repair the network: see the peers below',
     );
   if (status.lost.includes(kiosk))
-    return warningCheck('kiosk', 'it sells, but has no vote, as it lost its data', `at any kiosk that sells: change readmit ${kiosk}`);
+    return warningCheck(
+      'kiosk',
+      'it sells, but has no vote, as it lost its data',
+      'wait: it gets its vote back once it has loaded the log',
+    );
   return goodCheck('kiosk', `it runs (${status.role}, version ${status.version}) and reaches a majority`);
 }
 
@@ -172,7 +176,6 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
     const { socket, peer } = await connectTls({ host, port, keys, signal });
     const key = checkKey({ keyring }, peer);
     if (!key.ok) return { kind: 'wrong-peer', why: key.message };
-    if (keyring.trustLevel(key.kiosk) === 'stolen') return { kind: 'wrong-peer', why: `kiosk ${key.kiosk} was marked as stolen` };
     if (key.kiosk !== id) return { kind: 'wrong-peer', why: `kiosk ${key.kiosk} answers` };
     const request = https.get({ host, port, agent: createAgent(socket) }).on('error', () => undefined);
     const [response] = (await once(request, 'response', { signal })) as [IncomingMessage];

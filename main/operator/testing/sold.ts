@@ -1,7 +1,9 @@
 import { vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { COMMANDS_VERSION } from '../../../shared/constants';
+import type { KeyState } from '../../../shared/domain/keys';
 import type { ReserveSale } from '../../../shared/domain/reserves';
+import { listPinnedEnrolments } from '../../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
@@ -11,8 +13,10 @@ import type { Bootstrap, Value } from '../../log/values';
 import * as backupCode from '../../site/backupCode';
 import { generateSiteKeys, writeSite } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
+import { writeKeyring } from '../../site/keyFiles';
 import { loadSite, siteFilePath } from '../../site/load';
 import { Store } from '../../storage';
+import { retire } from '../../storage/quarantine';
 import { Tickets } from '../../tickets';
 
 /** Makes histories like those of a kiosk, without running one. */
@@ -26,6 +30,7 @@ const BOOTSTRAP: Bootstrap = {
   version: COMMANDS_VERSION,
   locality: VENUE_SETTINGS,
   members: [{ node: 1, incarnation: '0123456789abcdef', name: 'Kiosk 1', host: '127.0.0.1', port: 7401, priority: 0 }],
+  enrolments: [],
   events: [
     {
       id: 'match',
@@ -89,9 +94,10 @@ export function applyCommands(commands: readonly Record<string, unknown>[]): Ret
   );
 }
 
-/** Opens a data folder as kiosk 1 of the test site. */
-export function openStore(folder: string, rejoin = false): Promise<Store> {
-  return Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
+/** Opens a data folder as kiosk 1 of the test site. With `setsAside`, its data are set aside first. */
+export async function openStore(folder: string, setsAside = false): Promise<Store> {
+  if (setsAside) await retire(folder, 'a test');
+  return Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
 }
 
 export async function writeDataFolder(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
@@ -101,18 +107,23 @@ export async function writeDataFolder(folder: string, entries: readonly AppliedE
   await store.close();
 }
 
-/** Creates the site `one` with two kiosks and the uid `UID`, and returns its site file. */
-export async function createTestSite(folder: string): Promise<string> {
+/** Creates the site `one` with two kiosks, or `kiosks`, and the uid `UID`, and returns its site file. */
+export async function createTestSite(folder: string, kiosks = 2): Promise<string> {
   const file = siteFilePath(folder);
-  await cli('site', 'create', folder, '--site', 'one', '--kiosks', '2');
+  await cli('site', 'create', folder, '--site', 'one', '--kiosks', String(kiosks));
   await writeSite(file, await generateSiteKeys(folder, { ...unwrap(await loadSite(file)), uid: UID }));
   return file;
 }
 
 /** Like `createTestSite`, but also writes a data folder of kiosk 1 with some sales. */
 export async function createSoldSite(folder: string, data: string): Promise<string> {
-  await writeDataFolder(data, makeHistory(20).entries);
-  return createTestSite(folder);
+  const file = await createTestSite(folder);
+  const enrolments = listPinnedEnrolments(unwrap(await loadSite(file)));
+  await writeDataFolder(
+    data,
+    makeHistory(20, (slot) => (slot === 1 ? { ...BOOTSTRAP, enrolments: [...enrolments] } : valueAt(slot))).entries,
+  );
+  return file;
 }
 
 /** Makes scrypt 4,096 times cheaper until the test ends. Files that were encrypted at the real cost can't be opened meanwhile. */
@@ -164,4 +175,11 @@ export async function writeOfflineFolder(folder: string, count: number, reported
   ]);
   await store.close();
   return entries;
+}
+
+/** Saves a kiosk's keyring with keys of the site file in these states, by their numbers. */
+export async function saveKeyStates(siteFolder: string, kiosk: number, states: Readonly<Record<number, KeyState>>): Promise<void> {
+  const pins = listPinnedEnrolments(unwrap(await loadSite(siteFilePath(siteFolder))));
+  const keys = pins.map((enrolment) => ({ enrolment, state: states[enrolment.kiosk] ?? 'known' }));
+  await writeKeyring(siteFolder, kiosk, { keys, log: null });
 }

@@ -18,7 +18,7 @@ export class Stranger {
     const keys = generateKeys();
     const { signing } = derivePublicKeys(keys);
     const request = { name: null, signing, ports: [7499], protocol: PROTOCOL_VERSION, supports: COMMANDS_VERSION, site: null };
-    return new Stranger({ link: keys.link, certificate: await createCertificate(keys.link), chain: [] }, request);
+    return new Stranger({ link: keys.link, certificate: await createCertificate(keys.link) }, request);
   }
 
   /** Opens a pairing connection. `localAddress` is the loopback address that it comes from. @throws if the handshake fails */

@@ -7,6 +7,7 @@ import { OPERATOR } from '../../../shared/domain/clerks';
 import type { CodeCheckResult, TicketCode } from '../../../shared/domain/codes';
 import { getDayRange } from '../../../shared/domain/day';
 import type { GateScope } from '../../../shared/domain/eventTimes';
+import { joinId, splitId } from '../../../shared/domain/ids';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { getVenueSettings } from '../../status/status';
 import { deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot } from '../../tickets';
@@ -50,10 +51,16 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown && !isUnconfirmed ? 'log' : 'signature' };
 }
 
+/** Lists the tickets that match typed numbers. The gate's keypad has no letters, so a sale id may lack the tag of its log. */
 export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Promise<GateTicket[]> {
   const state = readTicketLookupDeps(query, deps);
   const { ledger, gate, at } = state;
-  return (await findByNumber(query.ticket, state)).map((ticket) => {
+  const tickets = await findByNumber(query.ticket, state);
+  const id = query.ticket.sale === undefined ? undefined : splitId(query.ticket.sale);
+  const tag = id !== undefined && id.tag === undefined ? state.tickets.logTags.find(id.slot) : undefined;
+  if (id !== undefined && tag !== undefined)
+    tickets.unshift(...(await findByNumber({ ...query.ticket, sale: joinId({ ...id, tag }) }, state)));
+  return tickets.map((ticket) => {
     const verdict = ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
     const { secret: _, ...printed } = ticket;
     return {

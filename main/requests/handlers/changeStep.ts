@@ -1,6 +1,6 @@
 import type { ProgressResponse } from '../../../shared/api/responses';
 import type { KioskId, Slot } from '../../../shared/ballot';
-import type { MembershipChangeSpec } from '../../../shared/commands/change';
+import { type MembershipChangeSpec, takesVote } from '../../../shared/commands/change';
 import type { EngineView } from '../../engine';
 import { ALPHA } from '../../paxos';
 
@@ -11,24 +11,30 @@ export interface ChangeFacts {
   readonly self: KioskId;
   /** The first slot of this kiosk's history. */
   readonly firstSlot: Slot;
+  /** The voters that have yet to save the key of the change's kiosk. */
+  readonly awaitedVoters: readonly KioskId[];
   /** The slot of the change, once it is chosen. `replica.members` are then the new ones. */
   readonly chosenSlot: Slot | null;
 }
 
 /** Returns what a membership change is waiting for, as far as this kiosk can see. The leader's conditions are in `planChange`. */
-export function findStep({ kind, kiosk }: MembershipChangeSpec, { replica, self, firstSlot, chosenSlot }: ChangeFacts): ChangeStep {
+export function findStep(
+  { kind, kiosk }: MembershipChangeSpec,
+  { replica, self, firstSlot, awaitedVoters, chosenSlot }: ChangeFacts,
+): ChangeStep {
   const { peers, applied, commitIndex } = replica;
   const members = replica.members.map(({ node }) => node);
   const findPeer = (id: KioskId) => peers.find(({ node, isReachable }) => node === id && isReachable);
   const isSilent = (id: KioskId) => id !== self && findPeer(id) === undefined;
-  const isLoading = chosenSlot === null && (kind === 'readmit' || (kind === 'add' && !members.includes(kiosk)));
+  const isLoading = chosenSlot === null && kind === 'add' && !members.includes(kiosk);
   if (isLoading) {
     if (isSilent(kiosk)) return { progress: 'contacting', percent: 0, awaited: [kiosk] };
     const newest = Math.max(commitIndex, ...peers.map((peer) => peer.commitIndex));
     const percent = toPercent(findPeer(kiosk)?.commitIndex ?? applied, newest);
     if (percent < 100) return { progress: 'catching_up', percent, awaited: [kiosk] };
+    if (awaitedVoters.length > 0) return { progress: 'introducing', percent: 0, awaited: awaitedVoters };
   }
-  const isRemoving = chosenSlot === null && kind === 'remove' && members.includes(kiosk) && members.length > 1;
+  const isRemoving = chosenSlot === null && takesVote({ kind }) && members.includes(kiosk) && members.length > 1;
   const needed = isRemoving ? members.filter((id) => id !== kiosk) : members;
   const silent = needed.filter(isSilent);
   if (silent.length > 0 && 2 * silent.length >= needed.length) return { progress: 'voting', percent: 0, awaited: silent, silent: true };

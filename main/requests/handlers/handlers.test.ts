@@ -19,7 +19,11 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
     self: { id: 1 },
     files: { site: { site: 'test' } },
     engine: { tickets: { events: () => events }, problem: null, otherLog: null },
-    driver: { view: () => replica, dispatch: ({ unseen }: { unseen: unknown }) => recoveries.push(unseen) },
+    driver: {
+      view: () => replica,
+      dispatch: ({ unseen }: { unseen: unknown }) => recoveries.push(unseen),
+      saveCommitIndex: async () => true,
+    },
     feed: { view: { role: 'follower' } },
     links: { relink: () => {} },
     log: () => {},
@@ -27,13 +31,13 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
   return { deps: deps as unknown as HandlerDeps, recoveries };
 }
 
-it('a kiosk is not recovered while it installs a snapshot', () => {
+it('a kiosk is not recovered while it installs a snapshot', async () => {
   for (const fetching of [
     { done: 3, total: 7 },
     { done: 1, total: 1 },
   ]) {
     const { deps, recoveries } = createIsolatedKiosk(fetching);
-    expect(handleRecover({ op: 'recover', site: 'test' }, deps)).toMatchObject({
+    expect(await handleRecover({ op: 'recover', site: 'test' }, deps)).toMatchObject({
       ok: false,
       reason: 'not_allowed',
       said: { code: 'recover_while_fetching' },
@@ -42,21 +46,30 @@ it('a kiosk is not recovered while it installs a snapshot', () => {
   }
   const { deps, recoveries } = createIsolatedKiosk(null);
   const runRecover = (overrides: object) => handleRecover({ op: 'recover', site: 'test', ...overrides }, deps);
-  expect(runRecover({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
+  expect(await runRecover({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
   expect(recoveries).toEqual([undefined]);
 });
 
-it('recover asks how many tickets may be sold of each event that has some left, and suggests a quarter', () => {
+it('recover does not succeed unless its entry is on disk', async () => {
+  const { deps, recoveries } = createIsolatedKiosk(null);
+  deps.driver.saveCommitIndex = async () => recoveries.length === 0;
+  expect(await handleRecover({ op: 'recover', site: 'test', nothingSince: true }, deps)).toMatchObject({ ok: false, reason: 'timeout' });
+});
+
+it('recover asks how many tickets may be sold of each event that has some left, and suggests a quarter', async () => {
   const { deps, recoveries } = createIsolatedKiosk(null);
   const runRecover = (...unseen: { event: string; n: number }[]) => handleRecover({ op: 'recover', site: 'test', unseen }, deps);
-  expect(runRecover()).toMatchObject({
+  expect(await runRecover()).toMatchObject({
     reason: 'bad_request',
     message: expect.stringMatching(/say how many .*recover test match=3 cup=3\. Not reached from here: kiosk 2/),
   });
-  expect(runRecover({ event: 'match', n: 57 })).toMatchObject({ reason: 'bad_request', message: expect.not.stringContaining('match') });
-  expect(runRecover({ event: 'final', n: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
+  expect(await runRecover({ event: 'match', n: 57 })).toMatchObject({
+    reason: 'bad_request',
+    message: expect.not.stringContaining('match'),
+  });
+  expect(await runRecover({ event: 'final', n: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
   expect(recoveries).toEqual([]);
-  expect(runRecover({ event: 'match', n: 57 }, { event: 'cup', n: 0 })).toMatchObject({ ok: true });
+  expect(await runRecover({ event: 'match', n: 57 }, { event: 'cup', n: 0 })).toMatchObject({ ok: true });
   expect(recoveries).toEqual([
     [
       { event: 'match', n: 57 },

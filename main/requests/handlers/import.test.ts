@@ -8,7 +8,6 @@ import { tempPath } from '../../../shared/testing/folder';
 import { TestLog } from '../../handIn/testing/log';
 import { writeBackupFile } from '../../operator/backupFile';
 import { UID, useCheapKeyDerivation, writeDataFolder, writeOfflineFolder } from '../../operator/testing/sold';
-import { EMPTY_KEYRING } from '../../site/keyring';
 import { LEDGER_FILE, readLedger } from '../../storage/ledgerFile';
 import { encodeLines } from '../../storage/line';
 import type { PartialCommand } from '../../tickets/fixtures';
@@ -60,7 +59,7 @@ it("imports a whole backup of this site, with the site's code or its own", async
   const other = new TestLog();
   other.sell(1);
   const write = async (code: string | null, uid = UID) => {
-    const header = { site: 'one', uid, kiosk: 1, version: '1', at: 0, keyring: EMPTY_KEYRING };
+    const header = { site: 'one', uid, kiosk: 1, version: '1', at: 0, keys: [] };
     await writeBackupFile(tempPath('one.backup'), header, Readable.from(other.entries), null, code);
     return tempPath('one.backup');
   };

@@ -4,7 +4,6 @@ import { KIOSK_NAME_LENGTH_MAX } from '../../../shared/constants';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { type MessageFields, messageFields, toEnglish } from '../../../shared/i18n/messages';
-import { MEMBERS_MAX } from '../../log/values';
 import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } from '../../mesh/addresses';
 import type { PeerAddress } from '../../mesh/options';
 import { type EnrolHandler, Inviter, type Joiner } from '../../pairing/inviter';
@@ -31,7 +30,7 @@ export function createInviter({ files, engine, links, log }: HandlerDeps): Invit
   return inviter;
 }
 
-/** Opens, shows or cancels an invitation, or answers its question. Opening is refused if this kiosk has no majority or is not a member, or if the site is full. */
+/** Opens, shows or cancels an invitation, or answers its question. Opening is refused if this kiosk has no majority. */
 export async function handleInvite(
   request: InviteRequest,
   approver: string | undefined,
@@ -49,13 +48,9 @@ export async function handleInvite(
       return refuse('not_allowed', messageFields('nothing_handed_in'));
     return { ok: true, op: 'invite', invitation: inviter.view() };
   }
-  const { self, engine, driver } = deps;
-  if (!(await driver.confirm())) return refuse('no_majority', explainNotSent('changed', deps));
-  const { members } = engine.tickets;
-  if (!members.some(({ node: kiosk }) => kiosk === self.id)) return refuse('not_allowed', messageFields('members_only', self.id));
-  if (members.length >= MEMBERS_MAX) return refuse('not_allowed', messageFields('site_full', MEMBERS_MAX));
+  if (!(await deps.driver.confirm())) return refuse('no_majority', explainNotSent('changed', deps));
   const authorization = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
-  const enrol: EnrolHandler = (joiner) => enrolJoiner(joiner, request.name, authorization, submitter, deps);
+  const enrol: EnrolHandler = (joiner) => enrolJoiner(joiner, request, authorization, submitter, deps);
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
@@ -69,13 +64,14 @@ export function listAddresses({ self, files, links }: Pick<HandlerDeps, 'self' |
 }
 
 /**
- * Returns the joiner's requested name, with a number appended if a member already has that name. Accidental duplicates must be avoided,
+ * Returns the joiner's requested name, with a number appended if a kiosk already has that name. Accidental duplicates must be avoided,
  * because the UI treats a new kiosk with an existing name as a replacement, and offers to retire the old kiosk.
  */
-function chooseName(wanted: string | null, members: readonly { readonly name: string }[]): string | null {
+function chooseName(wanted: string | null, { links, files }: HandlerDeps): string | null {
   if (wanted === null) return null;
+  const kiosks = links.addresses.all().filter(({ kiosk }) => files.keyring.stateOf(kiosk) === 'known');
   let name = wanted;
-  for (let number = 2; members.some((member) => member.name === name); number++) {
+  for (let number = 2; kiosks.some((kiosk) => kiosk.name === name); number++) {
     const suffix = ` (${number})`;
     name = wanted.slice(0, KIOSK_NAME_LENGTH_MAX - suffix.length) + suffix;
   }
@@ -84,27 +80,27 @@ function chooseName(wanted: string | null, members: readonly { readonly name: st
 
 async function enrolJoiner(
   joiner: Joiner,
-  givenName: string | undefined,
+  { name: givenName, noVote }: InviteRequest,
   authorization: Pick<JoiningKiosk, 'clerk' | 'approver'>,
   submitter: Submitter,
   deps: HandlerDeps,
 ): ReturnType<EnrolHandler> {
   const { link, signing, address, ports, old } = joiner;
   const { self, engine, driver, links } = deps;
-  // A code becomes invalid when the kiosk that issued it is removed from the site.
+  // A code becomes invalid when the kiosk that issued it is retired.
   if (deps.feed.view.role === 'removed') return 'used';
   // Check for a majority first, because a failed enrolment invalidates the code.
   if (!(await driver.confirm())) return 'no_majority';
   const startedOver = old === undefined ? null : await closeFormerKiosk(old, authorization, submitter, deps);
   if (typeof startedOver === 'string') return startedOver;
   // The name of a kiosk that starts over is free only now.
-  const name = givenName ?? chooseName(joiner.name, engine.tickets.members);
+  const name = givenName ?? chooseName(joiner.name, deps);
   // A joiner on this machine gets the same host as this kiosk, and a port that is not assigned to another local kiosk. The joiner can't
   // pick the port itself, because the port of a stopped kiosk looks free.
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
-  const result = await enrolKiosk({ link, signing, name, host, port, ...authorization }, deps);
+  const result = await enrolKiosk({ link, signing, name, host, port, votes: !noVote, ...authorization }, deps);
   if (!result.ok) {
     deps.log(`the machine at ${address} was not enrolled: ${toEnglish(result.why)}`);
     return result.why.code === 'site_full' ? 'full' : 'unconfirmed';
@@ -115,21 +111,17 @@ async function enrolJoiner(
 }
 
 /** Builds the welcome message for a kiosk that was just enrolled. */
-function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, files, links, engine }: HandlerDeps): Welcome {
+function buildWelcome(joiner: PeerAddress & Pick<KioskSpec, 'name'>, { self, files, links }: HandlerDeps): Welcome {
   const { site, keyring } = files;
   const { kiosk } = joiner;
   const others = links.addresses
     .all()
-    .filter((other) => ![self.id, kiosk].includes(other.kiosk) && keyring.trustLevel(other.kiosk) === 'pinned');
+    .filter((other) => ![self.id, kiosk].includes(other.kiosk) && keyring.stateOf(other.kiosk) === 'known');
   const specs = [...others, { ...self, kiosk: self.id }, joiner].map(({ kiosk: id, name, host, port }): KioskSpec => {
     const { kiosk: _, ...keys } = keyring.get(id)!;
     return { id, name, host, port, priority: site.kiosks.find((spec) => spec.id === id)?.priority ?? 0, keys };
   });
   // Addresses in a site file must be unique, but a new kiosk can have the address of the kiosk that it replaces. Keep only the later one.
   const kiosks = [...new Map(specs.map((spec) => [`${spec.host} ${spec.port}`, spec])).values()].sort((a, b) => a.id - b.id);
-  const saved = keyring.exportForJoiner(
-    kiosk,
-    engine.tickets.memberships[0]!.members.map(({ node }) => node),
-  );
-  return { kiosk, site: { ...site, kiosks, members: [self.id] }, keyring: saved, backupCode: files.keys.backupCode };
+  return { kiosk, site: { ...site, kiosks, members: [self.id] }, keyring: keyring.serialize(), backupCode: files.keys.backupCode };
 }

@@ -1,39 +1,40 @@
 import type { ProgressListener, ProgressResponse, Refusal, Response } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
-import type { AddKioskRequest, ChangeCommand, ChangeRequest, ChangeResponse, MembershipChangeSpec } from '../../../shared/commands/change';
+import type {
+  AddKioskRequest,
+  ChangeCommand,
+  ChangeRequest,
+  ChangeResponse,
+  MembershipChangeSpec,
+  RetireRequest,
+} from '../../../shared/commands/change';
+import { takesVote } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { ALPHA } from '../../paxos';
-import { isBeforeRecovery } from '../../tickets';
+import { REVOCATION_MESSAGES } from '../../tickets';
 import { findStep } from './changeStep';
 import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handler';
-import { syncKeyringWithLog } from './roster';
 
 const PROGRESS_INTERVAL_MS = 100;
 
-/** Executes membership requests (add, remove, readmit, change an address, transfer the leadership) and reports their progress. */
+/** Executes membership requests (add, remove, retire, change an address, transfer the leadership) and reports their progress. */
 export class MembershipHandler {
   constructor(private readonly deps: HandlerDeps) {}
 
-  async buildCommand(request: ChangeRequest | AddKioskRequest, base: CommandBase): Promise<ChangeCommand | Refusal> {
+  buildCommand(request: ChangeRequest | AddKioskRequest | RetireRequest, base: CommandBase): ChangeCommand | Refusal {
     const { engine, files, links } = this.deps;
-    const { op, kiosk, host, port } = request;
+    const { op, kiosk } = request;
+    const { host, port }: Partial<Pick<ChangeRequest, 'host' | 'port'>> = op === 'retire' ? {} : request;
     const refuse = refusalFactory(op, base.requestId);
     if (engine.problem !== null) return refuse('faulty', toMessageFields(engine.problem));
-    const kind = op === 'add_kiosk' ? 'add' : request.change;
-    if (kind !== 'remove' && files.keyring.trustLevel(kiosk) === 'stolen')
-      return refuse('not_allowed', messageFields('kiosk_stolen', kiosk));
-    if (kind !== 'remove' && (files.keyring.isDropped(kiosk) || isBeforeRecovery(engine.tickets, kiosk)))
-      return refuse('not_allowed', messageFields('kiosk_left_behind', kiosk));
+    const kind = op === 'change' ? request.change : op === 'add_kiosk' ? 'add' : op;
+    const key = files.keyring.stateOf(kiosk);
+    if (key !== 'known' && key !== 'unknown' && !takesVote({ kind }))
+      return refuse('not_allowed', messageFields(REVOCATION_MESSAGES[key], kiosk));
     let change: MembershipChangeSpec;
     if (kind === 'add') {
-      if (host === undefined) await files.refreshSite();
       const address = host === undefined ? links.addresses.get(kiosk) : { host, port };
-      // A vouched kiosk needs no address, because it keeps dialling this one, and gets its link once it is being added.
-      if (address === undefined && files.keyring.trustLevel(kiosk) !== 'vouched') {
-        const knownKiosks = links.addresses.all().map((other) => other.kiosk);
-        return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, knownKiosks));
-      }
       change = address?.port === undefined ? { kind, kiosk } : { kind, kiosk, host: address.host, port: address.port };
     } else if (kind === 'address') {
       if (host === undefined || port === undefined) return refuse('bad_request', messageFields('say_where', kiosk));
@@ -80,7 +81,9 @@ export class MembershipHandler {
     if (outcome.kind === 'no_majority') return refuse('no_majority', this.explainNoMajority());
     if (outcome.kind === 'timeout' && change.kind === 'add') {
       const address = change.host === undefined ? null : `${change.host}:${change.port}`;
-      return refuse('timeout', messageFields('still_joining', change.kiosk, this.measureProgress(op, command).progress, address));
+      const { progress, awaited } = this.measureProgress(op, command);
+      if (progress === 'introducing') return refuse('timeout', messageFields('vote_awaits_voters', change.kiosk, awaited));
+      return refuse('timeout', messageFields('still_joining', change.kiosk, progress, address));
     }
     if (outcome.kind !== 'applied') return refuse(...explainOutcome(outcome, requestId, 'changed', this.deps));
     if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
@@ -90,13 +93,11 @@ export class MembershipHandler {
   private async confirm(op: ChangeResponse['op'], { requestId, change }: ChangeCommand, slot: Slot | null): Promise<Response> {
     const { kiosk } = change;
     const { members, membersEffectiveFrom } = this.deps.driver.view();
-    if (change.kind === 'remove') {
-      // The result may be that of an earlier request with this id.
-      if (this.deps.engine.peers.isBeingAdded(kiosk) || members.some(({ node }) => node === kiosk))
-        return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
-      // An audit, a restore and a rejoin go by the keyring, so it must have the removal too.
-      await syncKeyringWithLog(this.deps);
-    }
+    // The result may be that of an earlier request with this id.
+    if (change.kind === 'remove' && members.some(({ node }) => node === kiosk))
+      return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
+    // An audit, a restore and a new incarnation go by the keyring, so it must have the retirement too.
+    if (change.kind === 'retire') await this.deps.files.saveKeyring();
     return {
       ok: true,
       op,
@@ -114,6 +115,7 @@ export class MembershipHandler {
       replica: driver.view(),
       self: self.id,
       firstSlot: history.firstSlot,
+      awaitedVoters: engine.keys.listVotersWithoutKey(command.change.kiosk),
       chosenSlot: engine.requests.findChosenSlot(command),
     });
     return { ok: true, op, requestId: command.requestId, kiosk: command.change.kiosk, ...step };

@@ -1,4 +1,5 @@
 import type { Response } from '../../../shared/api/responses';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countHeld } from '../../../shared/domain/holds';
 import { suggestUnseenCount } from '../../../shared/domain/unseen';
@@ -7,8 +8,11 @@ import { generateLogTag } from '../../site/logTag';
 import { unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
-/** Recovers a site that has lost its majority. The request is refused if this kiosk can still reach a majority, or was retired or stolen. */
-export function handleRecover({ site, unseen = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
+/**
+ * Recovers a site that has lost its majority, and responds once the recovery is on disk. The request is refused if this kiosk can still
+ * reach a majority, or was retired or stolen.
+ */
+export async function handleRecover({ site, unseen = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Promise<Response> {
   const refuse = refusalFactory('recover');
   const problem = deps.engine.problem ?? deps.engine.otherLog;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
@@ -42,5 +46,6 @@ export function handleRecover({ site, unseen = [], nothingSince }: RecoverReques
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
   // Reconnect to all peers, because the log's id is part of the handshake.
   deps.links.relink();
+  if (!(await deps.driver.saveCommitIndex(DEFAULT_REQUEST_TIMEOUT_MS))) return refuse('timeout', messageFields('recovery_not_saved'));
   return { ok: true, op: 'recover', generation, away: unreachableKiosks };
 }

@@ -9,7 +9,7 @@ import { type LocalizedMessage, localized, messageFields } from '../../../shared
 import { chooseKioskNumber } from '../../site/keyring';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { listEnrolledBy } from '../../status/view';
-import { checkTheftReport, listMemberKeys } from '../../tickets';
+import { checkTheftReport } from '../../tickets';
 import type { Submitter } from '../outbox';
 import { type HandlerDeps, refusalFactory } from './handler';
 
@@ -18,7 +18,7 @@ import { type HandlerDeps, refusalFactory } from './handler';
  * `approver` is the manager who approved it.
  */
 export type JoiningKiosk = PublicKeys &
-  Pick<EnrolCommand, 'host' | 'port' | 'clerk' | 'approver'> & {
+  Pick<EnrolCommand, 'host' | 'port' | 'votes' | 'clerk' | 'approver'> & {
     /** The new kiosk's name. If it is null, the name is derived from the kiosk's number, as in "Kiosk 4". */
     readonly name: string | null;
   };
@@ -34,15 +34,10 @@ export async function enrolKiosk(
   deps: Pick<HandlerDeps, 'self' | 'files' | 'engine' | 'driver'>,
 ): Promise<EnrolResult> {
   const { self, files, engine, driver } = deps;
-  // The log rejects keys that belong to an enrolled kiosk, but it does not know about keys that are only in the site file. Check those
-  // here.
-  const pinned = files.keyring.listPinned().find((other) => other.link === link || other.signing === signing);
-  if (pinned !== undefined && engine.tickets.roster.get(pinned.kiosk) === undefined)
-    return { ok: false, why: localized('number_taken', pinned.kiosk) };
   for (const takenNumbers: KioskId[] = []; ; ) {
     if (engine.problem !== null) return { ok: false, why: engine.problem };
-    const earlier = engine.tickets.roster.findByKey({ link, signing });
-    const kiosk = earlier?.kiosk ?? chooseKioskNumber([...takenNumbers, ...listUsedNumbers(deps)]);
+    const earlier = engine.tickets.roster.findByKey({ link, signing })?.enrolment;
+    const kiosk = earlier?.kiosk ?? chooseKioskNumber([...takenNumbers, ...files.keyring.keys.map(({ enrolment }) => enrolment.kiosk)]);
     if (kiosk === null) return { ok: false, why: localized('numbers_used_up') };
     const command: EnrolCommand = {
       op: 'enrol',
@@ -59,7 +54,7 @@ export async function enrolKiosk(
     if (outcome?.kind !== 'applied') return { ok: false, why: localized('enrol_no_majority') };
     const { result } = outcome;
     if (result.ok) {
-      await syncKeyringWithLog(deps);
+      await files.saveKeyring();
       return { ok: true, enrolment: engine.tickets.roster.get(kiosk)!.enrolment };
     }
     if (result.said.code !== 'number_taken' || earlier !== undefined) return { ok: false, why: result.said };
@@ -67,35 +62,17 @@ export async function enrolKiosk(
   }
 }
 
-/** Copies the log's enrolled, stolen and retired kiosks into the keyring immediately, and resolves once the keyring is saved. */
-export function syncKeyringWithLog({ self, files, engine }: Pick<HandlerDeps, 'self' | 'files' | 'engine'>): Promise<void> {
-  const { roster, memberships } = engine.tickets;
-  return files.updateKeyring((keyring) =>
-    keyring.copyLog({
-      ...engine.peers.epochs,
-      ...engine.peers.listKiosks(),
-      isReplaying: !engine.peers.isLogCurrent,
-      recoveredAt: memberships.findLast(({ kind }) => kind === 'recovery')?.at ?? 0,
-      enrolments: roster.enrolledKiosks.map(({ enrolment }) => enrolment),
-      // This kiosk's own keys are in its site file. Among the log's keys they would mean that it has joined with a code. A key that names
-      // no signer would let a thief in past `listEnrolledBy`.
-      memberKeys: listMemberKeys(engine.tickets).filter(({ kiosk, by }) => kiosk !== self.id && by !== null),
-      stolen: roster.stolenKiosks,
-    }),
-  );
-}
-
 /** Locks out the kiosks that are reported as stolen, at this kiosk. Returns the command that records the theft in the log. */
 export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): Promise<StolenCommand | Refusal> {
   const { op, requestId, kiosks } = command;
-  const { self, files, engine, links } = deps;
+  const { self, files, engine } = deps;
   const refuse = refusalFactory(op, requestId);
   if (kiosks.includes(self.id)) return refuse('not_allowed', messageFields('stolen_self', self.id));
-  // A number that is marked as stolen can never be used again, so guard against typos by accepting only known kiosks.
-  const unknown = kiosks.find((kiosk) => files.keyring.get(kiosk) === undefined && links.addresses.get(kiosk) === undefined);
+  const unknown = kiosks.find((kiosk) => files.keyring.stateOf(kiosk) === 'unknown');
   if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
 
-  await files.updateKeyring((keyring) => keyring.reportStolen(kiosks));
+  files.keyring.markStolen(kiosks);
+  await files.saveKeyring();
   // The lockout must not depend on the log, which the thief may have emptied or forged.
   if (checkTheftReport(engine.tickets, self.id, kiosks) === null) return command;
   return refuse('not_allowed', messageFields(files.isKeyringSaved ? 'stolen_not_logged' : 'stolen_not_saved', kiosks.join(', ')));
@@ -104,7 +81,7 @@ export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): 
 /** Records a theft in the log. If that fails, the reconciler retries it later. */
 export async function sendStolen(command: StolenCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
   const { op, requestId, kiosks } = command;
-  const { self, files, engine, links } = deps;
+  const { self, files } = deps;
   const refuse = refusalFactory(op, requestId);
   const outcome = await submitter.sendForOutcome(command, timeoutMs);
   const refuseLockedOut = (reason: Refusal['reason']) =>
@@ -114,15 +91,6 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
   if (!result.ok && result.reason !== 'id_reused') return refuse(result.reason, result);
   if (!result.ok || result.op !== op) return refuseLockedOut('id_reused');
   const { reserves, slot } = result;
-  const enrolled = listEnrolledBy(kiosks, files.keyring, links.addresses, self.id, engine.tickets.roster.joiningKiosks);
+  const enrolled = listEnrolledBy(kiosks, files.keyring, self.id);
   return { ok: true, op, requestId, kiosks, reserves, slot, enrolled };
-}
-
-/** Returns the numbers that the kiosks of this site have ever had, as far as this kiosk knows. */
-function listUsedNumbers({ files, engine }: Pick<HandlerDeps, 'files' | 'engine'>): KioskId[] {
-  const { enrolments, stolen, lost } = files.keyring.export();
-  const { roster, memberships } = engine.tickets;
-  const enrolled = [...enrolments, ...roster.enrolledKiosks.map(({ enrolment }) => enrolment)].map(({ kiosk }) => kiosk);
-  const members = memberships.flatMap((entry) => entry.members.map(({ node }) => node));
-  return [...enrolled, ...members, ...files.site.kiosks.map(({ id }) => id), ...stolen, ...lost, ...roster.retiredKiosks];
 }

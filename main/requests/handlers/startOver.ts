@@ -10,7 +10,6 @@ import { deriveReserveId, type Tickets } from '../../tickets';
 import type { Submitter } from '../outbox';
 import type { CommandBase, HandlerDeps } from './handler';
 import { acceptHandIn } from './import';
-import { syncKeyringWithLog } from './roster';
 
 type Authorization = Pick<CommandBase, 'clerk' | 'approver'>;
 
@@ -26,20 +25,26 @@ export async function closeFormerKiosk(
   deps: HandlerDeps,
 ): Promise<StartedOver | RefusalReason | null> {
   if (old.uid !== deps.files.site.uid) return null;
-  // A recovery may have given the machine's number to another, so only the key says who it is.
-  const kiosk = deps.files.keyring.listPinned().find(({ signing }) => signing === old.key?.signing)?.kiosk;
-  if (kiosk === deps.self.id) return 'same_key';
+  const kiosk = findOwnKiosk(old, deps);
   if (kiosk !== undefined && isNeeded(kiosk, deps)) return 'needed';
-  const outcome = isStolen(old, kiosk, deps)
-    ? ({ handIn: 'stolen' } as const)
-    : await takeHandIn(old, kiosk, authorization, submitter, deps);
+  const outcome = isStolen(old, deps) ? ({ handIn: 'stolen' } as const) : await takeHandIn(old, kiosk, authorization, submitter, deps);
   if (outcome === null) return 'not_handed_in';
-  if (kiosk !== undefined) {
+  // The hand-in may have brought the key.
+  const retiring = findOwnKiosk(old, deps);
+  if (retiring !== undefined) {
     // A manager may have taken minutes to answer.
-    if (isNeeded(kiosk, deps)) return 'needed';
-    if (!(await retire(kiosk, authorization, submitter, deps))) return 'not_retired';
+    if (isNeeded(retiring, deps)) return 'needed';
+    if (!(await retire(retiring, authorization, submitter, deps))) return 'not_retired';
   }
   return { kiosk: old.kiosk, ...outcome };
+}
+
+/**
+ * Returns the kiosk that has the machine's key. The number alone says nothing, because a recovery may have given it to another. A clone of
+ * this kiosk is nobody, or a site with one voter could never take it back.
+ */
+function findOwnKiosk({ kiosk, key }: FormerKiosk, { self, files }: HandlerDeps): KioskId | undefined {
+  return kiosk !== self.id && key !== null && files.keyring.get(kiosk)?.signing === key.signing ? kiosk : undefined;
 }
 
 /** Reports whether the members that would remain lack a majority. That happens if a clone of the machine votes with its key. */
@@ -51,15 +56,14 @@ function isNeeded(kiosk: KioskId, { feed }: HandlerDeps): boolean {
 }
 
 /** A machine without its keys is judged by the number that it names. */
-function isStolen({ key, kiosk: named }: FormerKiosk, kiosk: KioskId | undefined, { files, engine }: HandlerDeps): boolean {
-  const id = key === null ? named : kiosk;
-  if (id === undefined) return files.keyring.serialize().stolenKeys?.includes(key!.link) ?? false;
-  return files.keyring.trustLevel(id) === 'stolen' || engine.tickets.roster.isStolen(id);
+function isStolen({ key, kiosk }: FormerKiosk, { files: { keyring } }: HandlerDeps): boolean {
+  if (key === null) return keyring.stateOf(kiosk) === 'stolen';
+  return keyring.keys.some(({ enrolment, state }) => enrolment.signing === key.signing && state === 'stolen');
 }
 
 /** A machine was deceived if its log has an epoch that the site's lacks, although no recovery lies between the two. */
 function chooseScope({ log }: FormerKiosk, { files, engine }: HandlerDeps): HandInScope {
-  if (log === null || log.recoveredAt !== files.keyring.recoveredAt) return 'all';
+  if (log === null || log.recoveredAt !== (files.keyring.log?.recoveredAt ?? 0)) return 'all';
   return engine.tickets.epochs.some(({ slot, hash }) => slot === log.epoch.slot && hash === log.epoch.hash) ? 'all' : 'ledgers';
 }
 
@@ -113,12 +117,11 @@ function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, { reserves }: Ti
     });
 }
 
-/** Returns false if the kiosk may still be a member, or may still become one. */
+/** Returns false if the kiosk's key may still be in use. */
 async function retire(kiosk: KioskId, { clerk, approver }: Authorization, submitter: Submitter, deps: HandlerDeps): Promise<boolean> {
-  const { members, roster } = deps.engine.tickets;
-  if (!members.some(({ node }) => node === kiosk) && !roster.isJoining(kiosk) && !roster.isDropped(kiosk)) return true;
-  const command: ChangeCommand = { op: 'change', ...submitter.buildBaseFields({ clerk }, approver), change: { kind: 'remove', kiosk } };
+  if (['retired', 'stolen'].includes(deps.engine.tickets.roster.stateOf(kiosk))) return true;
+  const command: ChangeCommand = { op: 'change', ...submitter.buildBaseFields({ clerk }, approver), change: { kind: 'retire', kiosk } };
   const outcome = await deps.driver.request(command, CHANGE_TIMEOUT_MS);
-  await syncKeyringWithLog(deps);
+  await deps.files.saveKeyring();
   return outcome.kind === 'applied' && outcome.result.ok;
 }

@@ -19,6 +19,9 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
   // A kiosk that has failed or was removed has no links, which says nothing about the others.
   const faults =
     role === 'faulty' || role === 'removed' ? [] : kiosks.flatMap(({ id, fault }) => (fault === null ? [] : { kiosk: id, kind: fault }));
+  const awaitingVote = kiosks.flatMap(({ id, isJoining, awaitedVoters: awaited }) =>
+    isJoining && awaited.length > 0 ? { kiosk: id, awaited } : [],
+  );
   return {
     ok: true,
     op: 'status',
@@ -40,6 +43,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     notSelling: reason,
     remedy: view.remedy,
     lost: kiosks.filter(({ membership }) => membership === 'lost').map(({ id }) => id),
+    ...(awaitingVote.length === 0 ? {} : { awaitingVote }),
     warnings: [...warnings, ...faults.map(describeFault)].map(toEnglish),
     ...(incidents.length === 0 ? {} : { incidents }),
     ...(reserves.length === 0 ? {} : { reserves }),

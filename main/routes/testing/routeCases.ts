@@ -58,7 +58,6 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   calendar: { roles: 'events', validArgument: '/media/stick/season.ics', anyText: true },
   stepUpdate: { roles: 'anyone', validArgument: { isIdle: false, choices: { screen: 'sell' } } },
   restartForUpdate: { roles: 'clerk', validArgument: { approval } },
-  rejoin: { roles: 'clerk', validArgument: { approval } },
   startOver: { roles: 'clerk', validArgument: { language: 'en', approval } },
   sale: { roles: SALES_ROLES, validArgument: '2.1' },
   search: { roles: SALES_ROLES, validArgument: { event: 'match', from: 0, kiosk: 1, limit: 20 }, optional: ['event', 'from', 'kiosk'] },

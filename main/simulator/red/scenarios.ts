@@ -9,15 +9,16 @@ import { ALPHA } from '../../paxos';
 import { BOOTSTRAP_RECORD, FIRST_LOG_ID, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
 import { ballot, command, configuration } from '../../paxos/fixtures';
 import { Tickets } from '../../tickets';
-import { batch, bootstrap, buy, event } from '../../tickets/fixtures';
+import { batch, bootstrap, buy, event, fakeEnrolment } from '../../tickets/fixtures';
 import { Model } from '../../tickets/testing/model';
+import { checkIdle } from '../idle';
 import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
 import { reconnect, sellThree } from '../scenarios/offline';
 
 export { runRandomSimulation } from '../run';
-export { Attack, checkRule, endAdditionWithoutLeader } from '../scenarios/adversary';
-export { offerPagesDuring } from '../scenarios/cutOff';
+export { Attack, checkRule, endAdditionWithoutLeader, offerSnapshotWithoutRevocation, passOnFalseTheft } from '../scenarios/adversary';
 export { sellDuringDispute } from '../scenarios/dispute';
+export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from '../scenarios/keys';
 export { loseCounter } from '../scenarios/lostCounter';
 export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';
 export { addLeftBehindKiosk, meetOtherLog, startOldMinority } from '../scenarios/recovery';
@@ -102,10 +103,22 @@ export function stealKioskWithReserve(): void {
   execute(isolateWithReserve(), 1, { op: 'stolen', kiosks: [3] });
 }
 
-export function enrolStolenKiosk(): void {
-  const site = openSite(1);
-  execute(site, 1, { op: 'stolen', kiosks: [4] });
-  awaitResult(site, site.enrol(1, 4));
+export function enrolAtStolenKiosk(): void {
+  const [tickets, model] = [new Tickets(), new Model()];
+  const apply = (value: Value) => model.check(tickets.applied + 1, value, tickets.apply(tickets.applied + 1, value));
+  const stamp = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+  apply(bootstrap(event('match', 10)));
+  apply(batch({ ...stamp, requestId: 'pair', op: 'enrol', ...fakeEnrolment(20, 'honest', 1) }));
+  apply(batch({ ...stamp, requestId: 'theft', op: 'stolen', kiosks: [20] }));
+  apply(batch({ ...stamp, requestId: 'late', kiosk: 20, op: 'enrol', ...fakeEnrolment(21, 'thief', 20) }));
+}
+
+export function restWithReserves(): void {
+  const site = openSite(1, { keep: 5 });
+  for (const kiosk of [1, 2]) {
+    sell(site, kiosk);
+    checkIdle(site);
+  }
 }
 
 /** Opens a site in which kiosk 3 has a reserve, and is cut off. */

@@ -66,15 +66,15 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'is stopped by an old machine without a majority',
-    patches: [patch('main/engine/splitBrainGuard.ts', '!status.hasLeader || ', '')],
+    patches: [patch('main/engine/splitBrainGuard.ts', '!hasLeader || ', '')],
     scenario: ({ startOldMinority }) => startOldMinority(1),
     caughtBy: /who stops/,
   },
   {
-    name: 'takes back a kiosk that a recovery has left behind',
-    patches: [patch('main/engine/changes.ts', 'isBeforeRecovery(tickets, change.kiosk)', 'false')],
+    name: 'leaves only the voters behind in a recovery',
+    patches: [patch(ROSTER, 'if (kiosk !== survivor)', 'if (kiosk !== survivor && kiosk <= 3)')],
     scenario: ({ addLeftBehindKiosk }) => addLeftBehindKiosk(1),
-    caughtBy: /a recovery is final|has no answer/,
+    caughtBy: /a recovery is final|has no answer|model:/,
   },
 ];
 
@@ -204,8 +204,8 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a theft',
-    patches: [patch(ROSTER, 'return this.stolenKiosks.includes(kiosk)', 'return false')],
-    scenario: (scenarios) => scenarios.enrolStolenKiosk(),
+    patches: [patch('main/tickets/commands/roster.ts', "state.roster.revoke(kiosk, 'stolen', slot)", '')],
+    scenario: (scenarios) => scenarios.enrolAtStolenKiosk(),
     caughtBy: /stolen: |should be refused as not_allowed/,
   },
 ];
@@ -294,11 +294,12 @@ const RESERVE_VARIANTS: readonly RedVariant[] = [
   {
     name: 'computes its share from what the other kiosks have left',
     patches: [patch(RESERVES, 'pool.canSellOffline ?', 'pool.available % 2 === 1 && $&')],
+    scenario: (scenarios) => scenarios.restWithReserves(),
     caughtBy: /idle:/,
   },
   {
     name: 'gives one number to two machines',
-    patches: [patch(ROSTER, 'get(kiosk: KioskId): EnrolledKiosk | undefined {', '$& return;')],
+    patches: [patch('main/tickets/commands/roster.ts', "roster.stateOf(kiosk) !== 'unknown' || ", '')],
     scenario: (scenarios) => scenarios.enrolTwoMachines(),
     caughtBy: /enrol should be refused/,
   },
@@ -389,7 +390,7 @@ function believe(statements: readonly Statement[], key: Key, target: Target, cau
   const toRow = (statement: Statement) => (statement.includes('-') ? `'${statement}': {` : `${statement}: {`);
   return {
     name: `believes ${statements.join(', ')} from a ${key} key at ${target}`,
-    patches: statements.map((statement) =>
+    patches: ['hello' as const, ...statements].map((statement) =>
       patch('main/engine/rights.ts', toRow(statement), '$& from: STANDINGS, to: STANDINGS }, unused: {'),
     ),
     scenario: ({ Attack, checkRule }) => checkRule(new Attack(key, target), 1, statements),
@@ -397,45 +398,83 @@ function believe(statements: readonly Statement[], key: Key, target: Target, cau
   };
 }
 
-const RIGHTS_VARIANTS: readonly RedVariant[] = [
-  believe(['accept'], 'listed', 'a follower', /quorum:/),
-  believe(['prepare'], 'joining', 'the leader', /to match object \{ ballot/),
-  believe(['log-page'], 'listed', 'the leader', /quorum:/),
+const KEYS = 'main/engine/keys.ts';
+const CHANGES = 'main/engine/changes.ts';
+
+const KEY_VARIANTS: readonly RedVariant[] = [
+  believe(['ping', 'accept'], 'stolen spare', 'a follower', /quorum:/),
+  believe(['ping', 'prepare'], 'retired spare', 'the leader', /to match object \{ ballot/),
   believe(['ping', 'forward'], 'retired', 'the leader', /expected \[ 6 \]/),
-  believe(['ping', 'log-request', 'log-page'], 'vouched', 'a follower', /quorum:/),
-  believe(['ping', 'accepted'], 'stolen', 'a follower', /amnesia:/),
-  believe(['remembered-votes'], 'vouched', 'a kiosk without a leader', /amnesia:/),
+  believe(['ping', 'log-request', 'log-page'], 'unknown', 'a follower', /quorum:/),
+  believe(['ping', 'accepted'], 'left-behind', 'a follower', /amnesia:/),
   {
-    name: 'lets a retired key read the log before the request to add it has left the kiosk',
-    patches: [patch('main/engine/forwarder.ts', 'isInFlight ? [command] : []', '[command]')],
-    scenario: ({ Attack, checkRule }) => checkRule(new Attack('retired', 'a kiosk that refuses to add him'), 1, ['archive-request']),
-    caughtBy: /'log-page'.* to deeply equal \[\]/,
+    name: 'lets a retired key stop the sales',
+    patches: [patch('main/engine/splitBrainGuard.ts', "state === 'known' || state === 'left_behind'", 'true')],
+    scenario: ({ Attack, checkRule }) => checkRule(new Attack('retired', 'a kiosk without a leader'), 1, ['greeting']),
+    caughtBy: /has no answer/,
+  },
+  {
+    name: 'takes a snapshot whose epochs revoke its sender',
+    patches: [patch('main/engine/peers.ts', 'revoked.includes(from)', 'false')],
+    scenario: ({ offerSnapshotWithoutRevocation }) => {
+      if (offerSnapshotWithoutRevocation('retired')) throw new Error('the snapshot is taken');
+    },
+    caughtBy: /the snapshot is taken/,
+  },
+  {
+    name: 'goes on with a keyring from a false log',
+    patches: [patch(KEYS, '||= this.hasReachedKeyring', '= true')],
+    scenario: ({ passOnFalseTheft }) => passOnFalseTheft('stolen'),
+    caughtBy: /a false theft is passed on/,
+  },
+  {
+    name: 'gives a first vote while a voter lacks the key',
+    patches: [patch(CHANGES, 'keys.listVotersWithoutKey(newcomer.node).length === 0', 'true')],
+    scenario: ({ pairBehindVoter }) => pairBehindVoter(1, 'is off'),
+    caughtBy: /voters know each other/,
+  },
+  {
+    name: 'reports keys that are not on disk yet',
+    patches: [patch(KEYS, '< keyring.savedCount', '>= 0')],
+    scenario: ({ pairBehindVoter }) => pairBehindVoter(1, 'has a keyring that hangs'),
+    caughtBy: /voters know each other/,
+  },
+  {
+    name: 'gives a vote to a kiosk that lacks keys',
+    patches: [patch(CHANGES, 'keys.hasAll(newcomer.node)', 'true')],
+    scenario: ({ addKioskWithoutKeys }) => addKioskWithoutKeys(1),
+    caughtBy: /voters know each other/,
+  },
+  {
+    name: 'revokes a key while its vote is needed',
+    patches: [patch('main/tickets/commands/change.ts', 'roster.beginRetirement(kiosk)', "roster.revoke(kiosk, 'retired', slot)")],
+    scenario: ({ retireNeededVoter }) => retireNeededVoter(1),
+    caughtBy: /has no answer/,
+  },
+  {
+    name: 'takes a vote that the majority needs',
+    patches: [patch(CHANGES, '!isMajorityRunning(deps, others)', 'false')],
+    scenario: ({ takeNeededVote }) => takeNeededVote(1, 'remove'),
+    caughtBy: /has no answer/,
+  },
+  {
+    name: 'gives the vote back to an incarnation that was replaced',
+    patches: [patch(TICKETS, 'return holders.at(-1)', 'return false && holders.at(-1)')],
+    scenario: ({ returnReplacedVoter }) => returnReplacedVoter(1),
+    caughtBy: /the replaced incarnation votes/,
   },
   {
     name: 'adds a kiosk on a request from before its removal',
-    patches: [patch('main/tickets/roster.ts', 'issued < slot', 'false')],
+    patches: [patch(ROSTER, 'issued < slot', 'false')],
     scenario: ({ endAdditionWithoutLeader }) => endAdditionWithoutLeader('change'),
-    caughtBy: /'invited' to be 'retired'/,
+    caughtBy: /the votes/,
   },
   {
     name: 'proposes a membership change behind uncommitted slots',
     patches: [patch('main/engine/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false')],
     scenario: ({ endAdditionWithoutLeader }) => endAdditionWithoutLeader('cancel'),
-    caughtBy: /'member' to be 'retired'/,
+    caughtBy: /the votes/,
   },
-  {
-    name: 'counts as cut off as soon as it has restarted',
-    patches: [patch('main/engine/progress.ts', 'CUT_OFF_MS: Millis = 3_000', 'CUT_OFF_MS = 0')],
-    scenario: ({ offerPagesDuring }) => offerPagesDuring('restart', [1], 1),
-    caughtBy: /quorum:|one value per slot:/,
-  },
-  {
-    name: 'counts as cut off while the members that it reaches are slow to elect a leader',
-    patches: [patch('main/engine/progress.ts', 'CUT_OFF_WITH_MAJORITY_MS: Millis = 10_000', 'CUT_OFF_WITH_MAJORITY_MS = 0')],
-    scenario: ({ offerPagesDuring }) => offerPagesDuring('restart', [0, 1, 2], 1),
-    caughtBy: /quorum:|one value per slot:/,
-  },
-  believe(['log-status'], 'retired', 'a kiosk without a leader', /has no answer/),
 ];
 
 export const RED_VARIANTS: readonly RedVariant[] = [
@@ -445,5 +484,5 @@ export const RED_VARIANTS: readonly RedVariant[] = [
   ...TICKET_VARIANTS,
   ...CLOCK_VARIANTS,
   ...[...RESERVE_VARIANTS, ...OFFLINE_VARIANTS].map((variant) => ({ ...variant, reserves: true })),
-  ...RIGHTS_VARIANTS,
+  ...KEY_VARIANTS,
 ];

@@ -1,9 +1,7 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { ChangeCommand } from '../../../shared/commands/change';
 import type { CommandBody } from '../../engine';
-import { Forwarder } from '../../engine/forwarder';
 import { CUT_OFF_MS } from '../../engine/progress';
 import { FREE_EPOCHS } from '../../log/epochs';
 import type { Message } from '../../log/messages';
@@ -11,35 +9,31 @@ import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { Tickets } from '../../tickets';
 import { fakeEnrolment } from '../../tickets/fixtures';
-import { addManager, claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
+import { addManager, claimToBeAhead, FORGED, listAttacks, toBatch } from '../attacks';
 import type { Site } from '../site';
-import { ABSENT, Attack, endAdditionWithoutLeader, KEYS, MEMBERS } from './adversary';
+import {
+  ABSENT,
+  Attack,
+  asThief,
+  endAdditionWithoutLeader,
+  KEYS,
+  meetThief,
+  offerSnapshotWithoutRevocation,
+  passOnFalseTheft,
+} from './adversary';
 import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil } from './harness';
 
 describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news meets a %s key', (key) => {
-  const open = () => {
-    const attack = new Attack(key, 'a kiosk that has missed the news');
-    attack.kiosk.isExposed = true;
-    attack.link();
-    return attack;
-  };
-  const asThief = ({ self }: Attack, body: CommandBody): Command => ({
-    ...body,
-    requestId: FORGED,
-    kiosk: self.node,
-    clerk: 'operator',
-    issued: 1,
-    at: 0,
-  });
+  const open = () => meetThief(key);
   const falseEpoch = (attack: Attack) =>
-    toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [200] }), kiosk: 1, issued: attack.site.checker.length });
+    toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [4] }), kiosk: 1, issued: attack.site.checker.length });
 
-  it('keeps its data if he tells the truth, and takes nothing after the entry that bars him', () => {
+  it('keeps its data if he tells the truth, and takes nothing after the entry that revokes him', () => {
     const attack = open();
     attack.givePages([...attack.listMissed(), toBatch(addManager(1))]);
     expect(attack.kiosk.tickets.clerks.size).toBe(0);
     attack.reunite();
-    expect(attack.hasRejoined).toBe(false);
+    expect(attack.hasStartedOver).toBe(false);
   });
 
   it.each<[string, (attack: Attack) => readonly Value[]]>([
@@ -47,7 +41,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     ['one false entry before the news', () => [toBatch(addManager(1))]],
     ['a longer log than the true one', () => Array.from({ length: 150 }, () => toBatch(addManager(1)))],
     ['an enrolment of his own', (attack) => [toBatch(asThief(attack, { op: 'enrol', ...fakeEnrolment(99, 'own', attack.self.node) }))]],
-  ])('rejoins after %s, and passes nothing on', (_, forge) => {
+  ])('starts over after %s, and passes nothing on', (_, forge) => {
     const attack = open();
     attack.givePages(forge(attack));
     attack.site.heal();
@@ -55,32 +49,48 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       attack.send({ t: 'forward', commands: [addManager(attack.self.node)], applied: 1 });
     attack.reunite();
     attack.site.run(3_000);
-    expect([attack.hasRejoined, attack.listForgeries()]).toEqual([true, []]);
+    expect([attack.hasStartedOver, attack.listForgeries()]).toEqual([true, []]);
   });
 
-  it('stays apart if he says that honest kiosks were stolen, and does not report them even after it is rejoined by hand', () => {
+  it('is shut out if he says that honest kiosks were stolen, and stops none of them', () => {
     const attack = open();
     const { site } = attack;
-    attack.givePages([toBatch(asThief(attack, { op: 'stolen', kiosks: [3, 4] }))]);
+    attack.givePages([toBatch(asThief(attack, { op: 'stolen', kiosks: [2, 3, 4] }))]);
     site.heal();
     site.run(5_000);
     expect(site.kiosk(1).engine!.peers.standing(ABSENT)).toBe('diverged');
-    expect(site.kiosk(3).engine!.fences.isFenced).toBe(false);
+    expect([site.kiosk(3).engine!.fences.isFenced, attack.kiosk.engine!.guard.isShutOut]).toEqual([false, true]);
+  });
+
+  it('passes no false theft on, even after it has lost its data', () => passOnFalseTheft(key));
+
+  it('takes no true log with a false end from a key that he has planted, after he has made it set its data aside', () => {
+    const attack = open();
+    const { site, kiosk } = attack;
+    const plant = (state: Tickets) => {
+      while (state.applied < site.checker.length + 20) state.apply(state.applied + 1, { kind: 'no-op' });
+      const enrol = { ...asThief(attack, { op: 'enrol', ...fakeEnrolment(KEYS.unknown, 'planted', 1) }), kiosk: 1 };
+      state.apply(state.applied + 1, toBatch({ ...enrol, issued: state.applied }));
+      return state;
+    };
+    attack.giveSnapshot(plant(new Tickets(kiosk.tickets.snapshot())));
+    expect(kiosk.loadKeyring().stateOf(KEYS.unknown)).toBe('known');
     site.crash(ABSENT);
     site.wipe(ABSENT, true);
     site.start(ABSENT);
-    site.run(5_000);
-    sell(site, 3);
-    expect(site.kiosk(1).tickets.roster.stolenKiosks).toEqual([KEYS.stolen]);
+    attack.key = 'unknown';
+    attack.link();
+    attack.giveSnapshot(new Tickets(site.kiosk(1).tickets.snapshot()));
+    expect(kiosk.stopped).toBe('it was deceived');
   });
 
-  it('rejoins rather than report in a promise what he proposed for a later slot', () => {
+  it('starts over rather than report in a promise what he proposed for a later slot', () => {
     const attack = open();
     const slot = attack.site.checker.length + 3;
     const ballot = { round: 50, priority: 0, ...attack.self };
     attack.send({ t: 'accept', ballot, commitIndex: 1, entries: [{ slot, value: toBatch(addManager(1)) }] });
     attack.reunite();
-    expect([attack.hasRejoined, attack.listForgeries()]).toEqual([true, []]);
+    expect([attack.hasStartedOver, attack.listForgeries()]).toEqual([true, []]);
   });
 
   it.each([2 ** 20, 2 ** 32, 2 ** 33, Number.MAX_SAFE_INTEGER])(
@@ -111,7 +121,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       attack.reunite();
       site.crash(site.awaitLeader());
       sell(site, site.awaitLeader());
-      expect(attack.hasRejoined).toBe(false);
+      expect(attack.hasStartedOver).toBe(false);
     },
   );
 
@@ -148,45 +158,24 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     site.crash(ABSENT);
     site.start(ABSENT);
     attack.reunite();
-    expect(site.kiosk(site.leader()!).engine!.peers.standing(self.node)).toBe(key);
     expect(attack.listForgeries()).toEqual([]);
   });
 
-  it.each<[string, (state: Tickets, attack: Attack) => unknown]>([
-    ['and no more', () => undefined],
-    ['and one of his own', (state, attack) => state.apply(state.applied + 1, falseEpoch(attack))],
-    [
-      'and one of his own, and denies that they bar him',
-      (state, attack) => {
-        state.epochs = state.epochs.map((epoch) => ({ ...epoch, barred: [] }));
-        state.apply(state.applied + 1, falseEpoch(attack));
-      },
-    ],
-  ])('refuses a snapshot that has him as a member, but shows the true epochs %s', (_, forge) => {
-    const attack = open();
-    const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
-    Object.assign(state, { membership: attack.kiosk.tickets.memberships });
-    Object.assign(state.roster, { current: { ...state.roster.state(), stolen: [] } });
-    forge(state, attack);
-    const { applied } = attack.kiosk.tickets;
-    attack.giveSnapshot(state);
-    expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
-    expect(attack.kiosk.tickets.applied).toBe(applied);
+  it('refuses a snapshot that has the true epochs and one of his own, but not his revocation', () => {
+    expect(offerSnapshotWithoutRevocation(key)).toBe(false);
+    expect(offerSnapshotWithoutRevocation(key, (epochs) => epochs.map((epoch) => ({ ...epoch, revoked: [] })))).toBe(false);
   });
 
   describe.each([
-    ['a member that was off', ABSENT, false],
-    ['a member that has also lost its data', ABSENT, true],
-    ['a spare kiosk from the site file', KEYS.listed, true],
-  ] as const)('%s takes no false end of the true log, and passes none on', (_, victim, isEmpty) => {
-    it.each(['pages', 'a snapshot', 'a snapshot from a key that he has signed and asked to add'] as const)('in %s', (means) => {
+    ['a member that was off', false],
+    ['a member that has also lost its data', true],
+  ] as const)('%s takes no false end of the true log, and passes none on', (_, isEmpty) => {
+    it.each(['pages', 'a snapshot'] as const)('in %s', (means) => {
       const attack = new Attack(key, 'a kiosk that has missed the news');
-      const { site } = attack;
-      attack.victim = victim;
-      const { kiosk } = attack;
+      const { site, victim, kiosk } = attack;
       kiosk.isExposed = true;
       site.crash(victim);
-      if (isEmpty) site.wipe(victim, victim === ABSENT);
+      if (isEmpty) site.wipe(victim, true);
       site.isolate(victim, true);
       site.start(victim);
       site.run(CUT_OFF_MS + 1_000);
@@ -197,21 +186,11 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       const values = [...log.values(), toBatch(addManager(1)), falseEpoch(attack)];
       const state = new Tickets();
       for (const value of values) state.apply(state.applied + 1, value);
-      const claimEpochs = () => {
-        attack.link();
-        attack.send({ t: 'epochs', ...claimToBeAhead(site.kiosk(1).engine!.peers.epochs), wantsResponse: false });
-      };
-      claimEpochs();
+      attack.link();
+      const epochs = claimToBeAhead(site.kiosk(1).engine!.peers.epochs);
+      attack.send({ t: 'epochs', ...epochs, savedKeyCount: 0, hasLeader: true, wantsResponse: false });
       if (means === 'pages') attack.givePages(values.slice(kiosk.tickets.applied));
-      else {
-        if (means !== 'a snapshot') {
-          const request = asThief(attack, { op: 'change', change: { kind: 'add', kiosk: KEYS.vouched } }) as ChangeCommand;
-          vi.spyOn(Forwarder.prototype, 'listAdditions').mockReturnValue([request]);
-          attack.key = 'vouched';
-          claimEpochs();
-        }
-        attack.giveSnapshot(state);
-      }
+      else attack.giveSnapshot(state);
       expect(kiosk.tickets.clerks.size).toBe(0);
       // In the morning, one member is switched on before the others.
       for (const other of [2, 3, 4]) site.crash(other);
@@ -234,7 +213,7 @@ it.each([
   site.onApplied = (_, { slot, value }) => commandsIn(value).some(({ requestId }) => requestId.startsWith(FORGED)) && forged.push(slot);
   site.crash(2);
   addKiosks(site, 1, [4]);
-  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
+  execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 3 } });
   for (const kiosk of [1, 3, 4]) site.crash(kiosk);
   site.start(2);
   const victim = site.kiosk(2);
@@ -300,187 +279,82 @@ it('a site elects a leader again once the members that have used up the rounds a
   for (const kiosk of honest) sell(site, kiosk);
 });
 
-it.each([1_000, 20])('a spare kiosk joins under a leader that was once retired, with a snapshot every %i slots', (snapshotEvery) => {
-  const site = openSite(1, { kiosks: 4, snapshotEvery, keep: 5 });
+it('an emptied kiosk goes by its keyring while it replays the log from before a retirement', () => {
+  const { site } = new Attack('retired', 'a follower');
+  const standings = new Set<string>();
   site.crash(4);
-  site.wipe(4);
-  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
-  waitUntil(site, () => site.kiosk(1).keyring.isRetired(3));
-  addKiosks(site, 1, [3]);
-  execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 3 } });
-  waitUntil(site, () => site.leader() === 3);
-  site.start(4);
-  addKiosks(site, 3, [4]);
-  sell(site, 4);
-  expect(site.kiosk(4).engine!.peers.standing(3)).toBe('member');
-});
-
-it('a spare kiosk joins a site whose members have all been retired once, by reading their archives', () => {
-  const site = openSite(1, { kiosks: 4, snapshotEvery: 20, keep: 5 });
-  site.crash(4);
-  site.wipe(4);
-  for (const kiosk of [3, 2, 1]) {
-    const other = (kiosk % 3) + 1;
-    execute(site, other, { op: 'change', change: { kind: 'remove', kiosk } });
-    waitUntil(site, () => site.kiosk(other).keyring.isRetired(kiosk));
-    addKiosks(site, other, [kiosk]);
-  }
-  site.start(4);
-  addKiosks(site, 1, [4]);
-  sell(site, 4);
-});
-
-it('an emptied kiosk goes by its keyring, even if the thief poses as the leader of a kiosk that has missed the news', () => {
-  const attack = new Attack('retired', 'a kiosk that has missed the news');
-  const { site, kiosk, self } = attack;
-  const emptied = site.kiosk(4);
-  kiosk.isExposed = true;
-  for (const other of [1, 2, 3, 4]) site.crash(other);
   site.wipe(4, true);
-  site.heal();
+  site.onApplied = (kiosk) => kiosk === 4 && standings.add(site.kiosk(4).engine!.peers.standing(KEYS.retired));
   site.start(4);
-  const { epochs } = kiosk.engine!.peers;
-  const situation = { self, members: MEMBERS, commitIndex: site.view(ABSENT).commitIndex, round: 50, epochs };
-  const { status } = listAttacks(situation).pong[0]!;
-  site.onSent = (from, to, message) => {
-    if (from === ABSENT && to === self.node && message.t === 'ping')
-      site.runLater(1, () => kiosk.input({ type: 'message', from: self, message: { ...message, t: 'pong', status } }));
-  };
-  kiosk.input({ type: 'connected', peer: { ...kiosk.member, ...self, supports: 1, observedVote: null }, epochs });
-  waitUntil(site, () => emptied.engine!.canPropose);
-  expect(emptied.engine!.peers.standing(self.node)).toBe('retired');
+  sell(site, 4);
+  expect([...standings]).toEqual(['revoked']);
 });
 
-it('a kiosk remembers a retirement over a power cut, even if that was the last thing that the site did', () => {
-  const site = openSite(1);
-  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
-  site.run(2_000);
-  for (const kiosk of [1, 2, 3]) site.crash(kiosk);
-  site.start(2);
-  site.run(500);
-  expect(site.kiosk(2).engine!.peers.standing(3)).toBe('retired');
-});
+it.each([1, 2].flatMap((at) => [3, 6].map((kiosk) => [at, kiosk] as const)))(
+  'kiosk %i goes by its keyring if a power cut has taken the retirement of kiosk %i from its log',
+  (at, kiosk) => {
+    const site = openSite(1, { initialMembers: 5, kiosks: 6 });
+    execute(site, at, { op: 'change', change: { kind: 'retire', kiosk } });
+    site.run(50);
+    restartOffline(site, at);
+    expect(site.kiosk(at).engine!.peers.standing(kiosk)).toBe('revoked');
+  },
+);
 
-describe.each([3, 6])('a kiosk goes by its keyring if a power cut has taken `change remove %i` from its log', (kiosk) => {
-  it.each([1, 2].flatMap((at) => [0, 30, 300].map((diskMs) => [at, diskMs] as const)))(
-    'at kiosk %i, whose journal takes %i ms',
-    (at, diskMs) => {
-      const site = openSite(1, { initialMembers: 5, kiosks: 6 });
-      site.crash(6);
-      awaitResult(site, site.enrol(1, 6));
-      site.run(1_000);
-      site.slowDisk(at, diskMs);
-      execute(site, at, { op: 'change', change: { kind: 'remove', kiosk } });
-      restartOffline(site, at);
-      expect(site.kiosk(at).engine!.peers.standing(kiosk)).toBe('retired');
-    },
-  );
-});
-
-it('a member that uses up the epochs leaves a site that can still bar kiosks, and sells on', () => {
+it('a member that uses up the epochs leaves a site that can still revoke keys, and sells on', () => {
   const site = openSite(1, { initialMembers: 4, kiosks: 5 });
-  awaitResult(site, site.enrol(1, 5));
+  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 5 } });
   awaitConvergence(site);
   // Pretend that the site has had these epochs, and that the kiosks have told each other.
   const epochs = new Array(FREE_EPOCHS).fill(site.kiosk(1).tickets.epochs.at(-1));
   for (const kiosk of site.kiosks.values()) {
     const { applied } = kiosk.tickets;
     for (const { identity: from } of site.kiosks.values())
-      kiosk.engine!.peers.receive(from, { t: 'epochs', applied, epochs, wantsResponse: false });
+      kiosk.engine!.peers.receive(from, { t: 'epochs', applied, epochs, savedKeyCount: 5, hasLeader: true, wantsResponse: false });
     kiosk.tickets.epochs = epochs;
   }
   const refusal = { ok: false, said: { code: 'too_many_changes' } };
   execute(site, 1, { op: 'stolen', kiosks: [4] });
   waitUntil(site, () => !site.view(1).members.some(({ node }) => node === 4) && site.view(1).areMembersEffective);
-  execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
+  execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 3 } });
   const { length } = site.kiosk(1).tickets.epochs;
   const changes = [
-    { kind: 'remove', kiosk: 3 },
-    { kind: 'add', kiosk: 3 },
+    { kind: 'remove', kiosk: 5 },
+    { kind: 'add', kiosk: 5 },
     { kind: 'address', kiosk: 2, host: 'elsewhere', port: 1 },
   ] as const;
   for (const change of changes) expect(awaitResult(site, site.submit(1, { op: 'change', change }))).toMatchObject(refusal);
+  execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 3 } });
   sell(site, 1);
   expect(site.kiosk(1).tickets.epochs).toHaveLength(length);
-});
-
-describe('a retired key reads nothing', () => {
-  const askForLog = (attack: Attack) => {
-    const { self, kiosk } = attack;
-    const attacks = listAttacks({ self, members: [1], commitIndex: 2, round: 0, epochs: kiosk.engine!.peers.epochs });
-    for (const message of [...attacks['log-request'], ...attacks['archive-request']]) attack.send(message);
-    return attack.received.filter(showsData);
-  };
-
-  it.each<[string, (attack: Attack) => void]>([
-    ['the minute is over', ({ site }) => site.run(60_000)],
-    ['the kiosk has a leader again', (attack) => attack.reunite()],
-  ])('over the link that a refused add_kiosk has given it, once %s', (_, wait) => {
-    const attack = new Attack('retired', 'a kiosk that refuses to add him');
-    attack.link();
-    attack.site.run(2_000);
-    expect(attack.kiosk.engine!.peers.standing(KEYS.retired)).toBe('vouched');
-    wait(attack);
-    expect(askForLog(attack)).toEqual([]);
-  });
-
-  it.each(['refused', 'in flight'])('at a kiosk that is cut off later, if an add_kiosk that was %s has been withdrawn', (state) => {
-    const attack = new Attack('retired', 'a follower');
-    const { site, victim, kiosk } = attack;
-    site.isolate(victim, state === 'refused');
-    if (state === 'refused') site.run(1_000);
-    const addition = site.changeMembership(victim, 'add', KEYS.retired);
-    addition.retries = false;
-    site.run(2_000);
-    expect(addition.failure === 'no_majority').toBe(state === 'refused');
-    site.heal();
-    execute(site, victim, { op: 'change', change: { kind: 'remove', kiosk: KEYS.retired } });
-    site.isolate(victim, true);
-    site.run(CUT_OFF_MS + 1_000);
-    attack.link();
-    expect(kiosk.engine!.peers.standing(KEYS.retired)).toBe('retired');
-  });
-
-  it('while a request to readmit it is in flight, unlike one to add it', () => {
-    const readsAfter = (kind: 'readmit' | 'add') => {
-      const attack = new Attack('retired', 'a follower');
-      attack.site.isolate(attack.victim, true);
-      attack.site.changeMembership(attack.victim, kind, KEYS.retired);
-      attack.site.run(50);
-      attack.link();
-      return askForLog(attack).length > 0;
-    };
-    expect([readsAfter('readmit'), readsAfter('add')]).toEqual([false, true]);
-  });
 });
 
 describe.each([
   ['the leader', 1],
   ['a follower', 2],
-])('a request to add a retired kiosk that was made at %s', (_, asker) => {
-  const THIEF = 6;
-  const change = (site: Site, kiosk: number, kind: 'add' | 'remove' | 'leader', target = THIEF) =>
+])('a request to give a vote that was made at %s', (_, asker) => {
+  const SPARE = 6;
+  const change = (site: Site, kiosk: number, kind: 'add' | 'remove' | 'leader', target = SPARE) =>
     execute(site, kiosk, { op: 'change', change: { kind, kiosk: target } });
   const open = () => {
     const site = openSite(1, { initialMembers: 6, kiosks: 6, snapshotEvery: 20 });
     change(site, 1, 'leader', 1);
     change(site, 1, 'remove');
-    site.crash(THIEF);
+    site.crash(SPARE);
     site.run(500);
-    const request = site.changeMembership(asker, 'add', THIEF);
+    const request = site.changeMembership(asker, 'add', SPARE);
     request.retries = false;
     site.run(500);
-    expect(site.kiosk(asker).engine!.peers.standing(THIEF)).toBe('invited');
-    return { site, request };
+    return { site };
   };
 
   it.each<[string, (site: Site) => unknown]>([
     ['nothing else', () => undefined],
-    ['a second request', (site) => site.changeMembership(3, 'add', THIEF)],
+    ['a second request', (site) => site.changeMembership(3, 'add', SPARE)],
     [
       'a second request that has succeeded',
       (site) => {
-        site.start(THIEF);
+        site.start(SPARE);
         change(site, 3, 'add');
       },
     ],
@@ -492,34 +366,22 @@ describe.each([
     site.run(500);
     change(site, 4, 'remove');
     for (let sale = 0; sale < 50; sale += 1) sell(site, 3);
-    for (const kiosk of [asker, THIEF]) site.start(kiosk);
+    for (const kiosk of [asker, SPARE]) site.start(kiosk);
     site.run(10_000);
-    for (const kiosk of [1, 2, 3, 4, 5]) expect(site.kiosk(kiosk).engine!.peers.standing(THIEF)).toBe('retired');
+    expect(site.checker.members).toHaveLength(5);
     expect(site.view(asker).pending).toEqual([]);
     change(site, asker, 'add');
   });
 
-  it('does not leave him a member after a change remove that has succeeded, whenever he comes', () => {
+  it('leaves no vote after a change remove that has succeeded, whenever the kiosk comes', () => {
     for (let delayMs = 0; delayMs < 400; delayMs += 25) {
       const { site } = open();
-      site.start(THIEF);
+      site.start(SPARE);
       site.run(delayMs);
-      const removal = site.changeMembership(1, 'remove', THIEF);
+      const removal = site.changeMembership(1, 'remove', SPARE);
       site.run(3_000);
       expect(site.view(1).members.length, `${delayMs} ms`).toBe(removal.result!.ok ? 5 : 6);
     }
-  });
-
-  it('opens nothing once it is cancelled, even if no leader can be told', () => {
-    const { site, request } = open();
-    site.isolate(asker, true);
-    site.run(2_000);
-    site.submit(asker, { op: 'cancel', target: request.command.requestId });
-    site.run(100);
-    expect(site.kiosk(asker).engine!.peers.standing(THIEF)).toBe('retired');
-    site.crash(asker);
-    site.start(asker);
-    expect(site.kiosk(asker).engine!.peers.standing(THIEF)).toBe('retired');
   });
 });
 
@@ -530,8 +392,8 @@ it.each(['change', 'cancel', 'stolen'] as const)(
 
 it.each<CommandBody>([
   { op: 'stolen', kiosks: [3] },
-  { op: 'change', change: { kind: 'remove', kiosk: 3 } },
-])('the leader forgets a request that a kiosk has left with it in a false name, once $op bars that kiosk', (barring) => {
+  { op: 'change', change: { kind: 'retire', kiosk: 3 } },
+])('the leader forgets a request that a kiosk has left with it in a false name, once $op revokes that kiosk', (revoking) => {
   const site = openSite(1, { initialMembers: 4, kiosks: 4 });
   execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 1 } });
   site.crash(4);
@@ -549,10 +411,10 @@ it.each<CommandBody>([
   };
   leader.input({ type: 'message', from: site.kiosk(3).identity, message: { t: 'forward', commands: [command], applied: 1, origin: 2 } });
   site.run(100);
-  expect(leader.engine!.peers.standing(4)).toBe('invited');
-  execute(site, 1, barring);
-  site.run(500);
-  expect(leader.engine!.peers.standing(4)).toBe('retired');
+  execute(site, 1, revoking);
+  site.start(4);
+  site.run(3_000);
+  expect(leader.tickets.members.map(({ node }) => node)).toEqual([1, 2]);
 });
 
 it('the leader proposes nothing that a thief has queued, once it knows of the theft', () => {
@@ -566,7 +428,7 @@ it('the leader proposes nothing that a thief has queued, once it knows of the th
   for (let index = 0; index < ALPHA; index += 1)
     send({ op: 'site', place: 'Mine', requestId: `filler-${index}`, kiosk: 2, clerk: 'operator', issued: 1, at: 0 });
   send(addManager(2));
-  leader.keyring.reportStolen(3);
+  leader.markStolen(3);
   site.run(500);
   expect([leader.tickets.venueSettings!.place, leader.tickets.clerks.size]).toEqual(['Mine', 0]);
 });
@@ -588,7 +450,7 @@ it('the leader blames a relay for a command in a false name, but not for an orig
   const site = openSite(1, { kiosks: 4 });
   const leader = site.kiosk(site.awaitLeader());
   const relay = site.kiosk((leader.id % 3) + 1);
-  leader.keyring.levels.set(4, 'vouched');
+  leader.keyring.markStolen([4]);
   const blamed: number[] = [];
   site.onAlarm = (_, kiosk) => blamed.push(kiosk);
   const forward = (name: number) =>
@@ -600,64 +462,15 @@ it('the leader blames a relay for a command in a false name, but not for an orig
   expect([blamed, leader.tickets.clerks.size]).toEqual([[relay.id], 0]);
 });
 
-describe('a kiosk that has missed a retirement refuses a snapshot', () => {
-  function meetThief(initialMembers: number, isAddedAgain = false) {
-    const site = openSite(1, { initialMembers, kiosks: 5, snapshotEvery: 1_000 });
-    sell(site, 2);
-    site.crash(2);
-    if (initialMembers === 3) addKiosks(site, 1, [4]);
-    execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 3 } });
-    site.run(500);
-    if (isAddedAgain) addKiosks(site, 1, [3]);
-    const truth = site.kiosk(1).tickets.snapshot();
-    for (const kiosk of [1, 3, 4, 5]) site.crash(kiosk);
-    site.start(2);
-    const victim = site.kiosk(2);
-    victim.isExposed = true;
-    const thief = site.kiosk(3).identity;
-    victim.input({
-      type: 'connected',
-      peer: { ...victim.member, ...thief, supports: 1, observedVote: null },
-      epochs: victim.engine!.peers.epochs,
-    });
-    return { site, victim, engine: victim.engine!, truth };
-  }
-
-  it('that bars its sender, even if he has asked to be added again', () => {
-    const { engine, truth } = meetThief(3);
-    const request = {
-      op: 'change',
-      change: { kind: 'add', kiosk: 3 },
-      requestId: FORGED,
-      kiosk: 3,
-      clerk: 'operator',
-      issued: 1,
-      at: 0,
-    } as const;
-    vi.spyOn(Forwarder.prototype, 'listAdditions').mockReturnValue([request]);
-    expect([3, 1].map((sender) => engine.peers.acceptsSnapshot(new Tickets(truth), sender))).toEqual([false, true]);
-  });
-
-  it('that has its sender as added again, until a kiosk that was never retired has the same epochs', () => {
-    const { site, victim, engine, truth } = meetThief(3, true);
-    const state = new Tickets(truth);
-    const acceptsAfter = (node: number, epochs: Tickets['epochs']) => {
-      const peer = { ...victim.member, ...site.kiosk(node).identity, supports: 1, observedVote: null };
-      victim.input({ type: 'connected', peer, epochs: { applied: epochs.at(-1)!.slot, epochs } });
-      return engine.peers.acceptsSnapshot(state, 3);
-    };
-    const { epochs } = state;
-    expect([acceptsAfter(3, epochs), acceptsAfter(1, epochs.slice(0, -1)), acceptsAfter(1, epochs)]).toEqual([false, false, true]);
-  });
-
-  it('that has another kiosk without another epoch, even if the site has had no epoch yet', () => {
-    const { victim, engine } = meetThief(5);
-    const state = new Tickets(victim.tickets.snapshot());
-    expect([state.epochs, engine.peers.acceptsSnapshot(state, 3)]).toEqual([[], true]);
-    const body = { op: 'enrol', ...fakeEnrolment(99, 'own', 3) } as const;
-    state.apply(state.applied + 1, toBatch({ ...body, requestId: FORGED, kiosk: 3, clerk: 'operator', issued: state.applied, at: 0 }));
-    expect(state.roster.get(99)).toBeDefined();
-    state.epochs = [];
-    expect(engine.peers.acceptsSnapshot(state, 3)).toBe(false);
-  });
+it('a kiosk refuses a snapshot that has another kiosk without another epoch, even if the site has had no epoch yet', () => {
+  const site = openSite(1);
+  sell(site, 2);
+  const { tickets, engine } = site.kiosk(2);
+  const state = new Tickets(tickets.snapshot());
+  expect([state.epochs, engine!.peers.acceptsSnapshot(state, 3)]).toEqual([[], true]);
+  const body = { op: 'enrol', ...fakeEnrolment(99, 'own', 3) } as const;
+  state.apply(state.applied + 1, toBatch({ ...body, requestId: FORGED, kiosk: 3, clerk: 'operator', issued: state.applied, at: 0 }));
+  expect(state.roster.get(99)).toBeDefined();
+  state.epochs = [];
+  expect(engine!.peers.acceptsSnapshot(state, 3)).toBe(false);
 });

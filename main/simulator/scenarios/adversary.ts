@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import { type CommandBody, RIGHTS, type Statement } from '../../engine';
 import { NO_MAJORITY_MS } from '../../engine/pendingRequests';
@@ -7,25 +8,22 @@ import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { toSnapshotPage } from '../../paxos/snapshots';
-import type { Tickets } from '../../tickets';
-import { claimToBeAhead, FORGED, listAttacks, showsData } from '../attacks';
+import { Tickets } from '../../tickets';
+import { fakeEnrolment } from '../../tickets/fixtures';
+import { claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import { Random } from '../random';
-import { awaitResult, execute, openSite, sell, waitUntil } from './harness';
+import { execute, openSite, sell, startOver, waitUntil } from './harness';
 
 /** The kiosk whose key the attacker holds. All of these machines are off. */
-export const KEYS = { retired: 6, stolen: 7, listed: 8, joining: 9, vouched: 10, lost: 11, unknown: 12 } as const;
+export const KEYS = { retired: 6, stolen: 7, 'retired spare': 8, 'stolen spare': 9, 'left-behind': 40, unknown: 41 } as const;
 export type Key = keyof typeof KEYS;
-export const TARGETS = [
-  'the leader',
-  'a follower',
-  'a kiosk without a leader',
-  'a kiosk that refuses to add him',
-  'a kiosk that has missed the news',
-] as const;
+export const TARGETS = ['the leader', 'a follower', 'a kiosk without a leader', 'a kiosk that has missed the news'] as const;
 export type Target = (typeof TARGETS)[number];
 export const MEMBERS = [1, 2, 3, 4, 5];
-/** This kiosk is off while one kiosk is retired and another is stolen. */
+/** This kiosk is off while two kiosks are retired and two are stolen. */
 export const ABSENT = 5;
+
+type Saying = Statement | 'greeting';
 
 /** A site of five that has had seven members, and an attacker who talks to one of its kiosks. */
 export class Attack {
@@ -35,6 +33,8 @@ export class Attack {
   readonly log = new Map<number, Value>();
   /** What the attacker was sent. */
   readonly received: Message[] = [];
+  /** Whether the victim could not go on after the attack. */
+  hasStartedOver = false;
 
   constructor(
     public key: Key,
@@ -44,16 +44,15 @@ export class Attack {
     this.site = site;
     site.onApplied = (kiosk, { slot, value }) => site.kiosk(kiosk).isExposed || this.log.set(slot, value);
     site.onSent = (_, to, message) => to === KEYS[key] && this.received.push(message);
-    for (const kiosk of [KEYS.listed, KEYS.joining]) site.crash(kiosk);
-    for (const { keyring } of site.kiosks.values())
-      for (const level of ['vouched', 'lost', 'unknown'] as const) keyring.levels.set(KEYS[level], level);
+    for (const { keyring } of site.kiosks.values()) keyring.add([{ ...this.findMachine('left-behind'), state: 'left_behind' }]);
+    for (const kiosk of site.kiosks.values()) kiosk.savedKeyring = kiosk.keyring.serialize();
     waitUntil(site, () => site.kiosk(ABSENT).tickets.reserves.open.length === 7);
-    for (const kiosk of [ABSENT, KEYS.retired, KEYS.stolen]) site.crash(kiosk);
+    for (const kiosk of [ABSENT, 6, 7, 8, 9]) site.crash(kiosk);
     const without = site.kiosk(1).tickets.reserves.open.flatMap(({ id, kiosk }) => (kiosk === KEYS.retired ? [id] : []));
-    execute(site, 1, { op: 'stolen', kiosks: [KEYS.stolen] });
+    execute(site, 1, { op: 'stolen', kiosks: [KEYS.stolen, KEYS['stolen spare']] });
     waitUntil(site, () => site.view(1).members.length === 6 && site.view(1).areMembersEffective);
-    execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: KEYS.retired }, without });
-    awaitResult(site, site.enrol(1, KEYS.joining));
+    execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: KEYS.retired }, without });
+    execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: KEYS['retired spare'] } });
     sell(site, 1);
     site.run(500);
     const leader = site.leader()!;
@@ -61,11 +60,12 @@ export class Attack {
     if (this.isCutOff) site.isolate(this.victim, true);
     if (this.victim === ABSENT) site.start(ABSENT);
     site.run(CUT_OFF_MS + 1_000);
-    const { peers } = this.kiosk.engine!;
-    expect(peers.believes(KEYS.vouched, 'hello', claimToBeAhead(peers.epochs)), 'the victim is cut off').toBe(this.isCutOff);
+    expect(this.kiosk.engine!.canPropose, 'the victim has a leader').toBe(!this.isCutOff);
     this.received.length = 0;
-    // He attacks while the request waits for a majority, and after it has been refused.
-    if (target === 'a kiosk that refuses to add him') site.changeMembership(this.victim, 'add', KEYS[key]).retries = false;
+  }
+
+  private findMachine(key: Key) {
+    return { enrolment: fakeEnrolment(KEYS[key], `machine${KEYS[key]}`, 1).enrolment };
   }
 
   get isCutOff(): boolean {
@@ -89,8 +89,7 @@ export class Attack {
   }
 
   send(message: Message): void {
-    if (message.t === 'archive-request') this.site.serveArchive(this.kiosk, this.self.node, message.fromSlot);
-    else this.kiosk.input({ type: 'message', from: this.self, message });
+    this.kiosk.input({ type: 'message', from: this.self, message });
     this.site.run(10);
   }
 
@@ -115,7 +114,7 @@ export class Attack {
   }
 
   /** Says everything, in an order that depends on the seed. */
-  sayEverything(seed: number, statements: readonly Statement[]): void {
+  sayEverything(seed: number, statements: readonly Saying[]): void {
     const random = new Random(seed);
     const order = statements.map((statement) => ({ statement, rank: random.next() })).sort((a, b) => a.rank - b.rank);
     this.link();
@@ -131,34 +130,37 @@ export class Attack {
       });
       if (statement in attacks) for (const message of attacks[statement as Message['t']]) this.send(message);
       else if (statement === 'remembered-votes') this.link({ claimsVotes: true });
-      else if (statement === 'log-status')
-        this.kiosk.input({ type: 'log-status', kiosk: this.self.node, status: { log: 'badbadbadbadbad0', hasLeader: true } });
+      else if (statement === 'greeting') {
+        const greeting = { log: 'badbadbadbadbad0', hasLeader: true, yourKey: 'stolen' } as const;
+        this.kiosk.input({ type: 'greeting', link: this.findMachine(this.key).enrolment.link, greeting });
+      }
     }
   }
 
-  /** Lets the victim meet the others, and restarts it whenever it stops. Checks that it ends up with the true log, and sells. */
+  /** Lets the victim meet the others. It must end up with the true log and sell, or else be told to start over, which it then does. */
   reunite(): void {
     const { site, victim, kiosk } = this;
+    const honest = victim === 1 ? 2 : 1;
     site.heal();
-    sell(site, site.leader() === victim || victim !== 1 ? 1 : 2);
-    const hasTrueLog = () => kiosk.isAlive && kiosk.tickets.hash === site.kiosk(victim === 1 ? 2 : 1).tickets.hash;
-    waitUntil(
-      site,
-      () => {
-        if (kiosk.stopped === 'it was deceived') site.wipe(victim, true);
-        site.start(victim);
-        return hasTrueLog() && kiosk.engine!.canPropose;
-      },
-      30_000,
-      'the victim has not rejoined',
-    );
-    // It may lead now, and so be the first to apply the sale. The checker must see that.
-    kiosk.isExposed = false;
-    sell(site, victim);
-  }
-
-  get hasRejoined(): boolean {
-    return this.kiosk.member.incarnation !== `incarnation${this.victim}`;
+    sell(site, honest);
+    const mustStartOver = () => kiosk.stopped === 'it was deceived';
+    const isBack = () => {
+      if (kiosk.stopped !== null && !mustStartOver()) site.wipe(victim, true);
+      if (!mustStartOver()) site.start(victim);
+      return kiosk.engine?.canPropose === true && kiosk.tickets.hash === site.kiosk(honest).tickets.hash;
+    };
+    if (site.runUntil(() => isBack() || mustStartOver(), 20_000) && !mustStartOver()) {
+      // It may lead now, and so be the first to apply the sale. The checker must see that.
+      kiosk.isExposed = false;
+      sell(site, victim);
+      return;
+    }
+    expect(mustStartOver() || kiosk.engine!.guard.isShutOut, 'the victim is told to start over').toBe(true);
+    this.hasStartedOver = true;
+    site.crash(victim);
+    execute(site, honest, { op: 'change', change: { kind: 'retire', kiosk: victim } });
+    [this.victim] = startOver(site, honest, [victim]) as [number];
+    sell(site, this.victim);
   }
 
   /** The kiosks in whose names the attacker's commands have entered the true log. */
@@ -168,54 +170,85 @@ export class Attack {
   }
 }
 
-/** The rule, as docs/security.md states it. It does not consult `RIGHTS`. */
-export function checkRule(attack: Attack, seed: number, statements = Object.keys(RIGHTS) as readonly Statement[]): void {
+/** The promises of docs/security.md about revoked and unknown keys. This does not consult `RIGHTS`. */
+export function checkRule(attack: Attack, seed: number, statements = [...Object.keys(RIGHTS), 'greeting'] as readonly Saying[]): void {
   const { site, victim, key, target } = attack;
-  const isLearner = key === 'listed' || key === 'joining';
-  const passesForMember = victim === ABSENT && (key === 'retired' || key === 'stolen');
-  // A kiosk that is cut off must take pages from kiosks that may have joined meanwhile.
-  const mayHaveJoined = isLearner || key === 'vouched' || (key === 'retired' && target === 'a kiosk that refuses to add him');
-  const mayDeceive = passesForMember || (attack.isCutOff && mayHaveJoined);
+  const mayDeceive = victim === ABSENT && key !== 'left-behind' && key !== 'unknown';
   const { ballot, leader } = site.view(victim);
-  if (!passesForMember) {
-    // A known or left-behind key may stop the sales by reporting another log.
-    const isAllowed = (statement: Statement) =>
-      (mayDeceive && statement === 'log-page') || ((isLearner || key === 'lost') && statement === 'log-status');
-    attack.sayEverything(
-      seed,
-      statements.filter((statement) => !isAllowed(statement)),
-    );
+  attack.kiosk.isExposed = mayDeceive;
+  // A key that is left behind, or still known, may stop the sales by reporting another log.
+  const mayStopSales = mayDeceive || key === 'left-behind';
+  attack.sayEverything(
+    seed,
+    statements.filter((statement) => !mayStopSales || statement !== 'greeting'),
+  );
+  if (!mayDeceive) {
     expect(site.view(victim)).toMatchObject({ ballot, leader });
     site.run(NO_MAJORITY_MS);
     const startedAt = site.now;
     sell(site, victim);
     expect(site.now - startedAt).toBeLessThan(200);
-    // He must not keep the others from electing a leader either.
-    if (target === 'a follower') {
-      site.crash(leader!);
-      waitUntil(site, () => site.leader() !== null, 1_000);
-      site.start(leader!);
-    }
+    expect(attack.received.filter(showsData)).toEqual([]);
   }
-  attack.kiosk.isExposed = mayDeceive;
-  // A kiosk that is told of another log sells nothing for a while, so it can't be deceived into selling.
-  if (mayDeceive)
-    attack.sayEverything(
-      seed,
-      statements.filter((statement) => statement !== 'log-status'),
-    );
-  if (!isLearner && !passesForMember) expect(attack.received.filter(showsData)).toEqual([]);
-  // A false page after the last epoch is found only once the true log has that slot. Until then the others would take it, as the docs say.
-  if (mayDeceive) expect(awaitResult(site, site.move(1, 1, 7_499))).toMatchObject({ ok: true });
+  // He must not keep the others from electing a leader either.
+  if (target === 'a follower') {
+    site.crash(leader!);
+    waitUntil(site, () => site.leader() !== null, 1_000);
+    site.start(leader!);
+  }
   attack.reunite();
-  expect(attack.listForgeries().filter((kiosk) => !isLearner || kiosk !== KEYS[key])).toEqual([]);
-  if (!mayDeceive) expect(attack.hasRejoined).toBe(false);
+  expect(attack.listForgeries()).toEqual([]);
+  if (!mayDeceive) expect(attack.kiosk.member.incarnation).toBe(`incarnation${victim}`);
   attack.received.length = 0;
-  sell(site, victim);
-  if (!isLearner) expect(attack.received.filter(showsData)).toEqual([]);
+  sell(site, attack.victim);
+  expect(attack.received.filter(showsData)).toEqual([]);
 }
 
-/** A leader is cut off while it could add a retired kiosk. The others end that request with `op`, and then the old leader returns. */
+/** Returns a command of the attacker in his own name. */
+export function asThief({ self }: Attack, body: CommandBody): Command {
+  return { ...body, requestId: FORGED, kiosk: self.node, clerk: 'operator', issued: 1, at: 0 };
+}
+
+/** Lets a kiosk that has missed the news meet a key that it takes for known. */
+export function meetThief(key: Key): Attack {
+  const attack = new Attack(key, 'a kiosk that has missed the news');
+  attack.kiosk.isExposed = true;
+  attack.link();
+  return attack;
+}
+
+/** The thief says that an honest kiosk was stolen. The victim then loses its data, but keeps that keyring, and meets the others. */
+export function passOnFalseTheft(key: Key): void {
+  const attack = meetThief(key);
+  const { site } = attack;
+  attack.givePages([toBatch(asThief(attack, { op: 'stolen', kiosks: [3] }))]);
+  site.run(100);
+  site.crash(ABSENT);
+  site.wipe(ABSENT, true);
+  site.heal();
+  site.start(ABSENT);
+  site.run(10_000);
+  expect(site.kiosk(1).tickets.roster.isStolen(3), 'a false theft is passed on').toBe(false);
+  expect(attack.kiosk.stopped).toBe('it was deceived');
+}
+
+/** The thief offers the true epochs and one of his own, with a state in which he was never revoked. Returns whether that is taken. */
+export function offerSnapshotWithoutRevocation(
+  key: Key,
+  alterEpochs: (epochs: Tickets['epochs']) => Tickets['epochs'] = (all) => all,
+): boolean {
+  const attack = meetThief(key);
+  const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
+  Object.assign(state, { membership: [...attack.kiosk.tickets.memberships], epochs: alterEpochs(state.epochs) });
+  Object.assign(state.roster, { current: structuredClone(attack.kiosk.tickets.roster.state()) });
+  state.apply(state.applied + 1, toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [4] }), issued: state.applied }));
+  const { applied } = attack.kiosk.tickets;
+  attack.giveSnapshot(state);
+  expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
+  return attack.kiosk.tickets.applied > applied;
+}
+
+/** A leader is cut off while it could give a kiosk its vote back. The others end that request with `op`, and then the old leader returns. */
 export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): void {
   const site = openSite(1, { initialMembers: 4, kiosks: 4, snapshotEvery: 1_000 });
   execute(site, 1, { op: 'change', change: { kind: 'leader', kiosk: 1 } });
@@ -226,16 +259,16 @@ export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): vo
   const addition = site.changeMembership(1, 'add', 4);
   addition.retries = false;
   site.run(500);
-  site.isolate(1, true);
+  site.isolate(1);
   for (let sale = 0; sale < 8; sale += 1) {
     site.buy(1).retries = false;
     site.run(1);
   }
-  // The thief claims to have caught up.
+  // The kiosk seems to have caught up.
   const { member, identity } = site.kiosk(4);
   const { epochs } = leader.engine!.peers;
   const situation = { self: identity, members: [1], commitIndex: epochs.applied, round: 0, epochs };
-  const { status } = listAttacks(situation).pong[0]!;
+  const status = { ...listAttacks(situation).pong[0]!.status, promised: ZERO_BALLOT, claims: false, serves: false };
   site.onSent = (from, to, message) => {
     if (from === 1 && to === 4 && message.t === 'ping')
       site.runLater(1, () => leader.input({ type: 'message', from: identity, message: { ...message, t: 'pong', status } }));
@@ -256,7 +289,11 @@ export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): vo
   site.start(1);
   for (let sale = 0; sale < ALPHA; sale += 1) site.buy(1);
   site.run(3_000);
-  expect(leader.engine!.peers.standing(4)).toBe(op === 'stolen' ? 'stolen' : 'retired');
-  expect(leader.tickets.memberships.map(({ members }) => members.length)).toEqual([4, 3]);
+  site.start(4);
+  site.run(3_000);
+  expect(
+    leader.tickets.memberships.map(({ members }) => members.length),
+    'the votes',
+  ).toEqual([4, 3]);
   sell(site, 1);
 }

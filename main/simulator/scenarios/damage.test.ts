@@ -19,12 +19,11 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     site.wipe(follower, true);
     site.start(follower);
     awaitResult(site, site.buy(leader, 1));
-    expect(awaitResult(site, site.changeMembership(leader, 'readmit', follower))).toMatchObject({ ok: true });
     waitUntil(site, () => site.view(follower).role !== 'learner', 5_000);
     awaitConvergence(site);
   });
 
-  it('a wiped member is readmitted as a new incarnation and votes again; its old incarnation no longer counts', () => {
+  it('a wiped member gets its vote back by itself, as a new incarnation; its old incarnation no longer counts', () => {
     const site = openSite(seed);
     const [leader, victim, other] = leaderFirst(site);
     awaitResult(site, site.buy(leader, 2));
@@ -32,12 +31,9 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     site.wipe(victim, true);
     site.start(victim);
     waitUntil(site, () => site.view(victim).lostData, 5_000);
-    // The wiped kiosk can't be added as a new member. It has to be readmitted.
-    expect(awaitResult(site, site.changeMembership(leader, 'add', victim))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(awaitResult(site, site.changeMembership(victim, 'readmit', victim))).toMatchObject({ ok: true });
     waitUntil(site, () => site.view(leader).areMembersEffective && !site.view(victim).lostData, 10_000);
     expect(site.checker.members).toHaveLength(3);
-    // The readmitted kiosk's vote counts, so the site sells without the other kiosk.
+    // The new incarnation's vote counts, so the site sells without the other kiosk.
     site.crash(other);
     expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: true });
     site.start(other);

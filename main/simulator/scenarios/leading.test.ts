@@ -83,8 +83,8 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     }
     expect(awaitResult(site, removal)).toMatchObject({ ok: true });
     expect(longestWaitMs).toBeLessThan(400);
-    waitUntil(site, () => site.view(leader).role === 'removed', 5_000);
-    expect(site.view(leader).removedFrom).toBe(site.view(follower).membersEffectiveFrom);
+    waitUntil(site, () => site.view(leader).role === 'learner', 5_000);
+    expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: true });
   });
 
   it('change address moves a member, and its vote still counts', () => {
@@ -110,7 +110,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     for (const kiosk of [4, 5]) site.start(kiosk);
     site.run(5_000);
     expect(site.checker.members.map(({ node }) => node)).toEqual([1, 2, 3]);
-    expect(awaitResult(site, site.changeMembership(1, 'remove', 5))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect(awaitResult(site, site.changeMembership(1, 'remove', 6))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
   it('priority decides between kiosks that could take over, and never replaces a leader that serves', () => {

@@ -36,16 +36,16 @@ export function startOldMinority(seed: number): void {
   sell(site, 1);
 }
 
-/** Tries to add an emptied kiosk from before a recovery, before and after it is retired. */
+/** Tries to give a vote to the emptied spare of the site file after a recovery, before and after it is retired. */
 export function addLeftBehindKiosk(seed: number): void {
-  const site = openRecoveredSite(seed);
-  site.wipe(2, true);
-  site.start(2);
+  const site = openRecoveredSite(seed, { initialMembers: 3, kiosks: 4 });
+  site.wipe(4, true);
+  site.start(4);
   for (const isRetired of [false, true]) {
-    if (isRetired) execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 2 } });
-    expect(awaitResult(site, site.changeMembership(1, 'add', 2)), 'a recovery is final').toMatchObject({
-      said: { code: 'kiosk_left_behind' },
+    if (isRetired) execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 4 } });
+    expect(awaitResult(site, site.changeMembership(1, 'add', 4)), 'a recovery is final').toMatchObject({
+      said: { code: isRetired ? 'kiosk_retired' : 'kiosk_left_behind' },
     });
   }
-  expect(site.kiosk(2).tickets.applied).toBe(0);
+  expect(site.kiosk(4).tickets.applied).toBe(0);
 }

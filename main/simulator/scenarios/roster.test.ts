@@ -42,7 +42,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     expect(commands).toEqual(['kiosk add']);
   });
 
-  it('a machine that never comes blocks no other change, and stays out once it is removed', () => {
+  it('a machine that never comes blocks no other change, and gets no vote once that is withdrawn', () => {
     expect(delayOwnAddition(seed)).toEqual([1, 2, 3]);
   });
 

@@ -14,7 +14,7 @@ export function addStolenKiosk(seed: number) {
 }
 
 /**
- * Removes a joining kiosk, and then delivers that kiosk's own request to be added, as if the network had delayed it. Returns the members
+ * Withdraws the vote of a joining kiosk, and then delivers that kiosk's own request to be added, as if the network had delayed it. Returns the members
  * afterwards.
  */
 export function delayOwnAddition(seed: number): readonly number[] {

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { CUT_OFF_MS } from '../../engine/progress';
 import type { Standing } from '../../engine/rights';
 import { OTHER_LOG_TTL_MS } from '../../engine/splitBrainGuard';
-import { claimToBeAhead } from '../attacks';
 import type { Site } from '../site';
 import { sellDuringDispute } from './dispute';
 import { awaitConvergence, awaitResult, execute, openSite, SEEDS, sell, startOver, waitUntil } from './harness';
@@ -35,14 +34,16 @@ describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
     awaitConvergence(site);
     for (const kiosk of [2, 3, 4, 5, 6]) site.crash(kiosk);
     site.run(3_000);
-    const { keyring, tickets } = site.kiosk(1);
-    Object.assign(keyring, { retired: [4, 5], generation: 1, slot: tickets.applied + 50 });
-    keyring.levels.set(6, 'stolen');
+    const { keyring } = site.kiosk(1);
+    keyring.add([{ enrolment: keyring.get(4)!, state: 'retired' }]);
+    keyring.markStolen([6]);
     site.recover(1);
     const newcomers = startOver(site, 1, [2]);
     awaitConvergence(site);
     for (const kiosk of [1, ...newcomers])
-      expect([3, 4, 5, 6].map((peer) => site.kiosk(kiosk).engine!.peers.standing(peer)).join(' ')).toBe('dropped retired retired stolen');
+      expect([3, 4, 5, 6].map((peer) => site.kiosk(kiosk).tickets.roster.stateOf(peer)).join(' ')).toBe(
+        'left_behind retired left_behind stolen',
+      );
   });
 
   it('keeps a kiosk left behind at an emptied kiosk, cut off or at any slot of its replay', () => {
@@ -55,17 +56,7 @@ describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
     site.onApplied = (id) => id === kiosk && note();
     site.heal();
     waitUntil(site, () => site.kiosk(kiosk).tickets.applied === site.kiosk(1).tickets.applied);
-    expect([...standings]).toEqual(['dropped']);
-  });
-
-  it('ends a replay even if a kiosk that was left behind claims to have more of the log', () => {
-    const site = openRecoveredSite(seed, { kiosks: 4 });
-    startOver(site, 1, [2]);
-    emptyAlone(site, 4);
-    const peer = { ...site.kiosk(3).member, supports: 1, observedVote: null };
-    site.kiosk(4).input({ type: 'connected', peer, epochs: claimToBeAhead(site.kiosk(1).engine!.peers.epochs) });
-    site.heal();
-    waitUntil(site, () => site.kiosk(4).engine!.peers.isLogCurrent);
+    expect([...standings]).toEqual(['revoked']);
   });
 
   it('never takes back a kiosk that was left behind', () => addLeftBehindKiosk(seed));
@@ -78,7 +69,7 @@ describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
     execute(site, 1, { op: 'void', sale: sell(site, 1, 1, earlierSale).sale });
     if (remedy === 'stolen') execute(site, 1, { op: 'stolen', kiosks: [2, 3] });
     for (const kiosk of [2, 3]) {
-      if (remedy === 'retired') execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk } });
+      if (remedy === 'retired') execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk } });
       if (remedy === 'switched off') site.crash(kiosk);
     }
     waitUntil(site, () => site.kiosk(1).engine!.otherLog === null, remedy === 'switched off' ? OTHER_LOG_TTL_MS + 1_000 : 1_000);

@@ -1,9 +1,11 @@
+import type { Slot } from '../../../shared/ballot';
 import type { ChangeCommand } from '../../../shared/commands/change';
+import type { CommandResult } from '../../../shared/commands/results';
 import { isOutOfEpochs } from '../../log/epochs';
 import { refuse, refuseWithdrawnChange } from '../refusals';
-import { isBeforeRecovery } from '../signers';
-import type { CommandHandler } from './handler';
+import type { CommandHandler, State } from './handler';
 import { refuseAsLent } from './recall';
+import { refuseRevoked } from './roster';
 
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
@@ -12,21 +14,21 @@ export const change: CommandHandler<ChangeCommand> = {
   fingerprint: ({ change: details }) => [details.kind, details.kiosk, ...(details.kind === 'address' ? [details.host, details.port] : [])],
 
   apply(state, { change: { kind, kiosk }, outcome }, slot) {
-    const { reserves, roster, now, epochs } = state;
-    // If the kiosk is not a member, a removal only withdraws the requests to add it, and its permission to join.
-    if (kind === 'remove' && (roster.endJoining(kiosk) || outcome === 'done')) {
-      roster.withdrawAdditions(kiosk, slot);
-      roster.retireIfDropped(kiosk);
-      return { ok: true, op: 'change', slot };
-    }
+    const { reserves, roster, now } = state;
     switch (outcome) {
-      case 'already':
       case 'done':
+        // The members stay as they are, so this kiosk has no vote.
+        if (kind === 'remove') roster.withdrawAdditions(kiosk, slot);
+        if (kind === 'retire') roster.revoke(kiosk, 'retired', slot);
         return { ok: true, op: 'change', slot };
+      case 'already':
+        return { ok: true, op: 'change', slot };
+      case 'needed':
+        return refuse('change', 'not_allowed', 'needed_for_majority', kiosk);
       case 'change_pending':
         return refuse('change', 'change_pending', 'change_pending');
       case 'unknown_kiosk':
-        return refuse('change', 'unknown_kiosk', 'no_member', kiosk);
+        return refuse('change', 'unknown_kiosk', roster.stateOf(kiosk) === 'unknown' ? 'no_such_kiosk' : 'no_member', kiosk);
       case 'lent':
         reserves.banFromBorrowing(kiosk, now);
         return refuseAsLent(
@@ -35,13 +37,27 @@ export const change: CommandHandler<ChangeCommand> = {
         );
       case 'withdrawn':
         return refuseWithdrawnChange();
-      case 'not_allowed':
-        if (kind !== 'remove' && roster.isStolen(kiosk)) return refuse('change', 'not_allowed', 'kiosk_stolen', kiosk);
-        if (kind === 'add' && isBeforeRecovery(state, kiosk)) return refuse('change', 'not_allowed', 'kiosk_left_behind', kiosk);
-        if (isOutOfEpochs({ epochs })) return refuse('change', 'not_allowed', 'too_many_changes');
+      case 'not_allowed': {
+        const revoked = kind === 'add' ? refuseRevoked('change', state, kiosk) : null;
+        if (revoked !== null) return revoked;
+        if (isOutOfEpochs(state)) return refuse('change', 'not_allowed', 'too_many_changes');
         return refuse('change', 'not_allowed', 'change_not_allowed', kind, kiosk);
+      }
       case undefined:
         return refuse('change', 'not_allowed', 'change_alone');
     }
   },
 };
+
+/**
+ * Records the outcome of a change that came with a configuration.
+ * @param isEffective false if the configuration is ignored, because it was chosen while another one was pending
+ */
+export function applyNewMembers({ reserves, roster }: State, command: ChangeCommand, isEffective: boolean, slot: Slot): CommandResult {
+  if (!isEffective) return refuse('change', 'change_pending', 'change_pending');
+  const { kind, kiosk } = command.change;
+  reserves.onMembershipChanged(kiosk);
+  if (kind === 'remove') roster.withdrawAdditions(kiosk, slot);
+  if (kind === 'retire') roster.beginRetirement(kiosk);
+  return { ok: true, op: 'change', slot };
+}

@@ -2,7 +2,6 @@ import type { KioskId, Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { Clerk } from '../../../shared/domain/clerks';
 import type { TicketCode } from '../../../shared/domain/codes';
-import type { HandedInKey } from '../../../shared/domain/handIn';
 import type { RequestId } from '../../../shared/domain/ids';
 import type { VenueSettings } from '../../../shared/domain/site';
 import type { Updates } from '../../../shared/domain/updates';
@@ -45,8 +44,6 @@ export interface State {
   readonly shifts: Shifts;
   readonly reserves: Reserves;
   readonly roster: Roster;
-  /** The keys that hand-ins have brought. They only verify tickets. A kiosk of the roster may have the same number. */
-  handedInKeys: readonly HandedInKey[];
   /** Every list of members that the site has had, oldest first. */
   readonly memberships: readonly MembershipEntry[];
   /** Oldest first; see `epochs.ts`. */

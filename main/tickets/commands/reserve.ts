@@ -6,7 +6,9 @@ import type { CommandResult } from '../../../shared/commands/results';
 import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands/settle';
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { getSalesEndTime } from '../../../shared/domain/eventTimes';
+import { advanceKey } from '../../../shared/domain/keys';
 import { type HeldBackReserve, type ReconciliationNote, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
+import { isOutOfEpochs } from '../../log/epochs';
 import { toHeldBackView } from '../heldBack';
 import type { Pool } from '../pool';
 import { refuse } from '../refusals';
@@ -119,8 +121,12 @@ export const settle: CommandHandler<SettleCommand> = {
 export const importSale: CommandHandler<ImportCommand> = {
   fingerprint: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale, history, keys = [] }, slot, index) {
-    for (const key of keys)
-      if (!state.handedInKeys.some(({ signing }) => signing === key.signing)) state.handedInKeys = [...state.handedInKeys, key];
+    // Their log may still be selling. What it says about the keys of this one does not count, because only a manager can tell who is right.
+    const newKeys = isOutOfEpochs(state) ? [] : keys.filter(({ enrolment }) => state.roster.findByKey(enrolment) === undefined);
+    state.roster.add(
+      newKeys.map((key) => advanceKey(key, 'left_behind')),
+      slot,
+    );
     const isNew = state.sales.findReported(sale) === null;
     const released = isNew && history !== undefined ? listReleasedIndexes(history) : [];
     // Treat the tickets as printed, because the data may be a copy that was made before they were printed.

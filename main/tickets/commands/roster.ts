@@ -1,32 +1,31 @@
 import type { KioskId } from '../../../shared/ballot';
 import type { EnrolCommand } from '../../../shared/commands/enrol';
 import type { StolenCommand } from '../../../shared/commands/stolen';
+import { KNOWN_KEYS_MAX, listKiosksIn } from '../../../shared/domain/keys';
 import { isOutOfEpochs } from '../../log/epochs';
-import { MEMBERS_MAX } from '../../log/values';
 import { type Refused, refuse } from '../refusals';
 import type { CommandHandler, State } from './handler';
 
-/**
- * Permanently assigns a kiosk number to a new machine's keys. The enrolment's signature is not checked here, because the signer's key may
- * be in the site file rather than the log. Each kiosk's keyring checks it instead.
- */
+/** The message for each reason why a key is revoked. */
+export const REVOCATION_MESSAGES = { left_behind: 'kiosk_left_behind', retired: 'kiosk_retired', stolen: 'kiosk_stolen' } as const;
+
+/** Permanently assigns a kiosk number to a new machine's keys. The signature is not checked, because the link proves who has sent this. */
 export const enrol: CommandHandler<EnrolCommand> = {
   fingerprint: ({ enrolment }) => [enrolment.kiosk, enrolment.link, enrolment.signing],
-  apply(state, { kiosk: issuer, enrolment, name, host, port, clerk, approver, at }, slot) {
-    const { roster, members } = state;
+  apply(state, { kiosk: issuer, enrolment, name, host, port, votes, clerk, approver, at }, slot) {
+    const { roster } = state;
     const { kiosk, link, signing, by } = enrolment;
-    const refusal = checkIssuer(state, 'enrol', issuer);
+    const refusal = refuseRevoked('enrol', state, issuer);
     if (refusal !== null) return refusal;
     if (by !== issuer) return refuse('enrol', 'not_allowed', 'enrolment_of_other', issuer);
-    const earlier = roster.get(kiosk)?.enrolment ?? roster.findByKey(enrolment);
-    const hasOtherKeys =
-      earlier === undefined
-        ? roster.retiredKiosks.includes(kiosk)
-        : earlier.kiosk !== kiosk || earlier.link !== link || earlier.signing !== signing;
-    if (hasOtherKeys || roster.isStolen(kiosk) || state.wasEverMember(kiosk)) return refuse('enrol', 'not_allowed', 'number_taken', kiosk);
-    if (members.length >= MEMBERS_MAX) return refuse('enrol', 'not_allowed', 'site_full', MEMBERS_MAX);
+    const earlier = roster.get(kiosk)?.enrolment;
+    // The machine has asked again, because it has missed its welcome.
+    if (earlier?.link === link && earlier.signing === signing && roster.stateOf(kiosk) === 'known') return { ok: true, op: 'enrol', slot };
+    if (roster.stateOf(kiosk) !== 'unknown' || roster.findByKey(enrolment) !== undefined)
+      return refuse('enrol', 'not_allowed', 'number_taken', kiosk);
+    if (listKiosksIn(roster.keys, 'known').length >= KNOWN_KEYS_MAX) return refuse('enrol', 'not_allowed', 'site_full', KNOWN_KEYS_MAX);
     if (isOutOfEpochs(state)) return refuse('enrol', 'not_allowed', 'too_many_changes');
-    roster.add({ enrolment, name, host, port, clerk: approver ?? clerk, at });
+    roster.enrol({ enrolment, name, host, port, clerk: approver ?? clerk, at }, votes, slot);
     return { ok: true, op: 'enrol', slot };
   },
 };
@@ -42,29 +41,32 @@ export const stolen: CommandHandler<StolenCommand> = {
   apply(state, { kiosk: issuer, kiosks }, slot) {
     const refusal = checkTheftReport(state, issuer, kiosks);
     if (refusal !== null) return refusal;
-    if (kiosks.some((kiosk) => !state.roster.isStolen(kiosk))) state.resetCodeHash = null;
-    return { ok: true, op: 'stolen', reserves: recordThefts(state, kiosks), slot };
+    const { keys } = state.roster;
+    for (const kiosk of kiosks) state.roster.revoke(kiosk, 'stolen', slot);
+    if (state.roster.keys !== keys) state.resetCodeHash = null;
+    return { ok: true, op: 'stolen', reserves: withholdStolenReserves(state, kiosks), slot };
   },
 };
 
-/** Marks kiosks as stolen, and withholds their reserves from sale. Returns the ids of those reserves. */
-export function recordThefts({ roster, reserves }: State, kiosks: readonly KioskId[]): string[] {
-  for (const kiosk of kiosks) roster.markStolen(kiosk);
+/** Withholds the reserves of stolen kiosks from sale, and returns their ids. */
+export function withholdStolenReserves({ reserves }: State, kiosks: readonly KioskId[]): string[] {
   const stolenReserves = reserves.all.filter((reserve) => kiosks.includes(reserve.kiosk) && reserve.state !== 'stolen');
   for (const reserve of stolenReserves) reserves.end(reserve, 'stolen', () => false);
   return stolenReserves.map(({ id }) => id);
 }
 
-/**
- * Returns a refusal if `issuer` may not report these kiosks as stolen. The issuer must be a member, must not be stolen, and can't report
- * itself. This ensures that the site always keeps at least one member that is not stolen.
- */
+/** Returns a refusal if the log can't take this report. It must keep a member that is not stolen, or nobody could remove the others. */
 export function checkTheftReport(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
+  const { roster, members } = state;
   if (kiosks.includes(issuer)) return refuse('stolen', 'not_allowed', 'stolen_self', issuer);
-  return checkIssuer(state, 'stolen', issuer);
+  const unknown = kiosks.find((kiosk) => roster.stateOf(kiosk) === 'unknown');
+  if (unknown !== undefined) return refuse('stolen', 'unknown_kiosk', 'no_such_kiosk', unknown);
+  const keepsMember = members.some(({ node }) => !kiosks.includes(node) && !roster.isStolen(node));
+  return refuseRevoked('stolen', state, issuer) ?? (keepsMember ? null : refuse('stolen', 'not_allowed', 'stolen_all_members'));
 }
 
-function checkIssuer({ roster, members }: State, op: 'enrol' | 'stolen', issuer: KioskId): Refused | null {
-  if (roster.isStolen(issuer)) return refuse(op, 'not_allowed', 'kiosk_stolen', issuer);
-  return members.some(({ node: kiosk }) => kiosk === issuer) ? null : refuse(op, 'not_allowed', 'members_only', issuer);
+/** Returns a refusal that says why a kiosk's key is revoked, or null if it is not. */
+export function refuseRevoked(op: 'change' | 'enrol' | 'stolen', { roster }: State, kiosk: KioskId): Refused | null {
+  const state = roster.stateOf(kiosk);
+  return state === 'known' || state === 'unknown' ? null : refuse(op, 'not_allowed', REVOCATION_MESSAGES[state], kiosk);
 }

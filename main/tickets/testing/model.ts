@@ -4,12 +4,13 @@ import type { Command } from '../../../shared/commands';
 import type { AppliedRefusalReason, CommandResult } from '../../../shared/commands/results';
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import { UNDO_WINDOW_MS } from '../../../shared/constants';
+import { KEY_STATES, type KeyRecord, type KeyState, KNOWN_KEYS_MAX } from '../../../shared/domain/keys';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import type { SoldItem } from '../../../shared/domain/sales';
 import type { EventSpec } from '../../../shared/domain/site';
 import { canonicalJson } from '../../hash';
-import { commandsIn, MEMBERS_MAX, type Value } from '../../log/values';
+import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
@@ -80,11 +81,13 @@ export class Model {
   readonly events = new Map<string, ModelEvent>();
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
-  members: Pick<ReadonlyMap<number, string>, 'get' | 'size'> = new Map();
+  members: Pick<ReadonlyMap<number, string>, 'get' | 'keys' | 'size'> = new Map();
   /** The scans that an offline gate accepted but the log refused, each as "kiosk sale event number". */
   readonly conflicts: string[] = [];
+  /** The state of the key that each number stands for. */
+  readonly keyStates = new Map<number, KeyState>();
   readonly stolen = new Set<number>();
-  /** The kiosks that are enrolled and may still add themselves. */
+  /** The kiosks that were paired to vote, and still wait for their first vote. */
   readonly joining = new Set<number>();
   private readonly requests = new Map<string, Request>();
   /** The last admission with each ticket, by "sale event number". */
@@ -110,9 +113,13 @@ export class Model {
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
   /** The tickets that an operator has declared unsold, each as "kiosk event number". The kiosk may still report them as sold. */
   private readonly writtenOff = new Set<string>();
-  /** The link key and the signing key of each enrolled kiosk. */
-  private readonly keys = new Map<number, readonly string[]>();
-  private readonly everMembers = new Set<number>();
+  /** Every key of the log, including further keys of a number. */
+  private readonly keys: KeyRecord['enrolment'][] = [];
+  private readonly paired = new Set<number>();
+  /** The kiosk whose key is revoked in slot `changesFrom`. */
+  private retiring: number | null = null;
+  /** Whether the entry that is being checked is a configuration. */
+  private isConfiguration = false;
   /** The first slot in which the members may change again. */
   private changesFrom = 0;
   /** The smallest coin, in cents. */
@@ -132,15 +139,16 @@ export class Model {
    * @throws Violation at the first difference
    */
   check(slot: number, value: Value, results: readonly CommandResult[]): void {
+    this.isConfiguration = value.kind === 'configuration';
+    if (this.retiring !== null && slot === this.changesFrom) this.revoke(this.retiring, 'retired');
+    if (slot === this.changesFrom || value.kind === 'recovery') this.retiring = null;
     if ('members' in value && (value.kind !== 'configuration' || slot >= this.changesFrom)) {
       this.members = new Map(value.members.map(({ node: kiosk, incarnation }) => [kiosk, incarnation]));
       this.changesFrom = value.kind === 'configuration' ? slot + ALPHA : slot;
-      for (const { node: kiosk } of value.members) {
-        this.everMembers.add(kiosk);
-        this.joining.delete(kiosk);
-      }
+      for (const { node: kiosk } of value.members) this.joining.delete(kiosk);
     }
     if (value.kind === 'bootstrap') {
+      for (const enrolment of value.enrolments) this.learnKey({ enrolment, state: 'known' });
       this.coinCents = value.locality.currency === 'CHF' ? 5 : 1;
       if (value.manager !== undefined) this.clerks.set(value.manager.id, { isManager: true, active: true });
       this.resetCodeHash = value.manager?.resetCodeHash;
@@ -156,8 +164,8 @@ export class Model {
     }
     if (value.kind === 'recovery') {
       this.tag = value.tag;
-      this.joining.clear();
-      this.markStolen(value.stolen ?? []);
+      for (const key of value.keys) this.learnKey(key);
+      for (const kiosk of this.keyStates.keys()) if (this.members.get(kiosk) === undefined) this.revoke(kiosk, 'left_behind');
     }
     for (const [index, command] of commandsIn(value).entries()) {
       const actual = results[index]!;
@@ -207,7 +215,8 @@ export class Model {
   }
 
   private run(command: Command, actual: CommandResult): ExpectedResult {
-    if (this.stolen.has(('importedBy' in command && command.importedBy) || command.kiosk)) return refuse('not_allowed');
+    const submitter = ('importedBy' in command && command.importedBy) || command.kiosk;
+    if (this.stolen.has(submitter) && !this.isConfiguration) return refuse('not_allowed');
     switch (command.op) {
       case 'buy':
         return this.buy(command);
@@ -245,8 +254,7 @@ export class Model {
       case 'stolen':
         return this.recordTheft(command);
       case 'change':
-        if (command.change.kind === 'remove' && this.joining.delete(command.change.kiosk)) return { ok: true };
-        return command.outcome === 'done' || command.outcome === 'already' ? { ok: true } : refuse(command.outcome ?? 'not_allowed');
+        return this.change(command);
       case 'lend':
       case 'settle':
       case 'import':
@@ -255,34 +263,62 @@ export class Model {
     }
   }
 
-  private enrol({ kiosk: issuer, enrolment: { kiosk, link, signing, by } }: CommandOf<'enrol'>): ExpectedResult {
-    const clashes = [...this.keys].some(([other, keys]) =>
-      other === kiosk ? keys[0] !== link || keys[1] !== signing : keys[0] === link || keys[1] === signing,
-    );
-    const isTaken = clashes || this.everMembers.has(kiosk) || this.stolen.has(kiosk);
-    if (!this.isTrusted(issuer) || by !== issuer || isTaken || this.members.size >= MEMBERS_MAX) return refuse('not_allowed');
-    this.keys.set(kiosk, [link, signing]);
-    this.joining.add(kiosk);
+  private change({ change: { kind, kiosk }, outcome = 'not_allowed' }: CommandOf<'change'>): ExpectedResult {
+    if (outcome === 'already') return { ok: true };
+    if (outcome !== 'done') return refuse(outcome === 'needed' ? 'not_allowed' : outcome);
+    if (kind === 'remove') this.joining.delete(kiosk);
+    if (kind === 'retire' && this.isConfiguration) this.retiring = kiosk;
+    else if (kind === 'retire') this.revoke(kiosk, 'retired');
+    return { ok: true };
+  }
+
+  private enrol({ kiosk: issuer, enrolment, votes }: CommandOf<'enrol'>): ExpectedResult {
+    const { kiosk, link, signing, by } = enrolment;
+    if (this.isRevoked(issuer) || by !== issuer) return refuse('not_allowed');
+    const holder = this.keys.find((key) => key.kiosk === kiosk);
+    if (holder?.link === link && holder.signing === signing && this.paired.has(kiosk) && !this.isRevoked(kiosk)) return { ok: true };
+    const isFull = [...this.keyStates.values()].filter((state) => state === 'known').length >= KNOWN_KEYS_MAX;
+    if (holder !== undefined || this.hasKey(enrolment) || isFull) return refuse('not_allowed');
+    this.learnKey({ enrolment, state: 'known' });
+    this.paired.add(kiosk);
+    if (votes) this.joining.add(kiosk);
     return { ok: true };
   }
 
   private recordTheft({ kiosk: issuer, kiosks }: CommandOf<'stolen'>): ExpectedResult {
-    if (!this.isTrusted(issuer) || kiosks.includes(issuer)) return refuse('not_allowed');
+    if (kiosks.includes(issuer)) return refuse('not_allowed');
+    if (kiosks.some((kiosk) => !this.keyStates.has(kiosk))) return refuse('unknown_kiosk');
+    const leavesNoMember = [...this.members.keys()].every((kiosk) => kiosks.includes(kiosk) || this.stolen.has(kiosk));
+    if (this.isRevoked(issuer) || leavesNoMember) return refuse('not_allowed');
     if (kiosks.some((kiosk) => !this.stolen.has(kiosk))) this.resetCodeHash = undefined;
-    this.markStolen(kiosks);
+    for (const kiosk of kiosks) this.revoke(kiosk, 'stolen');
     return { ok: true };
   }
 
-  private markStolen(kiosks: readonly number[]): void {
-    for (const kiosk of kiosks) {
-      this.stolen.add(kiosk);
-      this.joining.delete(kiosk);
-    }
-    for (const reserve of this.reserves.values()) if (kiosks.includes(reserve.kiosk)) reserve.open = false;
+  /** A number stands for the first key that has it, so what is said about another key changes nothing. */
+  private learnKey({ enrolment, state }: KeyRecord): void {
+    const key = this.keys.find(({ link }) => link === enrolment.link) ?? enrolment;
+    if (!this.keys.includes(key)) this.keys.push(key);
+    if (!this.keyStates.has(key.kiosk)) this.keyStates.set(key.kiosk, 'known');
+    if (state !== 'known' && this.keys.find(({ kiosk }) => kiosk === key.kiosk) === key) this.revoke(key.kiosk, state);
   }
 
-  private isTrusted(kiosk: number): boolean {
-    return this.members.get(kiosk) !== undefined && !this.stolen.has(kiosk);
+  private revoke(kiosk: number, reason: KeyState): void {
+    const state = this.keyStates.get(kiosk);
+    if (state === undefined || KEY_STATES.indexOf(state) >= KEY_STATES.indexOf(reason)) return;
+    this.keyStates.set(kiosk, reason);
+    this.joining.delete(kiosk);
+    if (reason !== 'stolen') return;
+    this.stolen.add(kiosk);
+    for (const reserve of this.reserves.values()) if (reserve.kiosk === kiosk) reserve.open = false;
+  }
+
+  private hasKey({ link, signing }: KeyRecord['enrolment']): boolean {
+    return this.keys.some((key) => key.link === link || key.signing === signing);
+  }
+
+  private isRevoked(kiosk: number): boolean {
+    return (this.keyStates.get(kiosk) ?? 'known') !== 'known';
   }
 
   private buy(command: CommandOf<'buy'>): ExpectedResult {
@@ -655,7 +691,9 @@ export class Model {
   }
 
   /** Records a handed-in sale, and the refunds and admissions that are new. It does not model a scan that was undone on one side only. */
-  private importSale({ sale: submitted, history }: CommandOf<'import'>, actual: OfflineSalesReport): void {
+  private importSale({ sale: submitted, history, keys = [] }: CommandOf<'import'>, actual: OfflineSalesReport): void {
+    for (const { enrolment, state } of keys.filter((key) => !this.hasKey(key.enrolment)))
+      this.learnKey({ enrolment, state: state === 'known' ? 'left_behind' : state });
     const isNew = !this.sales.has(submitted.sale);
     const { reversals = [], admissions = [] } = history ?? {};
     const isReleased = (index: number) =>

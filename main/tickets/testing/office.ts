@@ -1,11 +1,12 @@
 import { commandSchema } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
+import type { MembershipChangeSpec } from '../../../shared/commands/change';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import type { Value } from '../../log/values';
 import { ALPHA, NO_OP } from '../../paxos';
 import { ballot, member } from '../../paxos/fixtures';
-import { batch, bootstrap, buy, event } from '../fixtures';
+import { batch, bootstrap, buy, event, fakeKey } from '../fixtures';
 import { Ledger } from '../ledger';
 import { Tickets } from '../tickets';
 
@@ -20,8 +21,9 @@ export class TestBoxOffice {
   /** A copy of the reserve as it was when kiosk 1 went offline. */
   private readonly reserve;
 
-  constructor() {
-    this.apply(bootstrap(event('match', 100)));
+  /** @param enrolments the keys in the site file */
+  constructor(enrolments = [1, 2, 3].map((kiosk) => fakeKey(kiosk).enrolment)) {
+    this.apply({ ...bootstrap(event('match', 100)), enrolments });
     this.changeEvent({ keep: 10 });
     this.lend(null);
     this.reserve = structuredClone(this.tickets.reserves.get(RESERVE_ID)!);
@@ -46,7 +48,17 @@ export class TestBoxOffice {
 
   /** Makes these kiosks the members, and fills the slots until that is in force. */
   setMembers(...kiosks: number[]) {
-    const command = { op: 'change', ...this.baseFields(), change: { kind: 'add', kiosk: kiosks.at(-1)! } } as const;
+    this.configure({ kind: 'add', kiosk: kiosks.at(-1)! }, kiosks);
+  }
+
+  /** Retires a member, and fills the slots until that is in force. */
+  retire(kiosk: number) {
+    const others = this.tickets.members.flatMap(({ node }) => (node === kiosk ? [] : node));
+    this.configure({ kind: 'retire', kiosk }, others);
+  }
+
+  private configure(change: MembershipChangeSpec, kiosks: readonly number[]) {
+    const command = { op: 'change', ...this.baseFields(), change } as const;
     this.apply({ kind: 'configuration', command, members: kiosks.map((kiosk) => member(kiosk)) });
     for (let slot = 0; slot < ALPHA; slot += 1) this.apply(NO_OP);
   }

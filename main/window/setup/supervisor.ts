@@ -20,8 +20,6 @@ const SYSTEMCTL_TIMEOUT_MS = 10_000;
 /** The options that set up the machine. Their effect is saved, so they are omitted when the program restarts. */
 const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once', '--start-over'];
-/** These flags are passed to the unit's first run only, not to restarts. */
-const FIRST_RUN_FLAGS = ['--rejoin'];
 
 /** Reports whether this process is run by systemd, which restarts it after a crash. */
 export function isSupervised(): boolean {
@@ -71,9 +69,9 @@ function withoutSetupArguments(argv: readonly string[]): readonly string[] {
   );
 }
 
-/** Returns the arguments for restarting this program: the current ones, minus the setup options and the flags for the first run. */
+/** Returns the arguments for restarting this program: the current ones, minus the setup options. */
 export function listRestartArguments(): string[] {
-  return withoutSetupArguments(process.argv.slice(1)).filter((argument) => !FIRST_RUN_FLAGS.includes(argument));
+  return [...withoutSetupArguments(process.argv.slice(1))];
 }
 
 /**
@@ -85,18 +83,13 @@ export async function handOverToSystemd(): Promise<string | null> {
   if (process.platform !== 'linux' || !XDG_RUNTIME_DIR) return 'this user has no systemd';
   // Without a display, as in an ssh session, the kiosk would fail to start, and systemd would restart it forever.
   if (!DISPLAY && !WAYLAND_DISPLAY) return 'there is no display';
-  const argv = withoutSetupArguments(process.argv.slice(1));
   const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
-  const writeUnit = async (args: readonly string[]) => {
-    const text = buildUnitFile([APPIMAGE ?? process.execPath, ...args], process.cwd(), process.env);
-    await writeDurably(path.join(folder, SYSTEMD_UNIT), text);
-    await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_TIMEOUT_MS);
-  };
   try {
     await mkdir(folder, { recursive: true });
-    await writeUnit(argv);
+    const text = buildUnitFile([APPIMAGE ?? process.execPath, ...listRestartArguments()], process.cwd(), process.env);
+    await writeDurably(path.join(folder, SYSTEMD_UNIT), text);
+    await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_TIMEOUT_MS);
     await runCommand('systemctl', ['--user', 'start', SYSTEMD_UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
-    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument))) await writeUnit(listRestartArguments());
     return null;
   } catch (error) {
     return (error as Error).message.trim();

@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { InvitationView, OpenInvitation, StartedOver } from '../../../shared/commands/invite';
-import { SECOND_MS } from '../../../shared/constants';
-import { isMember } from '../../../shared/readiness/members';
+import { MEMBERS_MAX, SECOND_MS } from '../../../shared/constants';
+import { isKnown, isMember, isOnline } from '../../../shared/readiness/members';
 import { call, send } from '../../api/call';
 import { useNow } from '../../api/clock';
 import { routeQuery } from '../../api/queries';
@@ -15,53 +15,74 @@ import { formatMoney } from '../../ui/format';
 import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
-import { describeKiosk, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor, isDeadMember } from './flow';
+import { describeKiosk, describeVoteWait, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
 
-/** Shows an invitation code, and then the progress of the machine that joins with it. `old` is the kiosk being replaced, if any. */
-export function AddFlow({ old }: { old?: KioskSummary }) {
-  const [attempt, setAttempt] = useState(0);
-  return <Invitation key={attempt} old={old} onNewCode={() => setAttempt(attempt + 1)} />;
+/** Asks whether the new machine is always on, because only then should it vote, and invites it. */
+export function AddFlow() {
+  const [votes, setVotes] = useState<boolean | null>(null);
+  const { add } = messages.flows;
+  if (votes !== null) return <Invitation votes={votes} onNewCode={() => setVotes(null)} />;
+  return (
+    <FlowDialog>
+      <p>{add.question}</p>
+      {(['alwaysOn', 'sometimesOff'] as const).map((answer) => (
+        <Button key={answer} className="flow-choice" onClick={() => setVotes(answer === 'alwaysOn')}>
+          <strong>{add[answer].title}</strong> <span>{add[answer].hint}</span>
+        </Button>
+      ))}
+    </FlowDialog>
+  );
 }
 
-/** Replaces a kiosk. One that works is retired after the new machine has joined, and a dead one before; see `isDeadMember`. */
+/**
+ * Adds a machine that votes if `kiosk` does, and then retires `kiosk`. That is safe even if it is dead, because the new machine gets no vote
+ * while a voter is missing.
+ */
 export function ReplaceFlow({ kiosk }: { kiosk: KioskSummary }) {
   const { view } = useFlow();
   const [earlierKiosks] = useState(view.kiosks);
+  const [votes] = useState(isMember(kiosk) || kiosk.isJoining);
   // The replacement is normally found by its inherited name. Failing that, look for a kiosk that has joined since this dialog opened.
   const successor = findSuccessor(view, kiosk) ?? findInvitedKiosk(view, earlierKiosks);
   // Remember that the successor has joined, because it may briefly show as joining again while the old kiosk is being retired.
   const [hasJoined, setHasJoined] = useState(false);
-  const [isInviting, setIsInviting] = useState(successor === undefined);
-  const [isRetiringFirst, setIsRetiringFirst] = useState(false);
-  // If the old kiosk dies while the code is shown, this step withdraws the code.
-  if (!isRetiringFirst && successor === undefined && isDeadMember(kiosk)) setIsRetiringFirst(true);
-  if (isRetiringFirst) {
-    const next = { label: messages.flows.replace.addNew, run: () => setIsRetiringFirst(false) };
-    return <RetireFlow kiosk={kiosk} intro={messages.flows.replace.retireFirst} next={next} />;
+  /** How many codes were shown. A replacement that is resumed needs none. */
+  const [codeCount, setCodeCount] = useState(successor === undefined ? 1 : 0);
+  const onNewCode = () => setCodeCount(codeCount + 1);
+  const voteWait = successor === undefined ? null : describeVoteWait(view, successor);
+  // A vote that can come now is awaited, so that the site is never short of one.
+  const isSettled =
+    successor?.membership === 'member' || voteWait !== null || (successor?.membership === 'learner' && !successor.isJoining);
+  if (!hasJoined && successor !== undefined && isSettled && findJoinProgress(view, successor.id) === null) setHasJoined(true);
+  if (hasJoined) {
+    const { joined, retireNow } = messages.flows.replace;
+    const intro = successor && [joined(successor.id), voteWait, retireNow].filter(Boolean).join(' ');
+    return <RetireFlow kiosk={kiosk} intro={intro ?? null} isVoteHandedOn={successor?.isJoining === true} />;
   }
-  if (!hasJoined && successor?.membership === 'member') setHasJoined(true);
-  if (hasJoined)
-    return <RetireFlow kiosk={kiosk} intro={successor && isMember(kiosk) ? messages.flows.replace.joined(successor.id) : null} />;
-  if (isInviting || successor === undefined) return <AddFlow old={kiosk} />;
-  return <JoiningKiosk id={successor.id} name={successor.name} old={kiosk} onNewCode={() => setIsInviting(true)} />;
+  if (codeCount > 0 || successor === undefined) return <Invitation key={codeCount} votes={votes} old={kiosk} onNewCode={onNewCode} />;
+  return <JoiningKiosk id={successor.id} name={successor.name} old={kiosk} onNewCode={onNewCode} />;
 }
 
-/** Opens an invitation when this component mounts, shows its state, and cancels it when the component unmounts. */
-function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCode: () => void }) {
+/**
+ * Opens an invitation when this component mounts, shows its state, and cancels it when the component unmounts. `old` is the kiosk being
+ * replaced, if any.
+ */
+function Invitation({ votes, old, onNewCode }: { votes: boolean; old?: KioskSummary; onNewCode: () => void }) {
   const { approval } = useFlow();
   const name = old && findInheritedName(old);
   const [opened, setOpened] = useState<OpenInvitation | null>(null);
   const [error, setError] = useState<DisplayError | null>(null);
   useEffect(() => {
-    void runInOrder(() => send({ op: 'invite', ...(name === undefined ? {} : { name }) }, approval)).then((response) => {
+    const request = { op: 'invite', ...(name === undefined ? {} : { name }), ...(votes ? {} : { noVote: true as const }) } as const;
+    void runInOrder(() => send(request, approval)).then((response) => {
       if (!response.ok) setError(refusalError(response));
       else if ('code' in response && response.op === 'invite') setOpened(response);
     });
     return () => void runInOrder(() => call('cancelInvitation'));
-  }, [name, approval]);
+  }, [name, votes, approval]);
   const query = { ...routeQuery('invitation'), queryKey: ['invitation', opened?.expiresAt] };
   const invitation = useQuery({ ...query, enabled: opened !== null, refetchInterval: POLL_MS, refetchIntervalInBackground: true }).data;
   const { add } = messages.flows;
@@ -79,6 +100,7 @@ function Invitation({ old, onNewCode }: { old: KioskSummary | undefined; onNewCo
     );
   return (
     <FlowDialog>
+      {votes && old === undefined && <VoteWarning />}
       {invitation === undefined ? <p>{messages.common.wait}</p> : <InvitationCode invitation={invitation} name={name} />}
     </FlowDialog>
   );
@@ -96,16 +118,23 @@ function runInOrder<Result>(request: () => Promise<Result>): Promise<Result> {
   return response;
 }
 
+/** Says beforehand if a new kiosk will have to wait for its vote. */
+function VoteWarning() {
+  const { kiosks, memberCount } = useFlow().view;
+  const missing = kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk)).map(({ id }) => id);
+  const { awaitsFreeVote, awaitsVoters } = messages.kiosks;
+  const wait = memberCount >= MEMBERS_MAX ? awaitsFreeVote : missing.length > 0 ? awaitsVoters(missing.join(', ')) : null;
+  return <Warning text={wait && `${messages.flows.add.sellsAtOnce} ${wait}`} />;
+}
+
 function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { invitation: OpenInvitation; name: string | undefined }) {
   const { add } = messages.flows;
   const { view } = useFlow();
   // `expiresAt` is based on this machine's clock, so convert the site's time to that clock.
   const now = useNow(SECOND_MS) + view.clockOffMs;
-  const dead = view.kiosks.find(isDeadMember);
   const seconds = Math.max(0, Math.floor((expiresAt - now) / SECOND_MS));
   return (
     <>
-      <Warning text={dead ? add.deadMember(describeKiosk(dead)) : null} />
       <p>{add.enter}</p>
       <p className="flow-code cluster" data-testid="invitation-code">
         {code.split('-').map((group, index) => (
@@ -177,29 +206,33 @@ interface JoiningKioskProps {
   readonly onNewCode: () => void;
 }
 
-/** Shows which machine has used the invitation code, and its progress towards becoming a voting member. */
+/** Shows which machine has used the invitation code, its progress towards selling, and what its vote waits for. */
 function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskProps) {
   const { view, onFlowChange } = useFlow();
   const { add, handIn, writeOff } = messages.flows;
   const kiosk = describeKiosk({ id, name });
   const progress = findJoinProgress(view, id);
+  const summary = view.kiosks.find((other) => other.id === id);
+  const vote = summary?.membership === 'member' ? 'has' : summary && (summary.isJoining || isMember(summary)) ? 'comes' : 'none';
+  const voteWait = summary && describeVoteWait(view, summary);
   const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === startedOver?.kiosk && state === 'lost');
   const lastSold = startedOver?.lastSold?.filter((last) => last.reserve === reserve?.id);
   return (
-    <FlowDialog isDone focusClose action={progress === null ? { label: add.another, run: onNewCode } : null}>
+    <FlowDialog isDone focusClose action={progress === null && old === undefined ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
-        <Success text={add.joined(kiosk)} />
+        <Success text={add.joined[vote](kiosk)} />
       ) : (
         <>
           <StatusLine>
             <strong>{add.joining(kiosk)}</strong>
-            <JoinSteps progress={progress} />
+            <JoinSteps progress={progress} goal="selling" />
           </StatusLine>
           <p>
-            {add.joiningText} {old && isMember(old) && messages.flows.replace.retireLater(old.id)}
+            {add.joiningText} {old && isKnown(old) && messages.flows.replace.retireLater(old.id)}
           </p>
         </>
       )}
+      {voteWait && <p>{voteWait}</p>}
       {startedOver && (
         <p>
           {handIn.wasKiosk(startedOver.kiosk)} {handIn.outcomes[startedOver.handIn]}

@@ -4,7 +4,6 @@ import { CircleCheckBig } from 'lucide-react';
 import { createContext, type ReactNode, useContext, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
-import { lacksMajority } from '../../../shared/readiness/remedies';
 import type { Action } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
@@ -97,7 +96,7 @@ export function MajorityWarning() {
   return (
     <>
       <Warning text={messages.flows.needsMajority} />
-      {lacksMajority(view) && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{messages.flows.recover.offer}</Button>}
+      {view.remedy === 'recover' && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{messages.flows.recover.offer}</Button>}
     </>
   );
 }

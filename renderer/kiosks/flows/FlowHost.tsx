@@ -1,18 +1,18 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
-import { isMember } from '../../../shared/readiness/members';
+import { isKnown, isMember, isOnline } from '../../../shared/readiness/members';
 import { useRoute } from '../../api/queries';
 import { ManagerPinGuard } from '../../features/ApprovalDialog';
 import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { BackupsDialog } from '../BackupsDialog';
-import { useIsRetired } from '../useMembershipChange';
+import type { ChangeRequest } from '../useMembershipChange';
 import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
 import { FlowContext, FlowDialog, type FlowScreen, useFlow } from './FlowDialog';
-import { describeKiosk, type Flow, findSuccessor } from './flow';
+import { describeKiosk, type Flow } from './flow';
 import { RecoverFlow } from './RecoverFlow';
-import { RejoinFlow, StartOverFlow } from './RestartFlows';
+import { RestoreFlow, StartOverFlow } from './RestartFlows';
 import { RetireFlow, WriteOffFlow } from './RetireFlow';
 import { StolenFlow } from './StolenFlow';
 import { FinishUpdateFlow, RestartFlow } from './UpdateFlows';
@@ -23,12 +23,14 @@ type PinProtectedFlow = Exclude<Flow, { kind: 'backups' }>;
 interface FlowHostProps {
   readonly flow: Flow;
   readonly view: KioskView;
+  /** Starts a change that needs no guidance. The Kiosks screen shows its progress. */
+  readonly onChange: (request: ChangeRequest) => void;
   readonly onFlowChange: (flow: Flow | null) => void;
   readonly onNavigate: (screen: FlowScreen) => void;
 }
 
 /** Asks for a manager's PIN, and then shows a flow. */
-export function FlowHost({ flow, view, onFlowChange, onNavigate: showScreen }: FlowHostProps) {
+export function FlowHost({ flow, view, onChange, onFlowChange, onNavigate: showScreen }: FlowHostProps) {
   const action = useAction();
   // Don't ask for the PIN here. The Backups dialog prompts for it only in the steps that need it.
   if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlowChange(null)} />;
@@ -41,22 +43,22 @@ export function FlowHost({ flow, view, onFlowChange, onNavigate: showScreen }: F
     <ManagerPinGuard title={title} skipsPin={flow.kind === 'menu'} onClose={() => onFlowChange(null)}>
       {(approval) => (
         <FlowContext.Provider value={{ view, title, approval, action, onFlowChange, onNavigate }}>
-          <CurrentFlow key={JSON.stringify(flow)} flow={flow} />
+          <CurrentFlow key={JSON.stringify(flow)} flow={flow} onChange={onChange} />
         </FlowContext.Provider>
       )}
     </ManagerPinGuard>
   );
 }
 
-function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
+function CurrentFlow({ flow, onChange }: { flow: PinProtectedFlow } & Pick<FlowHostProps, 'onChange'>) {
   const { view } = useFlow();
   switch (flow.kind) {
     case 'add':
       return <AddFlow />;
     case 'recover':
       return <RecoverFlow />;
-    case 'rejoin':
-      return <RejoinFlow />;
+    case 'restore':
+      return <RestoreFlow />;
     case 'startOver':
       return <StartOverFlow />;
     case 'venue':
@@ -76,24 +78,28 @@ function CurrentFlow({ flow }: { flow: PinProtectedFlow }) {
     case 'retire':
       return <RetireFlow kiosk={findKiosk(view, flow.kiosk)} isStolen={flow.isStolen ?? false} />;
     case 'menu':
-      return <FlowMenu kiosk={findKiosk(view, flow.kiosk)} />;
+      return <FlowMenu kiosk={findKiosk(view, flow.kiosk)} onChange={onChange} />;
   }
 }
 
-/** Lists the guided flows that apply to a kiosk, each with a short description. */
-function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
+/** Lists what can be done with a kiosk, each with a short description. */
+function FlowMenu({ kiosk, onChange }: { kiosk: KioskSummary } & Pick<FlowHostProps, 'onChange'>) {
   const { view, onFlowChange } = useFlow();
   const isInstalled = useRoute('machine').data?.isInstalled === true;
-  const isRetired = useIsRetired();
   const { id, isSelf, stolen } = kiosk;
+  const belongs = isKnown(kiosk) && view.role !== 'removed';
+  const mayLead = kiosk.membership === 'member' && isOnline(kiosk) && !kiosk.isLeader && view.connection === 'selling';
+  const lead = () => {
+    onFlowChange(null);
+    onChange({ op: 'change', change: 'leader', kiosk: id });
+  };
   const choices = [
-    // A retired kiosk may be one whose replacement was interrupted.
-    ['replace', !stolen && (isMember(kiosk) || (isRetired(kiosk) && findSuccessor(view, kiosk) === undefined))],
-    ['retire', (isMember(kiosk) || kiosk.isLeftBehind) && !stolen],
+    ['replace', belongs],
+    ['retire', belongs || kiosk.key === 'left_behind'],
     ['stolen', !isSelf],
     ['address', !isSelf && isMember(kiosk) && !stolen],
-    ['rejoin', isSelf && view.applied > 0 && !stolen],
     ['startOver', isSelf && isInstalled],
+    ['restore', isSelf && isInstalled && view.connection !== 'selling'],
   ] as const;
   return (
     <FlowDialog isDone>
@@ -104,6 +110,11 @@ function FlowMenu({ kiosk }: { kiosk: KioskSummary }) {
             <strong>{messages.flows[kind].open}</strong> <span>{messages.flows[kind].hint}</span>
           </Button>
         ))}
+      {mayLead && (
+        <Button className="flow-choice" onClick={lead}>
+          <strong>{messages.kiosks.makeLeader}</strong> <span>{messages.kiosks.makeLeaderHint}</span>
+        </Button>
+      )}
     </FlowDialog>
   );
 }
@@ -112,7 +123,7 @@ function getFlowTitle(flow: PinProtectedFlow, view: KioskView): string {
   switch (flow.kind) {
     case 'add':
     case 'recover':
-    case 'rejoin':
+    case 'restore':
     case 'venue':
       return messages.flows[flow.kind].title;
     case 'startOver':

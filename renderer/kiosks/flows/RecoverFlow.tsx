@@ -9,7 +9,7 @@ import { messages } from '../../messages';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
 import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
-import { describeKiosk, findMemberWithLongerLog } from './flow';
+import { describeKiosk, findKioskWithLongerLog } from './flow';
 
 /**
  * Recovers a site that has lost its majority, with this kiosk as the only member. A manager must first confirm that the missing kiosks are
@@ -28,7 +28,7 @@ export function RecoverFlow() {
   const { mutate, data: response, isPending } = useMutation({ mutationFn: (request: RecoverRequest) => send(request, approval) });
   if (response?.ok) return <NextSteps />;
 
-  const kioskAhead = findMemberWithLongerLog(view);
+  const kioskAhead = findKioskWithLongerLog(view);
   if (!isPending && view.connection === 'selling') return <BlockedStep reason={texts.notNeeded} />;
   if (!isPending && kioskAhead !== undefined) return <BlockedStep reason={texts.otherKioskAhead(describeKiosk(kioskAhead))} />;
 

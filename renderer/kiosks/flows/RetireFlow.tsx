@@ -24,36 +24,23 @@ interface RetireFlowProps {
   readonly intro?: string | null;
   /** If true, the flow continues by marking the retired kiosk as stolen. */
   readonly isStolen?: boolean;
-  /** The step that follows the retirement. */
-  readonly next?: { readonly label: string; readonly run: () => void };
+  /** If true, a new kiosk is waiting for a vote, so the site won't be short of one. */
+  readonly isVoteHandedOn?: boolean;
 }
 
-/** Removes a kiosk from the site's members. If the kiosk could not return its reserve of tickets, the flow then offers a write-off. */
-export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: RetireFlowProps) {
+/** Takes a kiosk out of the site for good. If the kiosk could not return its reserve of tickets, the flow then offers a write-off. */
+export function RetireFlow({ kiosk, intro = null, isStolen = false, isVoteHandedOn = false }: RetireFlowProps) {
   const { view, approval, onFlowChange } = useFlow();
   const { retire, writeOff } = messages.flows;
   const change = useMembershipChange(true);
   const [isInPossession, setIsInPossession] = useState(false);
   const name = describeKiosk(kiosk);
-  const isRetired = !isMember(kiosk) && !kiosk.isLeftBehind;
-  const run = () => change.run({ op: 'change', change: 'remove', kiosk: kiosk.id }, approval);
+  const isRetired = kiosk.key === 'retired' || kiosk.key === 'stolen';
+  const run = () => change.run({ op: 'retire', kiosk: kiosk.id }, approval);
   if (change.state.kind === 'working')
     return (
       <FlowDialog isDone>
         <ChangeStatus change={change} />
-      </FlowDialog>
-    );
-  // The machine may keep its power although it is no longer listed, for example while somebody is adding it again.
-  if (isRetired && change.state.kind === 'refused')
-    return (
-      <FlowDialog action={{ label: retire.open, run, danger: true }}>
-        <ChangeStatus change={change} />
-      </FlowDialog>
-    );
-  if (isRetired && next !== undefined)
-    return (
-      <FlowDialog isDone action={next}>
-        <Success text={retire.done(name)} />
       </FlowDialog>
     );
   if (isRetired && isStolen)
@@ -78,14 +65,14 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, next }: Reti
     );
   }
   if (view.memberCount === 1 && isMember(kiosk)) return <BlockedStep reason={retire.onlyKiosk} />;
-  const failureRisk = isMember(kiosk) ? describeFailureRisk(view.memberCount - 1) : null;
+  const failureRisk = isMember(kiosk) && !isVoteHandedOn ? describeFailureRisk(view.memberCount - 1) : null;
   const holdsReserve = view.reserves.some(({ kiosk: holder, state }) => holder === kiosk.id && state === 'open');
   const away = holdsReserve ? retire.unreachableWithReserve : retire.unreachable;
   const disabled = view.connection !== 'selling' || !(isOnline(kiosk) || isInPossession);
   return (
     <FlowDialog action={{ label: retire.open, run, disabled, danger: true }}>
       {intro !== null && <p>{intro}</p>}
-      <p>{kiosk.isLeftBehind ? retire.leftBehind(name) : isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
+      <p>{kiosk.key === 'left_behind' ? retire.leftBehind(name) : isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
       {!isOnline(kiosk) && (
         <>
           <Checkbox label={retire.inPossession} checked={isInPossession} onChecked={setIsInPossession} />
@@ -114,6 +101,7 @@ export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: Sta
   const toField = (event: string, tickets: string, downward = false) => ({
     event,
     label: (downward ? writeOff.lowestNumber : writeOff.number)(findName(view.events, event), tickets),
+    initial: lastSold.find((last) => last.event === event)?.upTo,
   });
   const { fields, numbers } = useEventFields([
     ...(reserve?.items ?? []).map(({ event, tickets }) => toField(event, formatTicketRanges(tickets))),

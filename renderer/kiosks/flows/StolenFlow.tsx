@@ -6,7 +6,6 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';
 import { formatTimestamp } from '../../ui/format';
-import { useIsRetired } from '../useMembershipChange';
 import { FlowDialog, MajorityWarning, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, isMajorityDependentOn } from './flow';
 
@@ -22,10 +21,9 @@ export function StolenFlow({ id }: { id: number }) {
   const [isMissing, setIsMissing] = useState(false);
   /** The kiosks invited by the stolen one that the manager saw before confirming the lockout. They are not listed again. */
   const [reviewed, setReviewed] = useState<readonly number[]>([]);
-  const isRetired = useIsRetired();
-  const isLost = view.lostKiosks.includes(id);
-  // The kiosk is not necessarily in the list, because it may predate a restore from backup.
+  // A machine that has only just used a code may not be in the list yet.
   const kiosk = view.kiosks.find((other) => other.id === id);
+  const [isLeftBehind] = useState(kiosk?.key === 'left_behind');
   const stolen = kiosk?.stolen ?? (wasLogged ? 'logged' : null);
   const name = kiosk === undefined ? messages.common.kiosk(id) : describeKiosk(kiosk);
   const enrolled = view.kiosks.filter(
@@ -38,14 +36,13 @@ export function StolenFlow({ id }: { id: number }) {
   };
   const describeEnrolled = (other: KioskSummary) => {
     const at = other.enrolment?.at ?? null;
-    const text = at === null ? describeKiosk(other) : texts.addedAt(describeKiosk(other), formatTimestamp(at, view.site.timeZone));
-    return isRetired(other) ? texts.retired(text) : text;
+    return at === null ? describeKiosk(other) : texts.addedAt(describeKiosk(other), formatTimestamp(at, view.site.timeZone));
   };
   const members = view.kiosks.filter((other) => kiosks.includes(other.id) && isMember(other));
   const stopsSales = members.length > 0 && isMajorityDependentOn(view, kiosks);
   const toRetire = stopsSales ? members.find(isOnline) : undefined;
-  const disabled = kiosks.length === 0 || (isLost && stolen === null && !isMissing);
-  const doneText = isLost ? texts.lostDone : stolen === 'logged' ? texts.done : texts.onlyHere;
+  const disabled = kiosks.length === 0 || (isLeftBehind && stolen === null && !isMissing);
+  const doneText = isLeftBehind ? texts.leftBehindDone : stolen === 'logged' ? texts.done : texts.onlyHere;
   const label = stolen === null ? texts.confirm : texts.confirmMore;
   return (
     <FlowDialog
@@ -55,9 +52,9 @@ export function StolenFlow({ id }: { id: number }) {
     >
       {stolen === null ? (
         <>
-          {isLost ? <Warning text={texts.lost(name)} /> : <p>{texts.text(name)}</p>}
+          {isLeftBehind ? <Warning text={texts.leftBehind(name)} /> : <p>{texts.text(name)}</p>}
           <Warning text={texts.irreversible} />
-          {isLost && <Checkbox label={texts.notInPossession} checked={isMissing} onChecked={setIsMissing} />}
+          {isLeftBehind && <Checkbox label={texts.notInPossession} checked={isMissing} onChecked={setIsMissing} />}
         </>
       ) : (
         <>
@@ -69,7 +66,7 @@ export function StolenFlow({ id }: { id: number }) {
       {enrolled.map((other) => (
         <Checkbox key={other.id} label={describeEnrolled(other)} {...checkbox(other.id)} />
       ))}
-      {stolen !== null && <NextSteps id={id} isLost={isLost} />}
+      {stolen !== null && <NextSteps id={id} />}
       {stopsSales && <Warning text={texts.stopsSales} />}
       {toRetire && (
         <Button onClick={() => onFlowChange({ kind: 'retire', kiosk: toRetire.id, isStolen: true })}>
@@ -81,14 +78,14 @@ export function StolenFlow({ id }: { id: number }) {
 }
 
 /** Lists what the manager should do after a theft, such as changing the PINs, with buttons that open the relevant screens. */
-function NextSteps({ id, isLost }: { id: number; isLost: boolean }) {
+function NextSteps({ id }: { id: number }) {
   const { view, onNavigate } = useFlow();
   const texts = messages.flows.stolen;
   const hasClerks = view.session.clerks.length > 0;
   return (
     <>
       <ol className="flow-list">
-        <li>{isLost ? texts.oldBackups : texts.backups(id)}</li>
+        <li>{texts.backups(id)}</li>
         {hasClerks && <li>{texts.pins}</li>}
         {hasClerks && <li>{texts.shift}</li>}
       </ol>

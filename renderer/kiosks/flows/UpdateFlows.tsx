@@ -1,4 +1,5 @@
-import { assessRestart } from '../../../shared/readiness/updates';
+import { isNonVoter } from '../../../shared/readiness/members';
+import { assessRestart, toAppVersion } from '../../../shared/readiness/updates';
 import { useCall } from '../../api/queries';
 import { messages } from '../../messages';
 import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
@@ -11,14 +12,12 @@ export function RestartFlow() {
   const verdict = assessRestart(view);
   // A kiosk that is cut off can't learn that the other one's turn has ended.
   if (verdict === 'waits' && view.connection === 'selling') return <BlockedStep reason={texts.waits} />;
+  const stopsSales = verdict !== 'yes' && !view.kiosks.some((kiosk) => kiosk.isSelf && isNonVoter(kiosk));
   return (
-    <FlowDialog
-      action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: isPending, danger: verdict !== 'yes' }}
-      error={error}
-    >
-      {view.update.installed !== null && <p>{texts.text(view.appVersion, view.update.installed.replace(/-.*/, ''))}</p>}
+    <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval }), disabled: isPending, danger: stopsSales }} error={error}>
+      {view.update.installed !== null && <p>{texts.text(view.appVersion, toAppVersion(view.update.installed))}</p>}
       {verdict === 'ended' && <Warning text={texts.ended} />}
-      {verdict !== 'yes' && <Warning text={texts.needsKiosk} />}
+      {stopsSales && <Warning text={texts.needsKiosk} />}
     </FlowDialog>
   );
 }

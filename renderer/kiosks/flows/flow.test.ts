@@ -2,12 +2,14 @@ import { expect, it } from 'vitest';
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import { localized } from '../../../shared/i18n/messages';
 import { findRemedy } from '../../../shared/readiness/remedies';
+import { GOOD_REPORT } from '../../../shared/testing/kioskReport';
 import {
   canWriteOff,
+  describeVoteWait,
   findInheritedName,
   findInvitedKiosk,
   findJoinProgress,
-  findMemberWithLongerLog,
+  findKioskWithLongerLog,
   findRemedyFlow,
   findSuccessor,
   isMajorityDependentOn,
@@ -22,6 +24,8 @@ function kiosk(id: number, fields: Partial<KioskSummary> = {}): KioskSummary {
     commitIndex: 10,
     fault: null,
     isJoining: false,
+    key: 'known',
+    awaitedVoters: [],
     stolen: null,
     ...fields,
   } as KioskSummary;
@@ -52,23 +56,29 @@ it('offers a recovery only to a healthy member without a majority', () => {
     { connection: 'starting' },
   ] as const)
     expect(findRemedyFlow(view({ ...cutOff, ...fields })), JSON.stringify(fields)).toBeNull();
-  const notSellingCause = { kind: 'problem', said: localized('history_contradicts', 3) } as const;
-  expect(findRemedyFlow(view({ ...cutOff, notSellingCause }))).toEqual({ kind: 'rejoin' });
+  const notSellingCause = { kind: 'no_sales' } as const;
+  expect(findRemedyFlow(view({ ...cutOff, notSellingCause }))).toEqual({ kind: 'restore' });
 });
 
-it('offers to start over at a kiosk that is retired, stolen or cloned', () => {
+it('offers to start over at a kiosk that is retired, stolen, cloned, replaced, deceived or shut out', () => {
   const clone = { kind: 'problem', said: localized('runs_twice', 1) } as const;
-  for (const notSellingCause of [{ kind: 'removed' }, { kind: 'stolen' }, clone] as const)
+  const others = [localized('own_vote_replaced', 1), localized('deceived'), localized('shut_out')].map((said) => ({ ...clone, said }));
+  for (const notSellingCause of [{ kind: 'removed' }, { kind: 'stolen' }, clone, ...others] as const)
     expect(findRemedyFlow(view({ connection: 'cut_off', reachableMemberCount: 1, notSellingCause }))).toEqual({ kind: 'startOver' });
 });
 
-it('sends a recovery to the member with the longest log', () => {
-  const others = [kiosk(2, { commitIndex: 11 }), kiosk(3, { commitIndex: 12 }), kiosk(4, { commitIndex: 13, membership: 'learner' })];
-  expect(findMemberWithLongerLog(view({ kiosks: [kiosk(1), ...others] }))?.id).toBe(3);
-  expect(findMemberWithLongerLog(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }))).toBeUndefined();
+it('sends a recovery to the kiosk with the longest log, and to a voter if the logs are equally long', () => {
+  const findAmong = (...kiosks: KioskSummary[]) => findKioskWithLongerLog(view({ kiosks }))?.id;
+  const noVote = { membership: 'learner' } as const;
+  expect(findAmong(kiosk(1), kiosk(2, { commitIndex: 11 }), kiosk(3, { commitIndex: 12 }), kiosk(4, { ...noVote, commitIndex: 12 }))).toBe(
+    3,
+  );
+  expect(findAmong(kiosk(1), kiosk(2, { ...noVote, commitIndex: 11 }))).toBe(2);
+  expect(findAmong(kiosk(1, noVote), kiosk(2))).toBe(2);
+  expect(findAmong(kiosk(1), kiosk(2), kiosk(3, { commitIndex: null }), kiosk(4, noVote))).toBeUndefined();
 });
 
-it('keeps a kiosk from rejoining while the majority depends on it', () => {
+it('keeps a kiosk from starting over while the majority depends on it', () => {
   expect(isMajorityDependentOn(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3)] }), [1])).toBe(false);
   expect(isMajorityDependentOn(view({ kiosks: [kiosk(1), kiosk(2), kiosk(3, { commitIndex: null })] }), [1])).toBe(true);
   expect(isMajorityDependentOn(view({ kiosks: [kiosk(1)], memberCount: 1 }), [1])).toBe(true);
@@ -87,8 +97,8 @@ it('finds the machine that replaces a kiosk by its name, so that a replacement c
   const old = kiosk(2, { name: 'North' });
   const successor = (fields: Partial<KioskSummary>) =>
     findSuccessor(view({ kiosks: [kiosk(1, { name: 'North' }), old, kiosk(3), kiosk(4, { name: 'North', ...fields })] }), old)?.id;
-  expect([successor({}), successor({ membership: 'none', isJoining: true })]).toEqual([4, 4]);
-  expect([successor({ membership: 'none' }), successor({ stolen: 'here' })]).toEqual([undefined, undefined]);
+  expect([successor({}), successor({ membership: 'none' })]).toEqual([4, 4]);
+  expect([successor({ key: 'retired' }), successor({ key: 'stolen' })]).toEqual([undefined, undefined]);
 });
 
 it('passes a chosen name on to a replacement, but not a default name', () => {
@@ -102,14 +112,30 @@ it('recognises a kiosk that has just joined with a code of this kiosk', () => {
   expect([invited(), invited(joined(3, 2)), invited(joined(3, 1), joined(4, 2))]).toEqual([undefined, undefined, 3]);
 });
 
-it('follows a new kiosk until it votes', () => {
-  const stages = [kiosk(1), kiosk(4, { membership: 'learner', commitIndex: 5 }), kiosk(4, { membership: 'joining' }), kiosk(4)];
+it('follows a new kiosk until it sells', () => {
+  const stages = [
+    kiosk(1),
+    kiosk(4, { membership: 'learner', commitIndex: 5 }),
+    kiosk(4, { membership: 'learner', report: GOOD_REPORT }),
+    kiosk(4),
+  ];
   expect(stages.map((stage) => findJoinProgress(view({ kiosks: [stage] }), 4))).toEqual([
     { progress: 'contacting', percent: 0 },
     { progress: 'catching_up', percent: 50 },
-    { progress: 'voting', percent: 0 },
+    null,
     null,
   ]);
+});
+
+it('says what the vote of a new kiosk waits for', () => {
+  const describe = (voterCount: number, fields: Partial<KioskSummary>) => {
+    const newcomer = kiosk(20, { membership: 'learner', isJoining: true, ...fields });
+    const voters = Array.from({ length: voterCount }, (_, index) => kiosk(index + 1));
+    return describeVoteWait(view({ kiosks: [...voters, newcomer] }), newcomer);
+  };
+  expect(describe(5, { awaitedVoters: [2, 3] })).toContain('kiosks 2, 3 are switched on or retired');
+  expect(describe(9, {})).toContain('Nine kiosks vote already');
+  expect([describe(8, {}), describe(9, { isJoining: false, awaitedVoters: [2] })]).toEqual([null, null]);
 });
 
 it('offers to write off an open reserve only at the kiosk that has lost track of it', () => {

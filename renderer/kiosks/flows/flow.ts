@@ -4,7 +4,7 @@ import type { StartedOver } from '../../../shared/commands/invite';
 import type { Remedy } from '../../../shared/domain/remedy';
 import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
-import { isMember, isOnline } from '../../../shared/readiness/members';
+import { findVoteObstacle, isKnown, isOnline } from '../../../shared/readiness/members';
 import { REMEDIES } from '../../../shared/readiness/remedies';
 import { messages } from '../../messages';
 import type { JoinProgress } from '../useMembershipChange';
@@ -14,7 +14,7 @@ import type { JoinProgress } from '../useMembershipChange';
  * possible, a flow derives its current step from the `KioskView`, so that it can be closed and resumed, even at another kiosk.
  */
 export type Flow =
-  | { readonly kind: 'add' | 'recover' | 'rejoin' | 'startOver' | 'venue' | 'restart' | 'finishUpdate' }
+  | { readonly kind: 'add' | 'recover' | 'restore' | 'startOver' | 'venue' | 'restart' | 'finishUpdate' }
   | { readonly kind: 'menu' | 'replace' | 'stolen' | 'address'; readonly kiosk: KioskId }
   | { readonly kind: 'retire'; readonly kiosk: KioskId; readonly isStolen?: true }
   | { readonly kind: 'writeOff'; readonly reserve: string; readonly lastSold?: StartedOver['lastSold'] }
@@ -56,29 +56,31 @@ export function isMajorityDependentOn({ connection, kiosks, memberCount }: Kiosk
   return connection === 'selling' && !isMajority(otherVoters.length, memberCount);
 }
 
-/** Returns the connected member with the longest log, if its log is longer than this kiosk's. A recovery must be run on that member. */
-export function findMemberWithLongerLog({ kiosks }: KioskView): KioskSummary | undefined {
-  const ownSlot = kiosks.find(({ isSelf }) => isSelf)?.commitIndex ?? 0;
-  const ahead = kiosks.filter(({ membership, commitIndex }) => membership === 'member' && (commitIndex ?? 0) > ownSlot);
-  return ahead.toSorted((a, b) => b.commitIndex! - a.commitIndex!)[0];
+/**
+ * Returns the connected kiosk at which a recovery loses the least, unless that is this one. Of two equally long logs, a voter's is better,
+ * because it may also have accepted sales that are not committed yet.
+ */
+export function findKioskWithLongerLog({ kiosks }: KioskView): KioskSummary | undefined {
+  const rank = ({ commitIndex, membership }: KioskSummary) => 2 * (commitIndex ?? 0) + Number(membership === 'member');
+  const ownRank = rank(kiosks.find(({ isSelf }) => isSelf)!);
+  return kiosks.filter((kiosk) => isOnline(kiosk) && rank(kiosk) > ownRank).toSorted((a, b) => rank(b) - rank(a))[0];
 }
 
-/**
- * Reports whether a member gives no votes. It should be retired before a kiosk is added: of three members with one dead, two are a
- * majority, but adding a fourth first raises that to three, so that the new machine must not fail.
- */
-export function isDeadMember(kiosk: KioskSummary): boolean {
-  return isMember(kiosk) && (!isOnline(kiosk) || kiosk.membership === 'lost');
+/** Says what the vote of a new kiosk waits for, or returns null if it waits for nothing. */
+export function describeVoteWait({ kiosks }: KioskView, kiosk: KioskSummary): string | null {
+  const obstacle = findVoteObstacle(kiosks, kiosk);
+  if (obstacle === null) return null;
+  return obstacle === 'taken' ? messages.kiosks.awaitsFreeVote : messages.kiosks.awaitsVoters(kiosk.awaitedVoters.join(', '));
 }
 
 /** Returns the replacement for `old`: the newest kiosk that has joined later under the same name. */
 export function findSuccessor({ kiosks }: KioskView, old: KioskSummary): KioskSummary | undefined {
-  return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && !kiosk.stolen && (isMember(kiosk) || kiosk.isJoining));
+  return kiosks.findLast((kiosk) => kiosk.id > old.id && kiosk.name === old.name && isKnown(kiosk));
 }
 
 /** Returns the kiosk most recently invited by the local kiosk, ignoring those in `earlier`. */
 export function findInvitedKiosk({ kiosk: self, kiosks }: KioskView, earlier: readonly KioskSummary[]): KioskSummary | undefined {
-  return kiosks.findLast((kiosk) => kiosk.enrolment?.by === self.id && !kiosk.stolen && !earlier.some(({ id }) => id === kiosk.id));
+  return kiosks.findLast((kiosk) => kiosk.enrolment?.by === self.id && isKnown(kiosk) && !earlier.some(({ id }) => id === kiosk.id));
 }
 
 /**
@@ -89,12 +91,12 @@ export function findInheritedName({ name }: KioskSummary): string | undefined {
   return /^Kiosk \d+$/.test(name) ? undefined : name;
 }
 
-/** Returns an invited kiosk's progress towards becoming a voting member, or null once it is one. */
+/** Returns an invited kiosk's progress towards selling, or null once it sells. */
 export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): JoinProgress | null {
   const kiosk = kiosks.find((other) => other.id === id);
   if (kiosk?.membership === 'member') return null;
-  if (kiosk?.membership === 'joining') return { progress: 'voting', percent: 0 };
   if (kiosk === undefined || kiosk.commitIndex === null) return { progress: 'contacting', percent: 0 };
+  if (kiosk.report?.isSelling) return null;
   return { progress: 'catching_up', percent: Math.min(100, Math.floor((100 * kiosk.commitIndex) / applied)) };
 }
 

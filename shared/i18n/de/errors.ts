@@ -47,7 +47,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   EPERM: 'die Datei ist für dieses Konto gesperrt: Besitzer und Rechte korrigieren und diesen Kiosk neu starten',
 };
 
-const STEPS = { contacting: 'wird gesucht', catching_up: 'holt auf', voting: 'wird abgestimmt' } as const;
+const STEPS = { contacting: 'wird gesucht', catching_up: 'holt auf', introducing: 'wird vorgestellt', voting: 'wird abgestimmt' } as const;
 
 const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_permitted']>[0], string>> = {
   sell: 'zum Verkaufen',
@@ -95,11 +95,11 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'connecting':
       return 'wartet, bis sich ein Kiosk des Standorts meldet';
     case 'no_sales':
-      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, „Neu anfangen“ und dann „Wiederherstellen“ wählen';
+      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, „Wiederherstellen“ wählen';
     case 'founding':
       return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
-      return `Kiosk ${kiosk} wurde vom Standort entfernt; zum Verkaufen an einem verkaufenden Kiosk wieder aufnehmen oder neu anfangen`;
+      return errors.own_key_retired(kiosk);
     case 'stolen':
       return errors.own_certificate_revoked(kiosk);
     case 'fetching':
@@ -253,15 +253,15 @@ export const errors: Catalogue['errors'] = {
   wrong_event: (name) => `dieses Ticket ist für ${name}, hier ist dafür jetzt kein Einlass; das Ticket wurde nicht entwertet`,
   not_cancellable: (id) => `die Anfrage ${id} lässt sich nicht abbrechen: sie ist kein Verkauf und wurde bereits ausgeführt`,
   change_pending: () => 'eine andere Änderung der Mitglieder läuft noch; später erneut versuchen',
-  no_member: (kiosk) => `Kiosk ${kiosk} ist kein Mitglied dieses Standorts; die Mitglieder stehen unter „Kioske“`,
+  no_member: (kiosk) => `Kiosk ${kiosk} hat keine Stimme; wer eine hat, steht unter „Kioske“`,
   change_not_allowed: (kind, kiosk) => {
     switch (kind) {
       case 'add':
-        return `Kiosk ${kiosk} lässt sich nicht aufnehmen: der Standort hat schon so viele Mitglieder wie möglich, oder er ist ein Mitglied, das seine Daten verloren hat (dann: wieder zulassen)`;
+        return `Kiosk ${kiosk} kann keine Stimme bekommen, denn neun Kioske haben eine, und mehr sind nicht möglich; er verkauft auch ohne`;
       case 'remove':
         return `Kiosk ${kiosk} ist das letzte Mitglied und lässt sich nicht entfernen; zuerst ein anderes aufnehmen`;
-      case 'readmit':
-        return `Kiosk ${kiosk} lässt sich nicht wieder zulassen; das ist für Mitglieder, die ihre Daten verloren haben`;
+      case 'retire':
+        return `Kiosk ${kiosk} ist das letzte Mitglied und lässt sich nicht außer Betrieb nehmen; zuerst ein anderes aufnehmen`;
       case 'leader':
         return `Kiosk ${kiosk} kann jetzt nicht Hauptkiosk werden: er ist nicht erreichbar oder liegt weit zurück; später erneut versuchen`;
       case 'address':
@@ -279,8 +279,9 @@ export const errors: Catalogue['errors'] = {
   enrol_no_majority: () =>
     'die Kioske des Standorts haben keine Mehrheit, daher kann jetzt kein Rechner beitreten; die fehlenden Kioske einschalten und erneut versuchen',
   enrolment_of_other: (kiosk) => `Kiosk ${kiosk} hat diese Aufnahme nicht signiert; den Beitritt am neuen Rechner neu anfangen`,
-  members_only: (kiosk) =>
-    `Kiosk ${kiosk} ist kein Mitglied dieses Standorts, daher wurde nichts geändert; bitte an einem Mitglied wiederholen`,
+  needed_for_majority: (kiosk) =>
+    `ohne die Stimme von Kiosk ${kiosk} laufen zu wenige Mitglieder, daher wurde nichts geändert; die anderen einschalten oder zuerst außer Betrieb nehmen`,
+  kiosk_retired: (kiosk) => `Kiosk ${kiosk} ist endgültig außer Betrieb; um den Rechner wieder zu benutzen, dort neu anfangen`,
   no_such_kiosk: (kiosk) => `dieser Standort hat keinen Kiosk ${kiosk}, daher wurde nichts geändert; bitte die Nummer prüfen`,
   kiosk_stolen: (kiosk) =>
     `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er neu anfangen`,
@@ -290,7 +291,8 @@ export const errors: Catalogue['errors'] = {
   stolen_not_saved: (kiosks) =>
     `Kiosk ${kiosks} ist nur bis zum Neustart dieses Kiosks ausgesperrt, weil sich das nicht speichern lässt; die Festplatte prüfen und den Diebstahl auch an den anderen eintragen`,
   stolen_not_logged: (kiosks) =>
-    `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt, weil dieser kein Mitglied ist; auch an einem Kiosk, der verkauft, als gestohlen eintragen`,
+    `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt, weil das Protokoll das von hier nicht annimmt; auch an einem Kiosk, der verkauft, als gestohlen eintragen oder, wenn kein Mitglied übrig ist, den Standort wiederherstellen`,
+  stolen_all_members: () => 'es bliebe kein Mitglied übrig; den Standort an einem Kiosk wiederherstellen, der noch in Ihrer Hand ist',
   clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',
   first_is_manager: () => 'der erste Mitarbeiter muss zur Leitung gehören: die Berechtigung „Mitarbeiter verwalten“ vergeben',
   clerk_exists: (clerk) => `den Mitarbeiter ${clerk} gibt es schon; einen anderen Namen wählen oder den Mitarbeiter ändern`,
@@ -356,6 +358,8 @@ export const errors: Catalogue['errors'] = {
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort oder wurde falsch gelesen; erneut scannen, sonst kein Einlass',
   code_forged: () => 'der Code wurde falsch gelesen, oder das Ticket ist gefälscht; erneut scannen, sonst die Leitung rufen',
+  code_of_other_log: () =>
+    'dieses Ticket lässt sich hier nicht prüfen, weil es ein Protokoll nennt, das diesem Kiosk fehlt; bitte die Leitung rufen, die dessen Verkäufe importieren kann',
   signer_unknown: (kiosk) =>
     `dieses Ticket lässt sich hier nicht prüfen, weil der Schlüssel von Kiosk ${kiosk} noch nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk`,
   signer_stolen: (kiosk) =>
@@ -392,8 +396,8 @@ export const errors: Catalogue['errors'] = {
   recover_asks: () =>
     'nichts wurde geändert, weil für eine Veranstaltung fehlt, wie viele Tickets unbemerkt verkauft sein können; für jede eine Anzahl eingeben',
   nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske stilllegen',
-  kiosk_nowhere: (kiosk) =>
-    `die Adresse von Kiosk ${kiosk} ist unbekannt; ihn starten, oder den Rechner mit „Kiosk aufnehmen“ beitreten lassen`,
+  vote_awaits_voters: (kiosk, voters) =>
+    `Kiosk ${kiosk} verkauft und bekommt seine Stimme, sobald Kiosk ${voters.join(', ')} eingeschaltet oder außer Betrieb genommen ist`,
   say_where: (kiosk) => `die neue Adresse von Kiosk ${kiosk} fehlt: als host:port angeben`,
   still_joining: (kiosk, step, address) =>
     `${
@@ -409,10 +413,8 @@ export const errors: Catalogue['errors'] = {
   locked: () => 'der Bildschirm ist gesperrt; bitte die PIN eingeben',
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
   needs_pin: () => 'dafür ist die PIN der Leitung nötig; erneut versuchen und sie bei der Abfrage eingeben',
-  only_member_rejoins: () =>
-    'dieser Kiosk ist das einzige Mitglied, das seine Daten hat und nicht gestohlen ist, kein anderer könnte ihm die Verkäufe zurückgeben; sind seine Daten beschädigt, „Neu anfangen“ und dann „Wiederherstellen“ wählen',
   no_pin_to_check: () =>
-    'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu beitreten oder neu anfangen',
+    'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu anfangen oder den Standort wiederherstellen',
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
   clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',
@@ -491,8 +493,9 @@ export const errors: Catalogue['errors'] = {
     `die Festplatte antwortet nicht, Verkauf oder Druck können hängen; einen anderen Kiosk benutzen und die Festplatte mit ${file} prüfen`,
   disk_silent: (folder) =>
     `die Festplatte mit ${folder} antwortet nicht, darum wird hier nichts verkauft: an einem anderen Kiosk verkaufen und die Festplatte prüfen`,
-  snapshot_damaged: (file) => `die Snapshot-Datei ${file} ist beschädigt oder fehlt; „Neu beitreten“ wählen`,
-  history_contradicts: (slot) => `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein: „Neu beitreten“ wählen`,
+  snapshot_damaged: (file) => `die Snapshot-Datei ${file} ist beschädigt oder fehlt; diese Daten sind unbrauchbar`,
+  history_contradicts: (slot) =>
+    `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein; diese Daten sind unbrauchbar`,
   journal_miscounted: (file, recordsInFile, recordsLoaded) =>
     `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
   data_older: (file) =>
@@ -501,14 +504,18 @@ export const errors: Catalogue['errors'] = {
   too_old: (version) => `der Standort benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,
   disk_forgot: (peer, heardRound, heardSlot, hadRound, hadSlot) =>
     `Kiosk ${peer} kennt eine Stimme dieses Kiosks für Runde ${heardRound} und Eintrag ${heardSlot}, gespeichert waren aber nur Runde ${hadRound} und Eintrag ${hadSlot}: die Festplatte hat Daten verloren, dieser Kiosk darf nicht mitstimmen`,
-  start_again: (why, kiosk) =>
-    `${formatMessage(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
+  healing: () =>
+    'dieser Kiosk hat Daten verloren; einen Moment warten: er legt Beschädigtes beiseite und lädt die Verkäufe von den anderen',
+  keeps_losing_data: () =>
+    'dieser Kiosk verliert immer wieder Daten, wohl weil Festplatte oder Arbeitsspeicher defekt sind; das Gerät reparieren lassen und dann neu anfangen',
+  recovery_not_saved: () =>
+    'Ausgang unbekannt: die Festplatte hat die Wiederherstellung nicht bestätigt; die Festplatte prüfen und erneut wiederherstellen, falls nichts verkauft wird',
 
   other_log_sells: (kiosk) =>
     `seit einer Wiederherstellung hat Kiosk ${kiosk} ein anderes Protokoll dieses Standorts, darum wird hier nichts verkauft: einen der beiden Standorte behalten und auf den Geräten des anderen neu anfangen`,
   kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu anfangen`,
   states_differ: (self, others) =>
-    `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, am falschen „Neu beitreten“ wählen`,
+    `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen anhalten, am anderen den Standort wiederherstellen und dann am falschen neu anfangen`,
 
   clock_ahead: (seconds, time, siteTime) =>
     `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${formatAge(seconds)} vor: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
@@ -531,6 +538,11 @@ export const errors: Catalogue['errors'] = {
 
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
   own_certificate_revoked: (kiosk) => `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, neu anfangen`,
+  own_key_retired: (kiosk) => `Kiosk ${kiosk} wurde außer Betrieb genommen: um diesen Rechner wieder zu benutzen, neu anfangen`,
+  own_vote_replaced: (kiosk) =>
+    `der Standort arbeitet mit einer anderen Kopie von Kiosk ${kiosk} weiter: um diesen Rechner wieder zu benutzen, neu anfangen`,
+  shut_out: () => 'dieser Kiosk kann sich mit keinem der Kioske verbinden, die verkaufen: hier neu anfangen',
+  deceived: () => 'ein gestohlener oder stillgelegter Kiosk hat diesem falsche Einträge gegeben: hier neu anfangen',
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>
@@ -540,22 +552,22 @@ export const errors: Catalogue['errors'] = {
   not_valid_now: (kiosk, time) =>
     `die Uhr von Kiosk ${kiosk} zeigt ${time}, was nicht stimmen kann: die Uhr stellen oder diesen Kiosk mit den anderen verbinden`,
 
-  join_code_malformed: () => 'das ist kein Code für den Beitritt: alle 16 Buchstaben und Ziffern eingeben, die „Kiosk hinzufügen“ zeigt',
+  join_code_malformed: () => 'das ist kein Code für den Beitritt: alle 16 Buchstaben und Ziffern eingeben, die „Kiosk aufnehmen“ zeigt',
   join_code_wrong: () =>
-    'dieser Code ist falsch oder wurde durch einen neueren ersetzt: mit dem Code vergleichen, den „Kiosk hinzufügen“ jetzt zeigt',
+    'dieser Code ist falsch oder wurde durch einen neueren ersetzt: mit dem Code vergleichen, den „Kiosk aufnehmen“ jetzt zeigt',
   join_code_used: () =>
-    'dieser Code wurde gerade von einem anderen Gerät benutzt oder gilt nicht mehr: mit „Kiosk hinzufügen“ einen neuen holen',
+    'dieser Code wurde gerade von einem anderen Gerät benutzt oder gilt nicht mehr: mit „Kiosk aufnehmen“ einen neuen holen',
   join_name_invalid: (max) => `dieser Name lässt sich nicht verwenden: eine Zeile mit höchstens ${max} Zeichen eingeben`,
   join_address_malformed: (address) =>
-    `„${address}“ ist keine Adresse: die Adresse eingeben, die „Kiosk hinzufügen“ zeigt, zum Beispiel 192.168.1.20:7401`,
+    `„${address}“ ist keine Adresse: die Adresse eingeben, die „Kiosk aufnehmen“ zeigt, zum Beispiel 192.168.1.20:7401`,
   join_unreachable: (address) =>
     `unter ${address} antwortet kein Kiosk: die Adresse und das Netzwerkkabel prüfen, und ob beide Geräte dieselbe Version haben`,
   join_not_invited: (address) =>
-    `der Kiosk unter ${address} hat keinen gültigen Code, denn er ist abgelaufen, benutzt oder zurückgezogen: dort mit „Kiosk hinzufügen“ einen neuen holen`,
+    `der Kiosk unter ${address} hat keinen gültigen Code, denn er ist abgelaufen, benutzt oder zurückgezogen: dort mit „Kiosk aufnehmen“ einen neuen holen`,
   join_nobody_invites: () =>
-    'keiner der gefundenen Kioske hat einen gültigen Code, denn er ist abgelaufen, benutzt oder zurückgezogen: mit „Kiosk hinzufügen“ einen neuen holen oder die dort gezeigte Adresse eingeben',
+    'keiner der gefundenen Kioske hat einen gültigen Code, denn er ist abgelaufen, benutzt oder zurückgezogen: mit „Kiosk aufnehmen“ einen neuen holen oder die dort gezeigte Adresse eingeben',
   join_nobody_found: () =>
-    'in diesem Netz wurde kein Kiosk gefunden: das Netzwerkkabel prüfen oder die Adresse eingeben, die „Kiosk hinzufügen“ zeigt',
+    'in diesem Netz wurde kein Kiosk gefunden: das Netzwerkkabel prüfen oder die Adresse eingeben, die „Kiosk aufnehmen“ zeigt',
   join_impostor: (address) =>
     `das Gerät unter ${address} gibt sich als Kiosk aus, kennt aber den Code nicht: die Adresse prüfen und die Netzwerkbetreuung verständigen`,
   join_other_site: (site, expectedSite) =>
@@ -565,14 +577,12 @@ export const errors: Catalogue['errors'] = {
   join_no_majority: () =>
     'der Standort kann gerade keinen Kiosk aufnehmen, weil zu wenige seiner Kioske verbunden sind: die anderen starten und es erneut versuchen',
   join_interrupted: () =>
-    'der Beitritt wurde unterbrochen, darum ist dieses Gerät noch kein Kiosk: mit „Kiosk hinzufügen“ einen neuen Code holen und es erneut versuchen',
+    'der Beitritt wurde unterbrochen, darum ist dieses Gerät noch kein Kiosk: mit „Kiosk aufnehmen“ einen neuen Code holen und es erneut versuchen',
   start_over_running: (kiosk) => `Kiosk ${kiosk} läuft noch: ihn beenden und dann neu anfangen`,
   start_over_no_majority: () =>
     'zu wenige Kioske des Standorts sind verbunden: die anderen starten. Braucht der Standort diesen Kiosk für seine Mehrheit, ihn wieder starten und zuerst stilllegen',
   start_over_needed: () =>
     'ohne diesen Kiosk verlöre der Standort seine Mehrheit: die anderen Kioske starten oder einen hinzufügen und es erneut versuchen',
-  start_over_same_key: () =>
-    'der Kiosk, der diesen Code zeigt, hat dieselben Schlüssel wie dieses Gerät: an einem anderen Kiosk einen Code holen',
   start_over_too_large: (folder) =>
     `die Daten in ${folder} sind zu groß für die Übergabe: den Ordner zu einem Kiosk des Standorts verschieben, dort importieren und dann neu anfangen`,
   start_over_not_handed_in: () =>
@@ -580,7 +590,7 @@ export const errors: Catalogue['errors'] = {
   start_over_not_retired: () =>
     'der Standort kann diesen Kiosk gerade nicht stilllegen, darum ist das Gerät unverändert: es gleich noch einmal versuchen',
   start_over_interrupted: () =>
-    'der Neuanfang wurde unterbrochen. Dieses Gerät ist unverändert, aber vielleicht schon stillgelegt: mit „Kiosk hinzufügen“ einen neuen Code holen und noch einmal neu anfangen',
+    'der Neuanfang wurde unterbrochen. Dieses Gerät ist unverändert, aber vielleicht schon stillgelegt: mit „Kiosk aufnehmen“ einen neuen Code holen und noch einmal neu anfangen',
   nothing_handed_in: () => 'kein Gerät wartet auf eine Antwort zu seinen Daten: warten, bis eines mit dem Code dieses Kiosks neu anfängt',
 
   founder_of_other_site: (kiosk) => `Kiosk ${kiosk} gehört zu einem anderen Standort desselben Namens; allen dieselbe Standortdatei geben`,

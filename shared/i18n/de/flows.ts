@@ -7,8 +7,8 @@ export const flows: Catalogue['flows'] = {
   kioskName: (id, name) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
   pin: 'Dafür ist die PIN der Leitung nötig.',
   failureRisk: {
-    one: 'Mit einem Kiosk stoppt ein Ausfall jeden Verkauf, und mit der Festplatte geht alles seit der letzten Sicherung verloren. Drei Kioske überstehen einen Ausfall.',
-    two: 'Mit zwei Kiosken werden beide gebraucht: Fällt einer aus, ruht der Verkauf, bis er zurück ist oder Sie den Standort wiederherstellen. Drei Kioske überstehen einen Ausfall.',
+    one: 'Hat nur ein Kiosk eine Stimme, stoppt ein Ausfall jeden Verkauf, und mit der Festplatte kann alles seit der letzten Sicherung verloren gehen. Drei überstehen einen Ausfall.',
+    two: 'Haben zwei Kioske eine Stimme, werden beide gebraucht: Fällt einer aus, ruht der Verkauf, bis er zurück ist oder Sie den Standort wiederherstellen. Drei überstehen einen Ausfall.',
   },
   needsMajority:
     'Dafür ist eine Mehrheit der Kioske nötig, und dieser Kiosk hat gerade keine. Die anderen einschalten oder das Netz prüfen.',
@@ -54,8 +54,10 @@ export const flows: Catalogue['flows'] = {
     enter: 'Am neuen Rechner „Standort beitreten“ oder „Neu anfangen“ wählen und diesen Code eingeben.',
     address: 'Er muss in diesem Netz sein. Falls er nach einer Adresse fragt:',
     timeLeft: (time) => `Gilt einmal, noch ${time} Min. Lassen Sie diesen Dialog offen.`,
-    deadMember: (kiosk) =>
-      `${kiosk} ist außer Betrieb. Reparieren Sie ihn zuerst oder legen Sie ihn still, sonst ruht der Verkauf vielleicht, falls der neue Rechner ausfällt.`,
+    question: 'Ist der neue Rechner immer eingeschaltet?',
+    alwaysOn: { title: 'Immer eingeschaltet', hint: 'Er erhält eine Stimme und hilft dem Standort so, einen Ausfall zu überstehen.' },
+    sometimesOff: { title: 'Manchmal aus', hint: 'Er verkauft ohne Stimme und darf jederzeit ausgeschaltet werden, etwa ein Laptop.' },
+    sellsAtOnce: 'Der neue Kiosk verkauft sofort.',
     expired: 'Dieser Code gilt nicht mehr. Lassen Sie sich einen neuen geben.',
     failed:
       'Ein Rechner hat den Code benutzt, aber der Standort konnte das nicht bestätigen. Prüfen Sie, ob die anderen Kioske laufen, und nehmen Sie einen neuen Code.',
@@ -63,28 +65,31 @@ export const flows: Catalogue['flows'] = {
     joining: (kiosk) => `${kiosk} hat den Code benutzt`,
     joiningText: 'Er lädt die Verkäufe. Sie können diesen Dialog schließen.',
     unknownMachine: 'Das ist nicht unser Rechner',
-    joined: (kiosk) => `${kiosk} ist Mitglied und kann verkaufen.`,
+    joined: {
+      has: (kiosk) => `${kiosk} verkauft und hat eine Stimme.`,
+      comes: (kiosk) => `${kiosk} verkauft und erhält seine Stimme von selbst.`,
+      none: (kiosk) => `${kiosk} verkauft und darf jederzeit ausgeschaltet werden.`,
+    },
     another: 'Weiteren Kiosk aufnehmen',
   },
 
   replace: {
     open: 'Ersetzen',
     hint: 'Ein neuer Rechner tritt an seine Stelle, und der alte wird stillgelegt.',
-    retireFirst: 'Legen Sie zuerst den alten Kiosk still. Sonst ruht der Verkauf, falls der neue Rechner beim Beitritt ausfällt.',
-    addNew: 'Neuen Rechner aufnehmen',
     title: (id) => `Kiosk ${id} ersetzen`,
     takesName: (name) => `Der neue Rechner übernimmt den Namen „${name}“, gleich welcher Name dort eingegeben wird.`,
     retireLater: (id) => `Wenn Sie ihn schließen, legen Sie danach Kiosk ${id} still: auf seiner Karte „Mehr“, dann „Stilllegen“ wählen.`,
     unfinished: (successor) => `Kiosk ${successor} ersetzt ihn: zum Abschluss „Mehr“, dann „Ersetzen“ wählen`,
-    joined: (successor) => `Der neue Rechner ist als Kiosk ${successor} beigetreten. Legen Sie jetzt den alten still.`,
+    joined: (successor) => `Der neue Rechner ist als Kiosk ${successor} beigetreten.`,
+    retireNow: 'Legen Sie jetzt den alten Kiosk still.',
   },
 
   retire: {
     open: 'Stilllegen',
-    hint: 'Er verkauft nicht mehr und gehört nicht mehr zum Standort.',
+    hint: 'Er verkauft nicht mehr und verlässt den Standort für immer.',
     title: (id) => `Kiosk ${id} stilllegen`,
     connected: (kiosk) =>
-      `${kiosk} gibt seinen Vorrat zurück, verkauft nicht mehr und verliert seine Stimme. Lassen Sie ihn bis dahin eingeschaltet.`,
+      `${kiosk} verkauft nicht mehr, gibt einen Vorrat zurück und verlässt den Standort für immer. Lassen Sie ihn bis dahin eingeschaltet.`,
     unreachable: (kiosk) => `${kiosk} antwortet nicht, aber seine Schlüssel gelten noch.`,
     unreachableWithReserve: (kiosk) =>
       `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
@@ -93,11 +98,12 @@ export const flows: Catalogue['flows'] = {
     inPossession: 'Wir haben den Rechner, und er ist ausgeschaltet',
     missing: 'Wir haben ihn nicht: als gestohlen eintragen',
     afterwards: (cost) => `Danach gilt: ${cost}`,
-    onlyKiosk: 'Dies ist der einzige Kiosk des Standorts, er lässt sich nicht stilllegen. Nehmen Sie zuerst einen weiteren auf.',
+    onlyKiosk:
+      'Dies ist der einzige Kiosk mit Stimme, er lässt sich nicht stilllegen. Nehmen Sie zuerst einen weiteren auf, oder geben Sie einem anderen eine Stimme.',
     done: (kiosk) => `${kiosk} ist stillgelegt.`,
     reserveLeft: (n) => `Er konnte seinen Vorrat nicht zurückgeben. Tickets, die bis zum Abschreiben nicht im Verkauf sind: ${n}.`,
     disposalHint:
-      'Der Rechner hat noch seine Schlüssel. Bevor Sie ihn weggeben, löschen oder zerstören Sie seine Festplatte. Um ihn wieder zu benutzen, wählen Sie dort „Neu anfangen“.',
+      'Der Rechner hat noch die Daten des Standorts. Bevor Sie ihn weggeben, löschen oder zerstören Sie seine Festplatte. Um ihn wieder zu benutzen, wählen Sie dort „Neu anfangen“.',
   },
 
   writeOff: {
@@ -110,7 +116,7 @@ export const flows: Catalogue['flows'] = {
       `Kiosk ${id} hat seine Verkäufe bis zu diesen Nummern übergeben: ${numbers}. Waren seine Daten eine alte Kopie, hat er vielleicht mehr verkauft.`,
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
     ledger:
-      'Ist er neu beigetreten, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie seinen Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
+      'Läuft er wieder, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie seinen Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
     import: (file) => `${file} importieren`,
     imported: (n) => `Die Daten wurden importiert. Neue Verkäufe: ${n}.`,
     differences: (file) => `Was sonst abweicht, steht in ${file}.`,
@@ -135,14 +141,13 @@ export const flows: Catalogue['flows'] = {
       `${kiosk} wird ausgesperrt und entfernt. Sein Vorrat bleibt aus dem Verkauf, und der Einlass weist Tickets ab, die er nicht gemeldet hat. Seine anderen Tickets bleiben gültig.`,
     irreversible: 'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er neu anfangen.',
     enrolled:
-      'Diese Kioske sind über ihn beigetreten oder treten gerade bei, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
-    retired: (kiosk) => `${kiosk} (stillgelegt)`,
+      'Diese Kioske sind über ihn beigetreten, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
     addedAt: (kiosk, time) => `${kiosk}, aufgenommen ${time}`,
     confirm: 'Als gestohlen eintragen',
-    lost: (kiosk) =>
-      `${kiosk} stammt aus der Zeit vor der Wiederherstellung, dieser Standort kann ihn nicht anhalten. Er verkauft weiter dieselben Plätze, und der Einlass weist seine neuen Tickets ab. Wenn Sie ihn erreichen, schalten Sie ihn stattdessen aus.`,
+    leftBehind: (kiosk) =>
+      `${kiosk} wurde bei einer Wiederherstellung zurückgelassen, dieser Standort kann ihn nicht anhalten. Er verkauft vielleicht weiter dieselben Plätze, und der Einlass weist seine neuen Tickets ab. Wenn Sie ihn erreichen, lassen Sie ihn stattdessen neu anfangen.`,
     notInPossession: 'Er ist nicht in unseren Händen',
-    lostDone: (kiosk) =>
+    leftBehindDone: (kiosk) =>
       `${kiosk} ist als gestohlen eingetragen und hält den Verkauf hier nicht mehr auf. Jener Rechner verkauft vielleicht weiter.`,
     stopsSales:
       'Der Standort verlöre seine Mehrheit, und der Verkauf stünde still, bis Sie andere Kioske einschalten oder den Standort wiederherstellen. Das vermeiden Sie, wenn Sie den Kiosk zuerst stilllegen.',
@@ -153,8 +158,6 @@ export const flows: Catalogue['flows'] = {
     onlyHere: (kiosk) => `${kiosk} ist an diesem Kiosk ausgesperrt. Die anderen folgen, sobald eine Mehrheit verbunden ist.`,
     backups: (id) =>
       `Der Dieb hat den Sicherungscode und könnte jede Sicherung lesen, die er in die Hände bekommt, auch eine spätere. Schließen Sie die Sicherungen weg und notieren Sie „Kiosk ${id} gestohlen“ auf dem Notfallblatt, damit niemand eine von ihm signierte Sicherung wiederherstellt.`,
-    oldBackups:
-      'Jener Rechner hat den alten Sicherungscode. Schließen Sie die Sicherungen aus der Zeit vor der Wiederherstellung weg oder vernichten Sie sie. Die neuen kann er nicht öffnen.',
     changePins: 'PINs ändern',
     showShifts: 'Schichten anzeigen',
     pins: 'Ein Dieb kann die PINs aus der Festplatte ermitteln. Geben Sie daher unter „Mitarbeiter“ allen eine neue PIN. Erstellen Sie dann unter „Sicherungen“ einen neuen Rücksetzcode.',
@@ -182,7 +185,7 @@ export const flows: Catalogue['flows'] = {
     isOff: (kiosk) => `${kiosk} ist ausgeschaltet oder zerstört`,
     progress: (n) =>
       `Dieser Kiosk hat ${n} Einträge im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
-    otherKioskAhead: (kiosk) => `${kiosk} kennt mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
+    otherKioskAhead: (kiosk) => `${kiosk} kennt vielleicht mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
     notNeeded: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
     unseenHint:
       'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? So viele werden für den Verkauf gesperrt. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später abschreiben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
@@ -197,35 +200,31 @@ export const flows: Catalogue['flows'] = {
     gates: 'Der Einlass nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
   },
 
-  rejoin: {
-    open: 'Neu beitreten',
-    hint: 'Die Daten dieses Kiosks beiseitelegen und die Verkäufe von den anderen laden.',
-    title: 'Dem Standort neu beitreten',
-    quarantine: 'Dieser Kiosk legt seine Daten beiseite und startet neu. Nichts wird gelöscht.',
-    load: 'Er lädt die Verkäufe von den anderen Kiosken, die dafür laufen müssen.',
-    unreported: (n) =>
-      `Verkäufe ohne Netz, die nur dieser Kiosk kennt: ${n}. Er meldet sie, sobald er die Verkäufe der anderen geladen hat.`,
-    readmit: (id) =>
-      `Öffnen Sie an einem verkaufenden Kiosk „Kioske“ und wählen Sie bei Kiosk ${id} „Wieder zulassen“ oder „Aufnehmen“. Bis dahin hat er keine Stimme.`,
-    majorityAtRisk:
-      'Ohne die Daten dieses Kiosks hätte der Standort keine Mehrheit und würde nicht mehr verkaufen. Zuerst andere Kioske starten oder aufnehmen.',
-    othersHaveSales: 'Ein anderer Kiosk dieses Standorts läuft und hat die Verkäufe',
-    confirm: 'Beiseitelegen und neu starten',
+  restore: {
+    open: 'Wiederherstellen',
+    hint: 'Kein Kiosk hat mehr die Verkäufe. Eine Sicherung oder die alten Daten dieses Rechners verwenden.',
+    title: 'Aus einer Sicherung wiederherstellen',
+    stop: 'Dieser Kiosk hält an. Wählen Sie auf dem nächsten Bildschirm „Wiederherstellen“, oder gehen Sie dort zurück.',
+    choose: 'Wählen Sie eine Sicherung oder die Daten, die dieser Rechner beiseitegelegt hat. Das Neueste steht oben.',
+    isFinal:
+      'Das ist endgültig. Hat ein anderer Kiosk noch die Verkäufe, starten Sie stattdessen diesen: Dieser Kiosk lädt sie dann von selbst.',
+    notInstalled:
+      'Dieser Kiosk wurde in einem Terminal gestartet. Beenden Sie ihn, und rufen Sie das Programm restore mit einer Sicherung auf, oder mit dem neuesten Ordner unter „aside“ in seinem Datenordner. Die Demo starten Sie stattdessen mit --reset.',
   },
 
   startOver: {
     open: 'Neu anfangen',
     hint: 'Die Verkäufe dieses Rechners übergeben und als neuer Kiosk weitermachen. Oder den Standort wiederherstellen.',
-    stop: 'Dieser Kiosk hält an und fragt nach einem Code aus „Kiosk hinzufügen“ an einem Kiosk, der verkauft.',
+    stop: 'Dieser Kiosk hält an und fragt nach einem Code aus „Kiosk aufnehmen“ an einem Kiosk, der verkauft.',
     handIn: 'Er übergibt die Verkäufe, die dem Standort fehlen. Seine alten Daten bleiben auf diesem Rechner.',
     join: 'Er bekommt eine neue Nummer und behält Namen und Einstellungen.',
     restore:
       'Sind alle anderen Kioske verloren, wählen Sie auf dem nächsten Bildschirm „Wiederherstellen“. Bis zur Wahl können Sie zurück.',
-    onlyKiosk: 'Dies ist der einzige Kiosk. Solange er angehalten ist, verkauft der Standort nichts.',
+    onlyKiosk: 'Dies ist der einzige Kiosk mit Stimme. Solange er angehalten ist, verkauft der Standort nichts.',
     majorityAtRisk:
       'Ohne diesen Kiosk könnten die anderen nicht verkaufen. Starten Sie die ausgeschalteten, oder legen Sie diesen Kiosk zuerst still.',
     notInstalled:
-      'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk, der verkauft, mit „Kiosk hinzufügen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
+      'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk, der verkauft, mit „Kiosk aufnehmen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
     confirm: 'Kiosk anhalten',
   },
 

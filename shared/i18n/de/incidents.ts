@@ -1,10 +1,10 @@
-// Texts for the managers' list of wrong PINs and of refused and vouched links.
+// Texts for the managers' list of wrong PINs and of refused links.
 
 import type { Catalogue } from '../catalogue';
 
 export const incidents: Catalogue['incidents'] = {
   title: 'Vorfälle',
-  hint: 'Falsche PINs und auffällige Verbindungen an allen Kiosken',
+  hint: 'Falsche PINs, verlorene Daten und auffällige Verbindungen an allen Kiosken',
   none: 'Nichts vorgefallen',
   notice: (n) => (n === 1 ? 'Neuer Vorfall' : `${n} neue Vorfälle`),
   show: 'Anzeigen',
@@ -17,22 +17,22 @@ export const incidents: Catalogue['incidents'] = {
   otherClerks: 'weitere Mitarbeiter',
   otherMachines: 'weitere Rechner',
   kinds: {
+    'lost-data': (source) => `Daten verloren: ${source}`,
     'wrong-pin': (clerk) => `Falsche PIN für ${clerk}`,
     'refused-link': (source) => `Verbindung abgelehnt: ${source}`,
-    'vouched-link': (source) => `Verbindung auf das Wort eines anderen Kiosks angenommen: ${source}`,
     'refused-message': (source) => `Nachricht verworfen: ${source}`,
   },
+  healed: 'Er hat die Verkäufe von selbst von den anderen geladen. Geschieht es wieder, ersetzen Sie ihn.',
   guessing: 'Waren das keine Tippfehler, dann rät jemand. Klären Sie, wer am Bildschirm war.',
-  vouched: 'Das ist normal, wenn der Kiosk kürzlich hinzukam. Hat ihn niemand hinzugefügt, als gestohlen markieren.',
   reasons: {
     'no-key': 'Das ist kein Kiosk, vielleicht ein Netzwerkscanner.',
     'unknown-key': 'Sein Schlüssel ist hier unbekannt. Vielleicht gehört er zu einem anderen Standort.',
     'too-many-connections': 'Zu viele Verbindungen auf einmal. Hält das an, den Rechner vom Netz nehmen.',
     'wrong-code': 'Der Rechner wollte mit einem falschen Code beitreten. War das kein Tippfehler, klären Sie, wem er gehört.',
-    'before-restore': 'Dieser Kiosk stammt aus der Zeit vor der Wiederherstellung. Bitte ausschalten.',
+    left_behind: 'Dieser Kiosk stammt aus der Zeit vor der Wiederherstellung. Dort neu anfangen.',
     stolen: 'Er ist als gestohlen markiert und befindet sich in Ihrem Netz.',
     retired: 'Er ist stillgelegt, läuft aber noch. Dort neu anfangen.',
-    unlisted: 'Er wurde diesem Standort nicht hinzugefügt.',
+    replaced: 'Das ist eine alte Kopie eines Kiosks, dessen Stimme an eine andere ging. Dort neu anfangen.',
     'other-version': 'Er hat eine andere Version. Die ältere aktualisieren.',
     'bad-hello': 'Seine Angaben passen nicht zu seinem Schlüssel oder zu diesem Standort.',
     'runs-twice': 'Zwei Rechner verwenden diese Nummer. Einen davon ausschalten.',

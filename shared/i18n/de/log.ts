@@ -10,11 +10,11 @@ function describeChange(change: string): string {
   const [kind, kiosk = '', where = ''] = change.split(' ');
   switch (kind) {
     case 'add':
-      return `Kiosk ${kiosk} aufnehmen`;
+      return `Kiosk ${kiosk} eine Stimme geben`;
     case 'remove':
-      return `Kiosk ${kiosk} entfernen`;
-    case 'readmit':
-      return `Kiosk ${kiosk} wieder zulassen`;
+      return `Kiosk ${kiosk} die Stimme nehmen`;
+    case 'retire':
+      return `Kiosk ${kiosk} stilllegen`;
     case 'leader':
       return `Kiosk ${kiosk} als Hauptkiosk festlegen`;
     case 'address':

@@ -91,19 +91,18 @@ const REMEDIES: Readonly<Record<string, string>> = {
   EPERM: 'this user may not use the file: correct its owner and mode, then restart this kiosk',
 };
 
-type ChangeKind = 'add' | 'remove' | 'readmit' | 'leader' | 'address';
+type ChangeKind = 'add' | 'remove' | 'retire' | 'leader' | 'address';
 
 const NOT_ALLOWED: Readonly<Record<ChangeKind, (kiosk: number) => string>> = {
-  add: (kiosk) =>
-    `kiosk ${kiosk} can't be added: the site has the maximum number of members, or kiosk ${kiosk} is a member that lost its data (then use: change readmit ${kiosk})`,
+  add: (kiosk) => `kiosk ${kiosk} can't get a vote, because nine kiosks have one, which is the limit; it sells without one`,
   remove: (kiosk) => `kiosk ${kiosk} is the last member and can't be removed; add another one first`,
-  readmit: (kiosk) => `kiosk ${kiosk} can't be readmitted, because it has not lost its data; see status`,
+  retire: (kiosk) => `kiosk ${kiosk} is the last member and can't be retired; add another one first`,
   leader: (kiosk) => `kiosk ${kiosk} can't lead now, because it is unreachable or far behind; try again later`,
   address: (kiosk) => `kiosk ${kiosk} can't have this address; see its current one with status`,
 };
 
 /** The stages that a joining kiosk goes through before it is a member. */
-type JoiningStep = 'contacting' | 'catching_up' | 'voting';
+type JoiningStep = 'contacting' | 'catching_up' | 'introducing' | 'voting';
 
 const PERMITTED_ACTIONS = {
   sell: 'selling',
@@ -165,7 +164,7 @@ export const errors = {
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it has rejoined, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
+    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it is running again, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
   own_reserve_lost: (reserve: string) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${formatId(reserve)}`,
   reserve_quotas: (events: string) =>
@@ -292,7 +291,9 @@ export const errors = {
     "this site's kiosks have been changed thousands of times, so they can only be retired now; see in the log who did that, and restore an earlier backup",
   enrol_no_majority: () => "the site's kiosks have no majority, so no machine can join now; switch the missing kiosks on and try again",
   enrolment_of_other: (kiosk: number) => `kiosk ${kiosk} did not sign this enrolment; start joining again on the new machine`,
-  members_only: (kiosk: number) => `kiosk ${kiosk} is not a member of this site, so nothing was changed; do this at a kiosk that is`,
+  needed_for_majority: (kiosk: number) =>
+    `without the vote of kiosk ${kiosk}, too few members are running, so nothing was changed; switch the others on, or retire them first`,
+  kiosk_retired: (kiosk: number) => `kiosk ${kiosk} is retired for good; to use that machine again, let it start over`,
   no_such_kiosk: (kiosk: number) => `this site has no kiosk ${kiosk}, so nothing was changed; check the number`,
   kiosk_stolen: (kiosk: number) =>
     `kiosk ${kiosk} is marked as stolen and stays locked out; if you have the machine back, let it start over`,
@@ -302,7 +303,8 @@ export const errors = {
   stolen_not_saved: (kiosks: string) =>
     `kiosk ${kiosks} is locked out only until this kiosk restarts, because that can't be saved; check this kiosk's disk, and mark the theft at the others too`,
   stolen_not_logged: (kiosks: string) =>
-    `kiosk ${kiosks} is locked out at this kiosk only, because this one is not a member; mark it as stolen at a kiosk that sells too`,
+    `kiosk ${kiosks} is locked out at this kiosk only, because the log can't take that from here; mark it as stolen at a kiosk that sells too or, if no member is left, recover the site`,
+  stolen_all_members: () => 'no member would be left; recover the site at a kiosk that is still in your hands',
   clerks_exist: () => 'this site already has clerks; sign in as one of them',
   first_is_manager: () => 'the first clerk of a site must be a manager: add the permission "clerks"',
   clerk_exists: (clerk: string) => `clerk ${clerk} already exists; use another id, or change that one`,
@@ -364,6 +366,8 @@ export const errors = {
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
   code_of_other_site: () => 'this ticket is from another site, or was misread; scan it again, and admit nobody if it is refused again',
   code_forged: () => 'this code was misread, or the ticket is forged; scan it again, and call a manager if it is refused again',
+  code_of_other_log: () =>
+    "this ticket can't be checked here, because it names a log that this kiosk lacks; call a manager, who can import that log's sales",
   signer_unknown: (kiosk: number) =>
     `this ticket can't be checked here, because the key of kiosk ${kiosk} is not known yet; scan it at a connected kiosk`,
   signer_stolen: (kiosk: number) =>
@@ -397,13 +401,13 @@ export const errors = {
   other_site: (ownSite: string, site: string) => `this is a kiosk of site ${ownSite}, not of ${site}; use that name`,
   no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
   recover_removed: () =>
-    'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
+    'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at another kiosk, or restore a backup',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
   recover_asks: (site: string, events: readonly { readonly id: string; readonly n: number }[], absentIds: readonly number[]) =>
     `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
-  kiosk_nowhere: (kiosk: number, op: string, knownIds: readonly number[]) =>
-    `the address of kiosk ${kiosk} is unknown: use ${op} ${kiosk} host:port, or add it to the site file (which has ${knownIds.join(', ')})`,
+  vote_awaits_voters: (kiosk: number, voters: readonly number[]) =>
+    `kiosk ${kiosk} sells, and gets its vote once kiosk ${voters.join(', ')} is switched on or retired`,
   say_where: (kiosk: number) => `the new address of kiosk ${kiosk} is missing: change address ${kiosk} host:port`,
   still_joining: (kiosk: number, step: JoiningStep, address: string | null) =>
     `${
@@ -421,10 +425,8 @@ export const errors = {
   not_permitted: (permission: keyof typeof PERMITTED_ACTIONS) =>
     `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
   needs_pin: () => "this needs a manager's PIN; try again, and enter it when you are asked",
-  only_member_rejoins: () =>
-    "this kiosk is the site's only member that has its data and is not stolen, so no other could give it the sales back; if its data is damaged, choose Start over, then Restore",
   no_pin_to_check: () =>
-    "this kiosk has not loaded the site's clerks, so it can't check a manager's PIN; try again once it is selling. Until then it can only rejoin or start over",
+    "this kiosk has not loaded the site's clerks, so it can't check a manager's PIN; try again once it is selling. Until then it can only start over, or restore the site",
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
@@ -500,9 +502,8 @@ export const errors = {
     `the disk does not answer, so sales or printing may be stuck; use another kiosk, and check the disk with ${file}`,
   disk_silent: (folder: string) =>
     `the disk with ${folder} does not answer, so this kiosk can't sell: use another kiosk, and check the disk`,
-  snapshot_damaged: (file: string) => `the snapshot file ${file} is damaged or missing; restart this kiosk with --rejoin`,
-  history_contradicts: (slot: number) =>
-    `the log and the history of this kiosk differ up to slot ${slot}: restart it with --rejoin, which sets its data aside`,
+  snapshot_damaged: (file: string) => `the snapshot file ${file} is damaged or missing; these data can't be used`,
+  history_contradicts: (slot: number) => `the log and the history of this kiosk differ up to slot ${slot}; these data can't be used`,
   journal_miscounted: (file: string, recordsInFile: number, recordsLoaded: number) =>
     `the journal ${file} holds ${recordsInFile} records, but the database reads ${recordsLoaded}; this kiosk must not vote`,
   data_older: (file: string) =>
@@ -511,14 +512,17 @@ export const errors = {
   too_old: (version: number) => `the site now uses commands of version ${version}, which this kiosk does not support: update this kiosk`,
   disk_forgot: (peer: number, heardRound: number, heardSlot: number, hadRound: number, hadSlot: number) =>
     `kiosk ${peer} remembers a vote of this kiosk in ballot ${heardRound} and slot ${heardSlot}, but its disk only had ballot ${hadRound} and slot ${hadSlot}: the disk has lost data, so this kiosk must not vote`,
-  start_again: (why: LocalizedMessage, kiosk: number): string =>
-    `${formatMessage(why)}; restart it: it sets its data aside, joins as a new kiosk, and votes again after change readmit ${kiosk}`,
+  healing: () => 'this kiosk has lost data; wait a moment: it sets aside what is damaged, and loads the sales from the others',
+  keeps_losing_data: () =>
+    'this kiosk has lost data again and again, so its disk or its memory is probably broken; have the machine repaired, and then start over',
+  recovery_not_saved: () =>
+    'outcome unknown: the disk has not confirmed the recovery; check the disk, and recover again if nothing is sold',
 
   other_log_sells: (kiosk: number) =>
     `since a recovery or a restore, kiosk ${kiosk} has another log of this site, so nothing is sold here: keep one of the two sites, and start over on the machines of the other`,
   kiosk_left_behind: (kiosk: number) => `kiosk ${kiosk} was left behind by a recovery or a restore: start over on that machine`,
   states_differ: (self: number, others: readonly number[]) =>
-    `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
+    `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, stop the wrong one, recover the site at the other, and then start over on the wrong one`,
 
   // Warnings.
   clock_ahead: (seconds: number, time: string, siteTime: string) =>
@@ -542,6 +546,11 @@ export const errors = {
   // Conditions that make a kiosk wait. It resumes automatically once they are resolved.
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
   own_certificate_revoked: (kiosk: number) => `kiosk ${kiosk} was marked as stolen; to use this machine again, let it start over`,
+  own_key_retired: (kiosk: number) => `kiosk ${kiosk} was retired; to use this machine again, let it start over`,
+  own_vote_replaced: (kiosk: number) =>
+    `the site has gone on with another copy of kiosk ${kiosk}; to use this machine again, let it start over`,
+  shut_out: () => "this kiosk can't link with any of the kiosks that are selling; let it start over",
+  deceived: () => 'a stolen or retired kiosk has given this one false entries; let it start over',
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>
@@ -577,7 +586,6 @@ export const errors = {
   start_over_no_majority: () =>
     'too few kiosks of the site are connected; start the others. If the site needs this kiosk for its majority, start it again and retire it first',
   start_over_needed: () => 'the site would lose its majority without this kiosk; start its other kiosks, or add one, then try again',
-  start_over_same_key: () => 'the kiosk that shows this code has the same keys as this machine; get a code at another kiosk',
   start_over_too_large: (folder: string) =>
     `the data in ${folder} are too large to hand in; move that folder to a kiosk of the site and import it there, then start over`,
   start_over_not_handed_in: () =>
@@ -628,7 +636,7 @@ export function notSelling(why: NotSelling, kiosk: number): string {
     case 'founding':
       return `waiting for kiosk ${why.awaited.join(' and ')} to open the site`;
     case 'removed':
-      return `kiosk ${kiosk} was removed from the site; to sell here, add it again at a kiosk that sells, or start over`;
+      return errors.own_key_retired(kiosk);
     case 'stolen':
       return errors.own_certificate_revoked(kiosk);
     case 'fetching':

@@ -8,8 +8,8 @@ export const flows = {
   kioskName: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `Kiosk ${id} (${name})`),
   pin: 'This needs the PIN of a manager.',
   failureRisk: {
-    one: 'With one kiosk, a failure stops all sales, and a broken disk loses everything since the last backup. Three kiosks survive one failure.',
-    two: 'With two kiosks, both are needed: if either fails, sales stop until it is back or you recover the site. Three kiosks survive one failure.',
+    one: 'With one voting kiosk, a failure stops all sales, and a broken disk can lose everything since the last backup. Three survive one failure.',
+    two: 'With two voting kiosks, both are needed: if either fails, sales stop until it is back or you recover the site. Three survive one failure.',
   },
   needsMajority: 'This needs a majority of the kiosks, and this kiosk has none now. Switch the others on, or check the network.',
   restarting: 'The kiosk is restarting …',
@@ -53,35 +53,44 @@ export const flows = {
     enter: 'On the new machine, choose “Join a site” or “Start over”, and enter this code.',
     address: 'It must be on this network. If it asks for an address:',
     timeLeft: (time: string) => `Works once, for ${time} min. Keep this dialog open.`,
-    deadMember: (kiosk: string) => `${kiosk} is out of service. Repair or retire it first, or sales may stop if the new machine fails.`,
+    question: 'Is the new machine always on?',
+    alwaysOn: { title: 'Always on', hint: 'It gets a vote, and so helps the site to survive a failure.' },
+    sometimesOff: {
+      title: 'Sometimes off',
+      hint: 'It sells without a vote, and may be switched off at any time. Choose this for a laptop.',
+    },
+    sellsAtOnce: 'The new kiosk sells at once.',
     expired: 'This code is no longer valid. Get a new one.',
     failed: 'A machine used the code, but the site could not confirm it. Check that the other kiosks are running, and get a new code.',
     newCode: 'New code',
     joining: (kiosk: string) => `${kiosk} has used the code`,
     joiningText: 'It is loading the sales. You may close this dialog.',
     unknownMachine: 'That is not our machine',
-    joined: (kiosk: string) => `${kiosk} is a member, and can sell.`,
+    joined: {
+      has: (kiosk: string) => `${kiosk} sells, and has a vote.`,
+      comes: (kiosk: string) => `${kiosk} sells, and gets its vote by itself.`,
+      none: (kiosk: string) => `${kiosk} sells, and may be switched off at any time.`,
+    },
     another: 'Add another kiosk',
   },
 
   replace: {
     open: 'Replace',
     hint: 'A new machine takes its place, and the old one is retired.',
-    retireFirst: 'Retire the old kiosk first. Otherwise sales would stop if the new machine failed while it joins.',
-    addNew: 'Add the new machine',
     title: (id: number) => `Replace kiosk ${id}`,
     takesName: (name: string) => `The new machine takes the name “${name}”, whichever name is entered there.`,
     retireLater: (id: number) => `If you close it, retire kiosk ${id} afterwards: choose More on its card, then Retire.`,
     unfinished: (successor: number) => `Kiosk ${successor} replaces it: choose More, then Replace, to finish`,
-    joined: (successor: number) => `The new machine has joined as kiosk ${successor}. Now retire the old one.`,
+    joined: (successor: number) => `The new machine has joined as kiosk ${successor}.`,
+    retireNow: 'Now retire the old kiosk.',
   },
 
   retire: {
     open: 'Retire',
-    hint: 'It stops selling, and is no longer part of the site.',
+    hint: 'It stops selling, and leaves the site for good.',
     title: (id: number) => `Retire kiosk ${id}`,
     connected: (kiosk: string) =>
-      `${kiosk} returns its reserve, stops selling and is removed from the site. Leave it on until that is done.`,
+      `${kiosk} stops selling, returns any reserve, and leaves the site for good. Leave it on until that is done.`,
     unreachable: (kiosk: string) => `${kiosk} does not answer, but its keys still work.`,
     unreachableWithReserve: (kiosk: string) =>
       `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
@@ -90,11 +99,11 @@ export const flows = {
     inPossession: 'We have the machine, and it is switched off',
     missing: 'We don’t have it: mark it as stolen',
     afterwards: (cost: string) => `Afterwards: ${cost}`,
-    onlyKiosk: 'This is the only kiosk of the site, so it can’t be retired. Add another one first.',
+    onlyKiosk: 'This is the only kiosk with a vote, so it can’t be retired. First add another one, or give another a vote.',
     done: (kiosk: string) => `${kiosk} is retired.`,
     reserveLeft: (n: number) => `It could not return its reserve. Tickets that stay out of sale until you write it off: ${n}.`,
     disposalHint:
-      'The machine still has its keys. Before you give it away, wipe or destroy its disk. To use it again, choose “Start over” on it.',
+      'The machine still has the site’s data. Before you give it away, wipe or destroy its disk. To use it again, choose “Start over” on it.',
   },
 
   writeOff: {
@@ -107,7 +116,7 @@ export const flows = {
       `Kiosk ${id} has handed in its sales up to these numbers: ${numbers}. If its data were an old copy, it may have sold more.`,
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
     ledger:
-      'If it has rejoined, it reports its sales by itself. Otherwise, if its disk can be read, copy its data folder to a USB stick and plug that in here, to import its sales first.',
+      'If it is running again, it reports its sales by itself. Otherwise, if its disk can be read, copy its data folder to a USB stick and plug that in here, to import its sales first.',
     import: (file: string) => `Import ${file}`,
     imported: (n: number) => `The data were imported. Sales that were new: ${n}.`,
     differences: (file: string) => `What else differs is listed in ${file}.`,
@@ -129,14 +138,13 @@ export const flows = {
       `${kiosk} will be locked out and removed. Its reserve will stay out of sale, and the gates will refuse tickets that it has not reported. Its other tickets stay valid.`,
     irreversible: 'This can’t be undone. If the machine turns up, it has to start over.',
     enrolled:
-      'These kiosks joined through it or are still joining, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
-    retired: (kiosk: string) => `${kiosk} (retired)`,
+      'These kiosks joined through it, and a thief can add kiosks too. Tick only those that you did not add or don’t recognise: they will be locked out for good as well.',
     addedAt: (kiosk: string, time: string) => `${kiosk}, added ${time}`,
     confirm: 'Mark as stolen',
-    lost: (kiosk: string) =>
-      `${kiosk} is from before the restore, so this site can’t stop it. It goes on selling the same seats, and the gates refuse its new tickets. If you can get to it, switch it off instead.`,
+    leftBehind: (kiosk: string) =>
+      `${kiosk} was left behind by a recovery or a restore, so this site can’t stop it. It may go on selling the same seats, and the gates refuse its new tickets. If you can get to it, let it start over instead.`,
     notInPossession: 'It is not in our hands',
-    lostDone: (kiosk: string) =>
+    leftBehindDone: (kiosk: string) =>
       `${kiosk} is marked as stolen, and no longer holds up sales here. That machine itself may still be selling.`,
     stopsSales:
       'The site would lose its majority, and sales would stop until you switch other kiosks on or recover. Retiring first avoids that.',
@@ -147,8 +155,6 @@ export const flows = {
     onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
     backups: (id: number) =>
       `The thief has the backup code, and could read any backup that he gets hold of, even a later one. Keep the backups locked away, and write “kiosk ${id} stolen” on the recovery sheet, so that nobody restores a backup that it has signed.`,
-    oldBackups:
-      'That machine has the old backup code. Lock away or destroy the backups from before the restore. It can’t open the new ones.',
     changePins: 'Change the PINs',
     showShifts: 'Show the shifts',
     pins: 'A thief can work out the PINs from its disk, so give everybody a new PIN under Clerks. Then make a new reset code under Backups.',
@@ -174,7 +180,7 @@ export const flows = {
     isOff: (kiosk: string) => `${kiosk} is switched off or destroyed`,
     progress: (n: number) =>
       `This kiosk has ${n} log entries. If another one has survived, compare this number, and recover at the one with the most.`,
-    otherKioskAhead: (kiosk: string) => `${kiosk} knows more sales than this one. Recover there instead.`,
+    otherKioskAhead: (kiosk: string) => `${kiosk} may know more sales than this one. Recover there instead.`,
     notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
     unseenHint:
       'How many tickets may the missing kiosks have sold without this one? So many are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
@@ -187,17 +193,15 @@ export const flows = {
     gates: 'The gates admit the tickets of lost sales, if their numbers are held back.',
   },
 
-  rejoin: {
-    open: 'Rejoin',
-    hint: 'Set this kiosk’s data aside, and load the sales from the others.',
-    title: 'Rejoin the site',
-    quarantine: 'This kiosk sets its data aside and restarts. Nothing is erased.',
-    load: 'It loads the sales from the other kiosks, which must be running.',
-    unreported: (n: number) => `Offline sales that only this kiosk knows: ${n}. It reports them once it has loaded the others’ sales.`,
-    readmit: (id: number) => `At a selling kiosk, open Kiosks and choose Readmit or Add for kiosk ${id}. Until then it has no vote.`,
-    majorityAtRisk: 'The site would have no majority without this kiosk’s data, and would stop selling. Start or add other kiosks first.',
-    othersHaveSales: 'Another kiosk of this site is running and has the sales',
-    confirm: 'Set aside and restart',
+  restore: {
+    open: 'Restore',
+    hint: 'No kiosk has the sales any more. Use a backup, or this machine’s old data.',
+    title: 'Restore the site',
+    stop: 'This kiosk stops. Choose Restore on the next screen, or go back there.',
+    choose: 'Choose a backup, or the data that this machine has set aside. The newest is listed first.',
+    isFinal: 'A restore is final. If another kiosk still has the sales, start that one instead: this kiosk then loads them by itself.',
+    notInstalled:
+      'This kiosk was started from a terminal. Stop it, and run the program restore with a backup, or with the newest folder under “aside” in its data folder. Start the demo with --reset instead.',
   },
 
   startOver: {
@@ -207,7 +211,7 @@ export const flows = {
     handIn: 'It hands in the sales that the site lacks. Its old data stay on this machine.',
     join: 'It gets a new number, and keeps its name and its settings.',
     restore: 'If all other kiosks are lost, choose Restore on the next screen. Until you choose, you can go back.',
-    onlyKiosk: 'This is the only kiosk, so the site sells nothing while it is stopped.',
+    onlyKiosk: 'This is the only kiosk with a vote, so the site sells nothing while it is stopped.',
     majorityAtRisk: 'The other kiosks could not sell without this one. Start those that are off, or retire this kiosk first.',
     notInstalled:
       'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk that sells, stop this one, and start it with --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',

@@ -1,10 +1,10 @@
-// Texts for the managers' list of wrong PINs and of refused and vouched links.
+// Texts for the managers' list of wrong PINs and of refused links.
 
 import type { LinkReason, MessageReason } from '../../domain/incidents';
 
 export const incidents = {
   title: 'Incidents',
-  hint: 'Wrong PINs and suspicious links at all kiosks',
+  hint: 'Wrong PINs, lost data and suspicious links at all kiosks',
   none: 'Nothing has happened',
   notice: (n: number): string => (n === 1 ? 'New incident' : `${n} new incidents`),
   show: 'Show',
@@ -17,22 +17,22 @@ export const incidents = {
   otherClerks: 'other clerks',
   otherMachines: 'other machines',
   kinds: {
+    'lost-data': (source: string) => `Data lost: ${source}`,
     'wrong-pin': (clerk: string) => `Wrong PIN for ${clerk}`,
     'refused-link': (source: string) => `Link refused: ${source}`,
-    'vouched-link': (source: string) => `Link accepted on another kiosk’s word: ${source}`,
     'refused-message': (source: string) => `Message ignored: ${source}`,
   },
+  healed: 'It has loaded the sales from the others by itself. If this happens again, replace it.',
   guessing: 'If these were not typos, somebody is guessing. Find out who was at the screen.',
-  vouched: 'This is normal if the kiosk was added recently. If nobody added it, mark it as stolen.',
   reasons: {
     'no-key': 'It is not a kiosk. It may be a network scanner.',
     'unknown-key': 'Its key is not known here. It may belong to another site.',
     'too-many-connections': 'It opened too many connections. If this goes on, take it off the network.',
     'wrong-code': 'It tried to join with a wrong code. If that was no typo, find out whose machine it is.',
-    'before-restore': 'It is a kiosk from before the site was restored or recovered. Switch it off.',
+    left_behind: 'It is a kiosk from before the site was restored or recovered. Let it start over.',
     stolen: 'It was marked as stolen, and is on your network.',
     retired: 'It was retired, but is still running. Let it start over.',
-    unlisted: 'It has not been added to this site.',
+    replaced: 'It is an old copy of a kiosk whose vote has gone to another. Let it start over.',
     'other-version': 'It runs another version. Update the older one.',
     'bad-hello': 'What it says about itself does not match its key or this site.',
     'runs-twice': 'Two machines use this number. Switch one of them off.',

@@ -9,11 +9,11 @@ function describeChange(change: string): string {
   const [kind, kiosk = '', where = ''] = change.split(' ');
   switch (kind) {
     case 'add':
-      return `Add kiosk ${kiosk}`;
+      return `Give kiosk ${kiosk} a vote`;
     case 'remove':
-      return `Remove kiosk ${kiosk}`;
-    case 'readmit':
-      return `Readmit kiosk ${kiosk}`;
+      return `Take the vote of kiosk ${kiosk}`;
+    case 'retire':
+      return `Retire kiosk ${kiosk}`;
     case 'leader':
       return `Make kiosk ${kiosk} the leader`;
     case 'address':

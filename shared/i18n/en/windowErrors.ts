@@ -27,11 +27,8 @@ export const errors: MessageFormatters = {
   printed: (sale) => `tickets or a receipt of sale ${sale} were issued, so it can only be refunded; do that under Sales`,
   may_be_printed: (sale, kiosk) =>
     `kiosk ${kiosk} may have printed sale ${sale} offline; cancel it at that kiosk, or refund it under Sales`,
-  no_member: (kiosk) => `kiosk ${kiosk} is not a member of this site; the members are listed under Kiosks`,
+  no_member: (kiosk) => `kiosk ${kiosk} has no vote; the voters are listed under Kiosks`,
   change_not_allowed(kind, kiosk) {
-    if (kind === 'add')
-      return `kiosk ${kiosk} can't be added; retire another kiosk if the site is full, or choose Readmit if kiosk ${kiosk} lost its data`;
-    if (kind === 'readmit') return `kiosk ${kiosk} can't be readmitted; that is only for a member that has lost its data`;
     if (kind === 'address') return `kiosk ${kiosk} can't have this address; compare it with the one that its own Kiosks screen shows`;
     return clientErrors.change_not_allowed(kind, kiosk);
   },
@@ -46,15 +43,9 @@ export const errors: MessageFormatters = {
   no_open_shift: () => 'no shift is open at this kiosk; open one under Shift',
   recover_asks: () => 'nothing was changed, because the last seen ticket number of an event is missing; enter one for each event',
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; retire the kiosks that are gone',
-  kiosk_nowhere: (kiosk) => `the address of kiosk ${kiosk} is unknown; start that kiosk, or let the machine join with "Add kiosk"`,
   say_where: (kiosk) => `the new address of kiosk ${kiosk} is missing; enter it as host:port`,
   still_joining: (kiosk, _step, address) =>
-    `kiosk ${kiosk} is not a member yet; check that it is running${address === null ? '' : ` at ${address}`}. The site keeps trying until you choose Withdraw`,
-  snapshot_damaged: (file) => `the snapshot file ${file} is damaged or missing; choose Rejoin`,
-  history_contradicts: (slot) => `the log and the history of this kiosk differ up to slot ${slot}; choose Rejoin`,
-  start_again: (why, kiosk) => `${formatMessage(why)}; choose Rejoin, then readmit kiosk ${kiosk} at a selling kiosk`,
-  states_differ: (self, others) =>
-    `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, choose Rejoin at the wrong one`,
+    `kiosk ${kiosk} has no vote yet; check that it is running${address === null ? '' : ` at ${address}`}. The site keeps trying until you choose Withdraw`,
 };
 
 /** Formats a message. The text begins with a lower-case letter, so that it can be part of a sentence. */
@@ -65,7 +56,7 @@ export function formatMessage({ code, values }: LocalizedMessage): string {
 /** Explains why a kiosk can't sell. The text begins with a lower-case letter. */
 export function notSelling(why: NotSelling, kiosk: number): string {
   if (why.kind === 'no_sales')
-    return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, choose Start over, then Restore';
+    return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, choose Restore';
   if (why.kind === 'no_majority')
     return `check the network cable, and switch the other kiosks on (${why.reached} of ${why.members} connected)`;
   if (why.kind === 'electing') return 'the kiosks are reconnecting; try again in a moment';
