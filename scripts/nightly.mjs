@@ -8,9 +8,9 @@ import { startDisplay, windowEnvironment } from './start/display.mjs';
 
 const HELP = `npm run nightly [-- --minutes 30]
 
-Long versions of the tests and the benches, one after another. They take up to 250 minutes, of which 90 are simulation:
+Long versions of the tests and the benches, one after another. They take up to 270 minutes, of which 90 are simulation:
 
-  all tests   as npm test -- all, but with every seed, and with the slowest tests in windows
+  all tests   as npm test -- all, but with every seed, 30 random walks on real kiosks, and the slowest tests in windows
   simulation  random seeds for this many minutes, then as long with reserves, and as long with gray failures
   spec        every state of the specifications in large bounds, for at most an hour
   nemesis     20 runs of 20 s with real kiosks, cuts of every minority of three and of five kiosks, and 10 runs with reserves

@@ -1,0 +1,162 @@
+/** Checks the end of a walk against what customers were told. */
+import { expect } from 'vitest';
+import type { Request } from '../../shared/api/requests';
+import { isFinal, type Response, type ShowResponse } from '../../shared/api/responses';
+import type { BuyResponse } from '../../shared/commands/buy';
+import { SHOW_ENTRIES_MAX } from '../../shared/commands/show';
+import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { programCommand, programEnvironment, TestProcess } from '../harness/process';
+import { listSales } from './customers';
+import { listRecorded, type Receipt, type Sale, type Ticket } from './receipts';
+import { demand, EVENT, type Kiosk, type Log, type Venue } from './venue';
+
+/** A sale that the site has. Its id in the log differs from the one on its tickets if a request that timed out has taken that. */
+interface Entry {
+  readonly sale: Sale;
+  readonly loggedId: string;
+}
+
+export class Verdict {
+  private requestCount = 0;
+
+  constructor(
+    private readonly venue: Venue,
+    private readonly log: Log,
+  ) {}
+
+  async check(): Promise<void> {
+    const { venue, log } = this;
+    venue.note('== the verdict');
+    for (const { data } of venue.running) for (const receipt of await listRecorded(venue.receipts, data)) log.owed.add(receipt);
+    const newNumbers = await this.sellEverywhere();
+    const entries = await this.findSales();
+    const valid = await this.admitAll(entries);
+    const numbers = valid.map(({ number }) => number);
+    await this.checkAlarms(numbers.filter((number, index) => numbers.indexOf(number) !== index));
+    newNumbers.push(...(await this.sellOut()));
+    expect(
+      newNumbers.filter((number, index) => numbers.includes(number) || newNumbers.indexOf(number) !== index),
+      'the numbers that the site sells again',
+    ).toEqual([]);
+    for (const { sale, loggedId } of entries.filter((entry) => valid.includes(entry.sale.tickets[0]!))) {
+      const response = await this.ask({ op: 'void', sale: loggedId, manager: true, id: this.newId() });
+      expect(response, `the refund of ${sale.id}`).toMatchObject({ ok: true, tickets: sale.tickets.map(({ number }) => number) });
+    }
+    await this.audit();
+  }
+
+  /** Sells a ticket at each running kiosk, and checks that all have one log. Returns the numbers. */
+  private async sellEverywhere(): Promise<number[]> {
+    const { running } = this.venue;
+    const numbers: number[] = [];
+    for (const kiosk of running) {
+      const response = await this.ask({ op: 'buy', items: [{ n: 1 }], id: this.newId() }, kiosk);
+      expect(response, `a sale at ${kiosk}`).toMatchObject({ ok: true });
+      numbers.push(...(response as BuyResponse).tickets);
+    }
+    await demand('all kiosks have the same log', async () => {
+      const responses = await Promise.all(running.map((kiosk) => this.ask({ op: 'show', last: 1 }, kiosk)));
+      return new Set(responses.map((response) => (response as ShowResponse).state.hash)).size === 1;
+    });
+    return numbers;
+  }
+
+  /** Checks that the log has no sale twice, and each that it owes. Returns those that it has. */
+  private async findSales(): Promise<Entry[]> {
+    const { log } = (await this.ask({ op: 'show', from: 1, last: SHOW_ENTRIES_MAX })) as ShowResponse;
+    const logged = log
+      .flatMap(({ commands }) => commands)
+      .flatMap(({ op, requestId, result }) => {
+        if (!result.ok || result.duplicate) return [];
+        if (op === 'buy') return { requestId, sale: result.sale, items: result.items };
+        return op === 'import' || op === 'settle' ? result.sales : [];
+      });
+    return listSales(this.venue).flatMap((sale) => {
+      const numbers = String(sale.tickets.map(({ number }) => number));
+      const matches = logged.filter(({ requestId, items }) => requestId === sale.requestId && String(items[0]!.tickets) === numbers);
+      expect(this.log.owed.has(sale) ? [1] : [0, 1], `how often the log has sale ${sale.id}`).toContain(matches.length);
+      return matches.map((match) => ({ sale, loggedId: match.sale }));
+    });
+  }
+
+  /** Brings every ticket to a gate, which must admit it unless it was refunded or used. Returns those that are not refunded. */
+  private async admitAll(entries: readonly Entry[]): Promise<Ticket[]> {
+    const { receipts } = this.venue;
+    const valid: Ticket[] = [];
+    const admitted = new Set<number>();
+    for (const { sale } of entries)
+      for (const ticket of sale.tickets) {
+        const refunds = receipts.filter((receipt) => receipt.kind === 'refund' && receipt.sale === sale);
+        const scans = receipts.filter((receipt) => receipt.kind === 'admission').filter((scan) => scan.ticket.number === ticket.number);
+        const isOwed = (some: readonly Receipt[]) => some.some((receipt) => this.log.owed.has(receipt));
+        const wasUsed = isOwed(scans.filter((scan) => scan.ticket === ticket));
+        const mayBeValid = !isOwed(refunds);
+        const allowed = [
+          ...(refunds.length > 0 ? ['already_void'] : []),
+          // A number admits one person, even if it was sold twice.
+          ...(mayBeValid && (scans.length > 0 || admitted.has(ticket.number)) ? ['already_used'] : []),
+          ...(mayBeValid && !wasUsed && !admitted.has(ticket.number) ? ['admitted'] : []),
+        ];
+        const response = await this.ask({ op: 'admit', code: ticket.code, gate: EVENT, id: this.newId() });
+        const outcome = response.ok ? 'admitted' : response.reason;
+        expect(allowed, `ticket ${ticket.number} of sale ${sale.id} (${response.ok ? outcome : response.message})`).toContain(outcome);
+        if (response.ok) admitted.add(ticket.number);
+        if (outcome !== 'already_void') valid.push(ticket);
+      }
+    this.venue.note(`the site has ${entries.length} of ${listSales(this.venue).length} sales, and has admitted ${admitted.size} tickets`);
+    return valid;
+  }
+
+  private async checkAlarms(doubled: readonly number[]): Promise<void> {
+    if (doubled.length > 0) this.venue.note(`sold twice: ${doubled.join(' ')}`);
+    for (const [kiosk, { warnings }] of await this.venue.survey())
+      for (const number of doubled)
+        expect(warnings.join('\n'), `the warnings of ${kiosk}`).toContain(`ticket ${number} of ${EVENT} was sold twice`);
+  }
+
+  /** Writes off all that is lost or held back, as if every sale had been handed in, and sells the rest. Returns the numbers. */
+  private async sellOut(): Promise<number[]> {
+    const show = async () => ((await this.ask({ op: 'show', last: 1 })) as ShowResponse).state;
+    const { reserves = [], heldBack = [] } = await show();
+    for (const { id } of [...reserves.filter(({ state }) => state === 'lost'), ...heldBack]) {
+      const response = await this.ask({ op: 'write-off', reserve: id, soldUpTo: [{ event: EVENT, upTo: 0 }], id: this.newId() });
+      expect(response, `the write-off of ${id}`).toMatchObject({ ok: true });
+    }
+    const numbers: number[] = [];
+    await demand('the event is sold out', async () => {
+      const n = Math.min(MAX_TICKETS_PER_BUY, (await show()).events[0]!.remaining);
+      if (n === 0) return true;
+      const response = await this.ask({ op: 'buy', items: [{ n }], id: this.newId() });
+      if (response.ok) numbers.push(...(response as BuyResponse).tickets);
+      return false;
+    });
+    return numbers;
+  }
+
+  private async audit(): Promise<void> {
+    const { running } = this.venue;
+    await Promise.all(running.map((kiosk) => this.venue.switchOff(kiosk, 'SIGTERM')));
+    const command = [...programCommand('audit'), ...running.map(({ data }) => data), '--site', running[0]!.siteFile];
+    const { status, stdout, stderr } = await new TestProcess(command, { env: programEnvironment() }).finish();
+    expect(status, `the audit: ${stdout}${stderr}`).toBe(0);
+  }
+
+  /** Repeats a request until its response is final. By default, the running kiosks take turns. */
+  private ask(request: Request, at?: Kiosk): Promise<Response> {
+    const { running } = this.venue;
+    const kiosk = at ?? running[this.requestCount % running.length]!;
+    return demand(`${kiosk} has answered ${JSON.stringify(request)}`, async () => {
+      const response = await this.venue.ask(kiosk, request);
+      return (
+        isFinal(response) &&
+        (response.ok ? !('confirmed' in response) || response.confirmed : response.reason !== 'unreachable') &&
+        response
+      );
+    });
+  }
+
+  private newId(): string {
+    this.requestCount += 1;
+    return `verdict-${this.requestCount}`;
+  }
+}

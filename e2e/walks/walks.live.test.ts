@@ -1,0 +1,42 @@
+/**
+ * Random walks through all that a manager and fate can do to real paired kiosks, with customers in between. Afterwards the remedies must
+ * lead to one site that sells, and that honours every ticket that was handed in. To repeat walks: SEED=7,8 npx vitest run e2e/walks
+ */
+import { it } from 'vitest';
+import { Random } from '../../main/simulator/random';
+import { byDepth } from '../../shared/testing/depth';
+import { slowDescribe } from '../../shared/testing/slow';
+import { openHosts } from '../harness/liveSite';
+import { serveCustomers } from './customers';
+import { Manager } from './manager';
+import { openSite, takeStep } from './steps';
+import { MACHINES, Venue } from './venue';
+import { Verdict } from './verdict';
+
+const STEP_COUNT = 10;
+const WALK_TIMEOUT_MS = 600_000;
+/** The three seeds of `all` are chosen so that together they take most kinds of steps, and sell numbers twice. */
+const SEEDS =
+  process.env.SEED?.split(',').map(Number) ??
+  byDepth({ quick: [], all: [2, 13, 14], nightly: Array.from({ length: 30 }, (_, index) => index + 1) });
+
+slowDescribe('after a random walk, the remedies lead to one site that honours its tickets', () => {
+  it.for(SEEDS)('seed %i', { timeout: WALK_TIMEOUT_MS }, async (seed, context) => {
+    const venue = new Venue(await openHosts(context, MACHINES));
+    context.onTestFinished(() => venue.close());
+    context.onTestFailed(() => console.error(`The walk with SEED=${seed} has failed. ${venue.report()}`));
+    // Each part has its own generator, so that a response that depends on timing shifts no later choices.
+    const seeds = new Random(seed);
+    const newRandom = () => new Random(seeds.int(0, 2 ** 32));
+
+    await openSite(venue);
+    await serveCustomers(venue, newRandom(), 0);
+    await venue.backUp(venue.running[0]!);
+    for (let round = 1; round <= STEP_COUNT; round += 1) {
+      await takeStep(venue, newRandom());
+      await serveCustomers(venue, newRandom(), round);
+    }
+    await new Verdict(venue, await new Manager(venue, newRandom()).putInOrder()).check();
+    if (process.env.SEED) console.log(`SEED=${seed} ${venue.report()}`);
+  });
+});
