@@ -171,7 +171,7 @@ describe('lost data', () => {
     await site.killKiosks([victim, follower]);
     await rm(site.dataFolder(victim), { recursive: true });
     await site.start(victim);
-    await site.expectStatus(victim, { role: 'learner', connected: [leader] });
+    await site.expectStatus(victim, { role: 'learner', applied: (await site.status(leader)).applied });
     expect((await site.status(victim)).incarnation).not.toBe(oldIncarnation);
     // Two kiosks run, and only one of them votes: nothing can be sold.
     expect(await site.buy(leader, 'stranded', { timeoutMs: 1_500 })).toMatchObject({ ok: false });

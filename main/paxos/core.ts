@@ -164,13 +164,7 @@ export class Core {
 
   /** Reports whether a node belongs to the current configuration, or to a committed one that is not yet in force. */
   decidesUncommittedSlot(identity: Identity): boolean {
-    return this.decidesSlotFrom(identity, this.log.commitIndex + 1);
-  }
-
-  /** Reports whether a node decides an uncommitted slot, or any slot from `slot` on. */
-  decidesSlotFrom(identity: Identity, slot: Slot): boolean {
-    const first = Math.min(slot, this.log.commitIndex + 1);
-    return this.log.configurations.listFromSlot(first).some(({ members }) => isMember(members, identity));
+    return this.log.configurations.listFromSlot(this.log.commitIndex + 1).some(({ members }) => isMember(members, identity));
   }
 
   /** The members that decide the first uncommitted slot. */

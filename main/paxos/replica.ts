@@ -241,10 +241,7 @@ export class Replica<A extends App = AnyApp> {
         this.onStatus(from, message.status);
         break;
       case 'log-request':
-        // Send log pages to a non-member only while this node has a leader. A node without a leader may hold an obsolete log from before a
-        // forced recovery, and must not spread it. Members are always served, because they may need to catch up in order to elect a leader.
-        // So is a node that still takes itself for one, or it would go on campaigning.
-        if (this.canPropose || core.decidesSlotFrom(from, message.fromSlot)) learner.onRequest(from, message);
+        learner.onRequest(from, message);
         break;
       case 'log-page':
         learner.onPage(from, message);
