@@ -48,7 +48,7 @@ export const SAMPLES: readonly Message[] = [
   { t: 'barrier', ballot: BALLOT, slot: 4 },
   { t: 'barrier-ack', ballot: BALLOT, slot: 4 },
   { t: 'log-request', fromSlot: 1, bytes: 1_000 },
-  { t: 'log-page', generation: 1, recovery: '', entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }], commitIndex: 5 },
+  { t: 'log-page', entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }], commitIndex: 5 },
   { t: 'snapshot-request', digest: '', part: 0, at: 0, bytes: 1_000 },
   {
     t: 'snapshot-page',

@@ -201,7 +201,7 @@ describe('the trace', () => {
     const commands = [commandSchema.parse(hold), ...Array.from({ length: 255 }, () => buy(3))];
     const entries = Array.from({ length: 512 }, (_, index) => ({ slot: index + 2, ballot: FIRST, value: batch(commands) }));
     trace.onSent(1, { t: 'forward', commands: commands.slice(0, 1), applied: 1 });
-    trace.onReceived(1, { t: 'log-page', entries, commitIndex: 600, generation: 1, recovery: '' });
+    trace.onReceived(1, { t: 'log-page', entries, commitIndex: 600 });
     const part = { digest: '', slot: 9, hash: '', part: 0, parts: 2, kind: 'sales', size: 1e5, at: 0 } as const;
     trace.onReceived(1, { t: 'snapshot-page', ...part, bytes: new Uint8Array(1e5) });
     expect(listLines()).toEqual([

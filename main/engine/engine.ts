@@ -107,7 +107,8 @@ export class Engine {
         bootstrapFields: { locality: venueSettings, events: [...events], ...(manager && { manager }), enrolments },
         nextProposal: () => this.batcher.nextProposal(),
         canRestore: (snapshot, from) => this.canRestore(snapshot, from),
-        affectsPeers: (value) => commandsIn(value).some(mayStartEpoch),
+        // Such an entry may revoke its own sender, whose message must then not be believed any further.
+        pausesLearner: (value) => value.kind === 'recovery' || commandsIn(value).some(mayStartEpoch),
       },
       persisted,
       this.application.memberships,

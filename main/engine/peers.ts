@@ -99,11 +99,10 @@ export class Peers {
 
   /** Reports whether the state in a peer's snapshot may replace this kiosk's. It must continue this kiosk's log, and not revoke its sender. */
   acceptsSnapshot(state: Tickets, from: KioskId): boolean {
-    const { applied, memberships, kiosksDigest } = this.deps.tickets();
-    const { generation } = this.deps.replica.view(this.deps.now());
+    const { applied, kiosksDigest } = this.deps.tickets();
     if (state.commandsVersion > this.deps.config.supports) return false;
     if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged') return false;
-    if (memberships.length > 0 && state.memberships.at(-1)!.generation > generation) return false;
+    if (this.isFalseRecovery(state.memberships.at(-1)!.generation)) return false;
     if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
     // The rest of the state may be forged, but to forge an epoch is to diverge from the others, who then take nothing from this kiosk.
     return !state.epochs.some(({ revoked }) => revoked.includes(from));
@@ -162,8 +161,10 @@ export class Peers {
         const isProposal = (value: Value) => value.kind !== 'bootstrap' && value.kind !== 'recovery' && this.canApply(value);
         return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
-      case 'log-page':
-        return message.entries.every(({ value }) => this.canApply(value)) ? message : null;
+      case 'log-page': {
+        const isBelieved = (value: Value) => this.canApply(value) && !(value.kind === 'recovery' && this.isFalseRecovery(value.generation));
+        return message.entries.every(({ value }) => isBelieved(value)) ? message : null;
+      }
       case 'forward': {
         // Only a false name proves a lie. While a kiosk joins or leaves, an honest relay may judge the origin differently.
         if (message.commands.some((command) => findSubmitter(command) !== (message.origin ?? kiosk)))
@@ -298,6 +299,11 @@ export class Peers {
   /** An entry that needs a newer program would stop this kiosk at every start. If it is real, the members' heartbeats say so too. */
   private canApply(value: Value): boolean {
     return value.kind !== 'version' || value.version <= this.deps.config.supports;
+  }
+
+  /** A recovery leaves every other key behind, so a kiosk can only learn of those that its keyring already comes from. */
+  private isFalseRecovery(generation: number): boolean {
+    return this.keys.isLogCurrent && generation > Math.max(1, this.deps.replica.configurations.generation);
   }
 
   /** The highest round that this kiosk takes part in. Each theft that is not in the log yet allows more, or nobody could commit it. */

@@ -12,7 +12,7 @@ const OTHER_LOG = '0123456789abcdef';
 const enrol = (kiosk: number) => fakeEnrolment(kiosk, `machine${kiosk}`, null).enrolment;
 
 /** Creates the guard of kiosk 1, which has just started with the given fences and can't reach any peer. */
-function startGuard(savedFences: FencesByKind = {}, generation = 1) {
+function startGuard(savedFences: FencesByKind = {}, commitIndex = 5) {
   const clock = { now: 0 };
   const view = { commitIndex: 5, disputedBy: [] as number[], diskDelayMs: 0 };
   const effects: Effect[] = [];
@@ -21,7 +21,7 @@ function startGuard(savedFences: FencesByKind = {}, generation = 1) {
   const deps = {
     config: { self: { node: 1 }, uid: 'uid00000', keyring },
     tickets: () => ({ isReplaced: () => false }),
-    replica: { view: () => view, logId: { generation, recovery: '' }, canPropose: false },
+    replica: { view: () => view, commitIndex, canPropose: false },
     now: () => clock.now,
     emit: (effect: Effect) => effects.push(effect),
   } as unknown as EngineDeps;

@@ -56,11 +56,11 @@ export class SplitBrainGuard {
     return progress.isCutOff && (now() - this.outsiderLedAt <= OTHER_LOG_TTL_MS || this.peers.hasDissenterWithLeader);
   }
 
-  /** Strangers are told it too, so the id is a hash. */
+  /** The id comes from the keyring, because a kiosk that loads a recovered log passes through the old one. Strangers get only a hash. */
   get logStatus(): LogStatus {
-    const { logId, canPropose } = this.deps.replica;
-    const hash = sha256(`${this.deps.config.uid} ${logId.generation} ${logId.recovery}`);
-    return { log: logId.generation === 0 ? null : hash.slice(0, LOG_ID_LENGTH), hasLeader: canPropose };
+    const { replica, config } = this.deps;
+    const hash = sha256(`${config.uid} ${config.keyring.log?.id ?? ''}`);
+    return { log: replica.commitIndex === 0 ? null : hash.slice(0, LOG_ID_LENGTH), hasLeader: replica.canPropose };
   }
 
   /** Makes the initial decision on whether this kiosk may sell. Call it before the replica's first step. */

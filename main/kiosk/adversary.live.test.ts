@@ -161,7 +161,7 @@ it('a kiosk that has missed a theft can be deceived; it passes nothing on, and h
   const values = Array.from({ length: trueSlot + 50 - applied }, (): Value => ({ kind: 'no-op' })).concat(lies);
   const ballot = { round: 1, priority: 1, node: STOLEN, incarnation: INCARNATION };
   const entries = values.map((value, index) => ({ slot: applied + 1 + index, ballot, value }));
-  send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot, generation: 1, recovery: '' });
+  send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot });
   await site.expectStatus(ABSENT, { applied: entries.at(-1)!.slot });
   expect(await site.firstEvent(ABSENT)).toMatchObject({ sold: sold + 5 });
 

@@ -25,17 +25,18 @@ export type EpochList = z.infer<typeof epochListSchema>;
 
 /** Says which log a keyring was copied from, and how far. */
 export const logMarkSchema = z.strictObject({
-  /** When that log was last recovered, in ms since 1970, or 0. Its generation would not do, because a restore can set that back. */
-  recoveredAt: z.int().min(0),
+  /** The hash of the epoch of that log's last recovery, or '' if it had none. Its generation would not do, because two logs can have the same. */
+  id: epochSchema.shape.hash,
   epochs: epochListSchema.shape.epochs,
 });
 export type LogMark = z.infer<typeof logMarkSchema>;
 
 /** Returns a log's mark, or null if it has no epoch. */
 export function markLog({ epochs, memberships }: Pick<EpochList, 'epochs'> & { memberships: readonly MembershipEntry[] }): LogMark | null {
-  const recoveredAt = memberships.findLast(({ kind }) => kind === 'recovery')?.at ?? 0;
+  const recovery = memberships.findLast(({ kind }) => kind === 'recovery');
+  const id = epochs.find(({ slot }) => slot === recovery?.slot)?.hash ?? '';
   // A false log can have too many. The keyring could then not be saved, and a restart would forget its thefts.
-  return epochs.length === 0 ? null : { recoveredAt, epochs: epochs.slice(0, EPOCHS_MAX).map(({ slot, hash }) => ({ slot, hash })) };
+  return epochs.length === 0 ? null : { id, epochs: epochs.slice(0, EPOCHS_MAX).map(({ slot, hash }) => ({ slot, hash })) };
 }
 
 /** Reports whether a command may start an epoch. It does if it changes what the log says about the kiosks. */

@@ -179,7 +179,6 @@ export const snapshotHeaderSchema = z.strictObject({
         kind: z.enum(['bootstrap', 'configuration', 'recovery']),
         members: z.array(memberSchema).min(1),
         generation: z.int().min(1),
-        at: z.int().min(0).optional(),
       }),
     )
     .min(1),

@@ -201,7 +201,7 @@ describe('links', () => {
     const { one, two } = await linkDirectly();
     const commands = Array.from({ length: 2_000 }, (_, index) => buy(`k1:${index}`, '2 match', { clerk: '\u5238'.repeat(64) }));
     const entries = [{ slot: 1, ballot: ballot(1), value: batch(...commands) }];
-    const page: Message = { t: 'log-page', generation: 1, recovery: '', commitIndex: 1, entries };
+    const page: Message = { t: 'log-page', commitIndex: 1, entries };
     expect(Buffer.byteLength(JSON.stringify(page))).toBeGreaterThan(2 * 256 * 1024);
     two.mesh.send(1, page);
     await one.waitForMessages(1);

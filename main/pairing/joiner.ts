@@ -111,8 +111,8 @@ async function join(options: JoinOptions): Promise<KioskFiles> {
 function describeOldKiosk({ uid, kiosk, keys, keyring }: OldKiosk, channel: Channel): JoinRequest['old'] {
   if (uid === null) return undefined;
   const key = keys && { ...derivePublicKeys(keys), proof: channel.proveKey(keys.signing) };
-  const { recoveredAt = 0, epochs = [] } = keyring?.log ?? {};
-  return { uid, kiosk, key, log: epochs.length === 0 ? null : { recoveredAt, epoch: epochs.at(-1)! } };
+  const { id = '', epochs = [] } = keyring?.log ?? {};
+  return { uid, kiosk, key, log: epochs.length === 0 ? null : { id, epoch: epochs.at(-1)! } };
 }
 
 /** Waits for the welcome or a refusal, and hands in the old kiosk's data if it is asked to. Returns null if the connection ends first. */

@@ -45,7 +45,7 @@ const oldKioskSchema = z.object({
   /** Null if the machine has lost its keys. `proof` is from `Channel.proveKey`. */
   key: z.object({ link: publicKeySchema, signing: publicKeySchema, proof: z.string().regex(/^[\w-]{86}$/) }).nullable(),
   /** The mark in its keyring, with only the last epoch. */
-  log: z.object({ recoveredAt: z.int(), epoch: epochSchema }).nullable(),
+  log: z.object({ id: epochSchema.shape.hash, epoch: epochSchema }).nullable(),
 });
 
 /**

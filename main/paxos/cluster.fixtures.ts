@@ -29,8 +29,6 @@ class Network {
 
 /** The journal record of slot 1, which bootstrapped a cluster of nodes 1, 2 and 3. */
 export const BOOTSTRAP_RECORD = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) } as const;
-/** The `LogId` of a cluster that has never been recovered. */
-export const FIRST_LOG_ID = { generation: 1, recovery: '' } as const;
 
 export function peer(id: number): Peer {
   return { ...member(id), supports: 1, observedVote: null };

@@ -23,8 +23,8 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   readonly clock?: () => number;
   /** Reports whether the application can be restored from this peer's snapshot. If not, the snapshot is dropped. The default is true. */
   readonly canRestore?: (snapshot: Snapshot<A['partKind']>, from: NodeId) => boolean;
-  /** Reports whether a value may change which peers the transport believes; see `Core.havePeersChangedAfter`. The default is false. */
-  readonly affectsPeers?: (value: Value<A>) => boolean;
+  /** Reports whether the application must apply this value before more is learned from the same message. The default is false. */
+  readonly pausesLearner?: (value: Value<A>) => boolean;
 
   /** The id of the cluster. A node never learns a log with another id. The default is the empty string. */
   readonly uid?: string;
@@ -52,7 +52,7 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
   return {
     clock: () => 0,
     canRestore: () => true,
-    affectsPeers: () => false,
+    pausesLearner: () => false,
     uid: '',
     mayBootstrap: true,
     bootstrapFields: {},

@@ -38,8 +38,6 @@ export interface MembershipEntry {
   readonly members: readonly Member[];
   /** The bootstrap starts generation 1, and each recovery starts the next. */
   readonly generation: number;
-  /** The time of a recovery, in milliseconds since 1970. */
-  readonly at?: number | undefined;
 }
 
 /**
@@ -71,28 +69,19 @@ export function toMembershipEntry(
         ? null
         : { slot, kind: 'configuration', members: value.members, generation: previous.generation };
     case 'recovery':
-      return { slot, kind: 'recovery', members: value.members, generation: value.generation, at: value.at };
+      return { slot, kind: 'recovery', members: value.members, generation: value.generation };
     default:
       return null;
   }
 }
 
-/**
- * Identifies one fork of the log. A forced recovery forks the log and increments the generation. The generation alone is not unique,
- * because two nodes that are recovered separately get the same number.
- */
-export interface LogId {
-  readonly generation: number;
-  /** Identifies the recovery that started this generation, by its slot and node. The string is empty in generation 1. */
-  readonly recovery: string;
-}
-
-export interface Configuration extends LogId {
+export interface Configuration {
   /** The slot of the entry that set this configuration. */
   readonly slot: Slot;
   /** The first slot that this configuration's members decide. */
   readonly fromSlot: Slot;
   readonly members: readonly Member[];
+  readonly generation: number;
 }
 
 /** The committed configurations, oldest first. */
@@ -117,10 +106,6 @@ export class Configurations {
     return this.newest?.generation ?? 0;
   }
 
-  get recovery(): string {
-    return this.newest?.recovery ?? '';
-  }
-
   /** Returns every configuration that governs this slot or a later one. */
   listFromSlot(slot: Slot): readonly Configuration[] {
     const first = this.findForSlot(slot);
@@ -133,22 +118,16 @@ export class Configurations {
    */
   add({ slot, kind, members, generation }: MembershipEntry): void {
     const previous = this.newest;
-    const from = getFirstGovernedSlot({ slot, kind });
-    if (kind === 'bootstrap') {
-      invariant(slot === 1 && previous === null, `a bootstrap entry in slot ${slot}: only slot 1 may hold one`);
-      this.list.push({ slot, fromSlot: from, members, generation, recovery: '' });
-      return;
+    if (kind === 'bootstrap') invariant(slot === 1 && previous === null, `a bootstrap entry in slot ${slot}: only slot 1 may hold one`);
+    else {
+      invariant(previous !== null && previous.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
+      if (kind === 'recovery')
+        invariant(generation === previous.generation + 1, `slot ${slot} begins generation ${generation} after ${previous.generation}`);
+      else invariant(previous.fromSlot <= slot, `a configuration in slot ${slot} while that of slot ${previous.slot} is not yet in force`);
     }
-    invariant(previous !== null && previous.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
-    if (kind === 'recovery') {
-      invariant(generation === previous.generation + 1, `slot ${slot} begins generation ${generation} after ${previous.generation}`);
-      // A recovery drops any configuration that is not yet in force, because the members of that configuration are lost.
-      this.list = this.list.filter((configuration) => configuration.fromSlot <= slot);
-      this.list.push({ slot, fromSlot: from, members, generation, recovery: `${slot}.${members.map(voterKey).join()}` });
-      return;
-    }
-    invariant(previous.fromSlot <= slot, `a configuration in slot ${slot} while that of slot ${previous.slot} is not yet in force`);
-    this.list.push({ slot, fromSlot: from, members, generation, recovery: previous.recovery });
+    // Only a recovery finds a configuration that is not yet in force. It drops it, because those members are gone.
+    this.list = this.list.filter(({ fromSlot }) => fromSlot <= slot);
+    this.list.push({ slot, fromSlot: getFirstGovernedSlot({ slot, kind }), members, generation });
   }
 
   replace(entries: readonly MembershipEntry[]): void {

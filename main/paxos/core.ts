@@ -2,7 +2,7 @@
 import { type Ballot, compareBallots, isSameBallot, type NodeId, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { ReplicaConfig } from './config';
-import { Configurations, isMember, type LogId, toMembershipEntry, type VoterKey } from './configurations';
+import { Configurations, isMember, toMembershipEntry, type VoterKey } from './configurations';
 import { Health } from './health';
 import type { Amnesia, Envelope, LogStart, Lsn, Ready, StateHash, StateSummary, WriteRequest } from './io';
 import type { JournalRecord, ObservedVote } from './journal';
@@ -18,7 +18,6 @@ export interface DurableState {
   readonly log: Log;
   savedCommitIndex: Slot;
   readonly observedVotes: Map<VoterKey, ObservedVote>;
-  followedLog: LogId | null;
 }
 
 /**
@@ -51,8 +50,6 @@ export class Core {
   firstSlot: Slot = 1;
   /** True while a snapshot is being installed. The commit index must not advance meanwhile, or it could pass the snapshot's slot. */
   installing = false;
-  /** The id of the log that this node has started to fetch. The node must not switch to another fork of the log; see `follow`. */
-  private followedLog: LogId | null;
   /** The promised ballot and the log's last slot, as read from disk at startup. */
   readonly startupState: { readonly ballot: Ballot; readonly slot: Slot };
   /** The highest slot in which this node has voted since startup. */
@@ -74,7 +71,6 @@ export class Core {
     this.applied = durable.log.base;
     this.startupState = { ballot: durable.promised, slot: durable.log.last };
     this.observedVotes = new ObservedVotes(durable.observedVotes);
-    this.followedLog = durable.followedLog;
   }
 
   get promised(): Ballot {
@@ -112,24 +108,6 @@ export class Core {
   /** Whether this node knows slot 1. It does not vote before that. */
   get isBootstrapped(): boolean {
     return this.log.commitIndex > 0;
-  }
-
-  /** The id of the log that this node has. Its generation is 0 if the node has no log yet. */
-  get logId(): LogId {
-    return this.isBootstrapped ? this.targetLogId : { generation: 0, recovery: '' };
-  }
-
-  /** The id of the log that this node is fetching. It may be of a later generation than the entries received so far. */
-  get targetLogId(): LogId {
-    const { generation, recovery } = this.log.configurations;
-    return this.followedLog !== null && this.followedLog.generation > generation ? this.followedLog : { generation, recovery };
-  }
-
-  /** Records in the journal which log this node is learning, so that it accepts entries only from that log, even after a restart. */
-  follow({ generation, recovery }: LogId): void {
-    if (this.followedLog?.generation === generation && this.followedLog.recovery === recovery) return;
-    this.followedLog = { generation, recovery };
-    this.write({ t: 'follow', generation, recovery });
   }
 
   /** Whether this node's log or state may be wrong. It then neither votes nor sends entries to others. */
@@ -177,14 +155,14 @@ export class Core {
   }
 
   /**
-   * Reports whether any slot that was committed after `slot` may change which peers are believed, for example because it removes one. The
-   * learner takes nothing more from a message once that has happened, so that the transport can first judge the sender anew.
+   * Reports whether a slot above `slot` has been committed after which the learner must pause: it takes nothing more from the same message,
+   * so that the application can apply that slot first. This holds for the first slot of new members, and as `ReplicaConfig.pausesLearner` says.
    */
-  havePeersChangedAfter(slot: Slot): boolean {
+  hasPauseAfter(slot: Slot): boolean {
     const { log, config } = this;
     const takeOverSlot = log.configurations.newest?.fromSlot;
     for (let next = slot + 1; next <= log.commitIndex; next += 1)
-      if (next === takeOverSlot || config.affectsPeers(log.get(next)!.value)) return true;
+      if (next === takeOverSlot || config.pausesLearner(log.get(next)!.value)) return true;
     return false;
   }
 

@@ -83,7 +83,7 @@ export type Input<A extends App = AnyApp> =
   /** The application's archive of applied entries starts at `firstSlot` (1 by default). The replica only tells that to its peers. */
   | { readonly type: 'history'; readonly firstSlot: Slot }
   /** Forces a new generation with this node as its only member; see `forceRecovery`. The other fields go into the recovery entry. */
-  | ({ readonly type: 'recover'; readonly replacements?: ReadonlyMap<Slot, Value<A>> } & Omit<A['recovery'], Exclude<keyof Recovery, 'at'>>)
+  | ({ readonly type: 'recover'; readonly replacements?: ReadonlyMap<Slot, Value<A>> } & Omit<A['recovery'], keyof Recovery>)
   /** Signals that there are commands, or that some are likely to arrive soon. If the cluster was idle, heartbeats return to their normal rate. */
   | { readonly type: 'activity' }
   /** The machine is about to sleep or has just woken up. The replica treats all peers as unreachable, so a leader steps down. */

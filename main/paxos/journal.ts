@@ -17,8 +17,6 @@ export function createRecordSchema<A extends App>(app: AppSchemas<A>) {
     z.strictObject({ t: z.literal('learn'), slot: slotSchema, ballot: ballotSchema, value }),
     /** The commit index has reached this slot. */
     z.strictObject({ t: z.literal('commit'), commitIndex: slotSchema }),
-    /** This node has begun to fetch the log with this `LogId`. It must not switch to another fork of the log, even after a restart. */
-    z.strictObject({ t: z.literal('follow'), generation: z.int().min(1), recovery: z.string().max(80) }),
     /** The highest vote that this node has seen from a peer; see `observedVotes.ts`. */
     z.strictObject({
       t: z.literal('observed-vote'),

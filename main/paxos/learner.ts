@@ -40,7 +40,7 @@ export class Learner {
       const next = log.get(slot);
       if (next === undefined || !isSameBallot(next.ballot, ballot)) break;
       log.markChosen(slot);
-      if (this.core.havePeersChangedAfter(slot - 1)) break;
+      if (this.core.hasPauseAfter(slot - 1)) break;
     }
     if (log.commitIndex < commitIndex) this.requestPage(from.node);
   }
@@ -84,17 +84,17 @@ export class Learner {
     const { log } = this.core;
     if (start > log.commitIndex || start < 1) return;
     if (start <= log.base) {
-      this.core.out.send(from.node, { t: 'log-page', entries: [], commitIndex: log.commitIndex, base: log.base, ...this.core.logId });
+      this.core.out.send(from.node, { t: 'log-page', entries: [], commitIndex: log.commitIndex, base: log.base });
       return;
     }
     const { entries } = takePage(log.range(start, log.commitIndex), Math.min(bytes, this.core.config.pageBytes));
-    this.core.out.send(from.node, { t: 'log-page', entries, commitIndex: log.commitIndex, ...this.core.logId });
+    this.core.out.send(from.node, { t: 'log-page', entries, commitIndex: log.commitIndex });
   }
 
   /** Journals and commits the entries of a page. If the peer has more, it then requests the next page or a snapshot. */
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
-    if (core.installing || !this.belongsToLocalLog(message)) return;
+    if (core.installing) return;
     if (this.request?.node === from.node)
       this.chunkSizer.onArrival(core.now - this.request.at, this.heartbeats.estimateRoundTrip(from.node));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
@@ -108,34 +108,19 @@ export class Learner {
       // Ignore a log that belongs to another cluster. The transport should never have connected the two nodes.
       if (value.kind === 'bootstrap' && value.uid !== core.config.uid) return;
       if ((value.kind === 'bootstrap') !== (slot === 1)) break;
-      // A recovery is learned only by a node that has followed that generation from the start.
-      const { generation } = core.log.configurations;
-      if (value.kind === 'recovery' && (value.generation !== generation + 1 || generation === core.targetLogId.generation)) break;
+      if (value.kind === 'recovery' && value.generation !== core.log.configurations.generation + 1) break;
       const stored = core.log.get(slot);
       if (stored === undefined || !isSameBallot(stored.ballot, ballot)) {
         core.log.put(slot, ballot, value);
         core.write({ t: 'learn', slot, ballot, value });
       }
       core.log.markChosen(slot);
-      if (slot > 1 && core.havePeersChangedAfter(slot - 1)) break;
+      if (slot > 1 && core.hasPauseAfter(slot - 1)) break;
     }
     // A duplicate or late page must not trigger another request, because one is already in flight.
     if (core.log.commitIndex === previousCommitIndex) return;
     this.request = null;
     if (message.commitIndex > core.log.commitIndex) this.requestPage(from.node);
-  }
-
-  /**
-   * Reports whether a page belongs to the log that this node is learning.
-   *
-   * After a forced recovery there may be two logs with a common prefix, and a new node may be connected to peers of both. The node sticks
-   * to the log that its first page came from, because mixing entries of the two would produce a third log.
-   */
-  private belongsToLocalLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
-    const { core } = this;
-    if (!core.isBootstrapped && !this.snapshots.isBusy) core.follow({ generation, recovery });
-    const log = core.targetLogId;
-    return log.generation === generation && log.recovery === recovery;
   }
 
   /** How many slots this node is behind the leader. A lag of up to LAG_SLOTS_MAX is normal and counts as 0. */

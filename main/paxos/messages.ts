@@ -105,7 +105,7 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
     /** Requests roughly `bytes` bytes of committed entries, starting at `fromSlot`. */
     z.object({ t: z.literal('log-request'), fromSlot: slotSchema, bytes: z.int().min(1).max(pageBytes) }),
     /**
-     * Consecutive committed entries, with the sender's commit index and `LogId`. If the sender has compacted the requested slot, the
+     * Consecutive committed entries, with the sender's commit index. If the sender has compacted the requested slot, the
      * page is empty and `base` is the last compacted slot; the receiver then has to fetch a snapshot.
      */
     z.object({
@@ -113,8 +113,6 @@ export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes
       entries,
       commitIndex: slotSchema,
       base: slotSchema.optional(),
-      generation: z.int().min(1),
-      recovery: z.string().max(80),
     }),
     /** Requests a chunk of one part of a snapshot, from byte offset `at`. Parts count from 0. An empty digest means the newest snapshot. */
     z.object({

@@ -137,13 +137,13 @@ describe('configurations', () => {
     const configurations = new Configurations();
     learn(configurations, 1, bootstrap(1, 2, 3));
     learn(configurations, 5, configuration(1, 2, 3, 4));
-    learn(configurations, 9, { kind: 'recovery', generation: 2, members: [member(2)], at: 0 });
+    learn(configurations, 9, { kind: 'recovery', generation: 2, members: [member(2)] });
     expect(configurations.findForSlot(9)?.members).toHaveLength(3);
     for (const slot of [10, 5 + ALPHA, 1_000]) expect(configurations.findForSlot(slot)?.members).toEqual([member(2)]);
     expect(configurations.generation).toBe(2);
     const other = new Configurations();
     learn(other, 1, bootstrap(1));
-    expect(() => learn(other, 2, { kind: 'recovery', generation: 4, members: [member(1)], at: 0 })).toThrow(/generation 4 after 1/);
+    expect(() => learn(other, 2, { kind: 'recovery', generation: 4, members: [member(1)] })).toThrow(/generation 4 after 1/);
   });
 });
 

@@ -8,12 +8,12 @@ import { NO_OP, type Recovery, type Value } from './values';
  * and starts a new generation in which it is the only member.
  *
  * This deliberately gives up the guarantees of Paxos, so only an operator may ask for it. Entries that only other nodes had are lost,
- * and if those nodes are still running, there are now two logs.
- * @param details the time, and the application's data for the recovery entry
+ * and if those nodes are still running, there are now two logs. The transport must never again link this node to them.
+ * @param details the application's fields of the recovery entry
  * @param replacements values to commit in place of those that this node has accepted, unless these are known to be chosen
  * @throws InvariantError if this node does not know slot 1
  */
-export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>, replacements?: ReadonlyMap<Slot, Value>): void {
+export function forceRecovery(core: Core, details: object, replacements?: ReadonlyMap<Slot, Value>): void {
   invariant(core.isBootstrapped, 'a node that does not know slot 1 has nothing to recover');
   const { log, config } = core;
   const ballot = core.nextBallot();
@@ -32,5 +32,4 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>, replace
   }
   const recovery: Recovery = { kind: 'recovery', generation: log.configurations.generation + 1, members: [config.self], ...details };
   learn(last + 1, recovery);
-  core.follow(log.configurations);
 }

@@ -17,7 +17,6 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
     log: new Log(start),
     savedCommitIndex: start?.slot ?? 0,
     observedVotes: new Map(),
-    followedLog: null,
   };
   let commitIndex: Slot = start?.slot ?? 0;
   const raisePromise = (ballot: Ballot) => {
@@ -44,9 +43,6 @@ export function replayJournal(records: readonly JournalRecord[], start: LogStart
       case 'commit':
         commitIndex = Math.max(commitIndex, record.commitIndex);
         state.savedCommitIndex = Math.max(state.savedCommitIndex, record.commitIndex);
-        break;
-      case 'follow':
-        state.followedLog = { generation: record.generation, recovery: record.recovery };
         break;
       case 'observed-vote': {
         const { t: _t, ...vote } = record;

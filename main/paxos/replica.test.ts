@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { FIRST_LOG_ID, IDLE_STATUS, peer, TestCluster, type TestReplica } from './cluster.fixtures';
+import { IDLE_STATUS, peer, TestCluster, type TestReplica } from './cluster.fixtures';
 import { command, configuration, PAGE_BYTES } from './fixtures';
 import { HEARTBEAT_MS, IDLE_HEARTBEAT_MS } from './timing';
 
@@ -114,7 +114,7 @@ describe('a replica', () => {
     sell(leader, 'third');
     const [third] = leader.sentMessages('accept');
     const entries = third!.entries.map((entry) => ({ ...entry, ballot: third!.ballot }));
-    leader.receive(2, { t: 'log-page', ...FIRST_LOG_ID, entries, commitIndex: commitIndex + 3 });
+    leader.receive(2, { t: 'log-page', entries, commitIndex: commitIndex + 3 });
     cluster.queue.splice(0);
     leader.tick(200);
     expect([leader.commands, leader.sentMessages('accept')]).toEqual([['first', 'second', 'third'], []]);
@@ -150,7 +150,6 @@ describe('a replica', () => {
     const newBallot = { ...oldBallot, round: oldBallot.round + 5, node: 2, incarnation: 'incarnation2' };
     learner.receive(2, {
       t: 'log-page',
-      ...FIRST_LOG_ID,
       entries: [{ slot, ballot: newBallot, value: command('newer') }],
       commitIndex: slot,
     });
@@ -224,11 +223,11 @@ describe('a replica', () => {
     expect(measureIntervalMs()).toBe(HEARTBEAT_MS);
   });
 
-  it('that joins a recovered cluster keeps to that log after an early crash', () => {
+  it('that joins a recovered cluster goes on after a crash in the old generation', () => {
     const { cluster, leader } = elect([1]);
     sell(leader, 'before');
     cluster.run(500);
-    leader.step({ type: 'recover', at: 0 });
+    leader.step({ type: 'recover' });
     cluster.run(500);
     sell(leader, 'after');
     cluster.start(4);
@@ -236,7 +235,7 @@ describe('a replica', () => {
     const journal = cluster.journal(4);
     cluster.stop(4);
     const joiner = cluster.start(4, journal.slice(0, journal.findIndex(({ t }) => t === 'learn') + 1));
-    expect(joiner.view).toMatchObject({ commitIndex: 1, generation: 2, recovery: leader.view.recovery });
+    expect(joiner.view).toMatchObject({ commitIndex: 1, generation: 1 });
     cluster.run(1_000);
     expect(joiner.commands).toEqual(['before', 'after']);
   });

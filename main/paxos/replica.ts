@@ -4,7 +4,7 @@ import { Acceptor } from './acceptor';
 import { Bootstrapper } from './bootstrap';
 import { Candidate } from './candidate';
 import { type ReplicaConfig, withDefaults } from './config';
-import type { Configurations, LogId, MembershipEntry } from './configurations';
+import type { Configurations, MembershipEntry } from './configurations';
 import { Core } from './core';
 import { DivergenceCheck } from './divergence';
 import { Follower } from './follower';
@@ -288,8 +288,8 @@ export class Replica<A extends App = AnyApp> {
         // The leader may have proposed another value for a slot that a higher ballot has chosen. If it announced its new commit index, the
         // followers that accepted its proposal would commit the wrong value.
         if (role.kind === 'leader' && message.entries.some(({ ballot }) => isHigher(ballot))) return true;
-        // If the page has barred a peer, that peer's promise must no longer count.
-        return core.havePeersChangedAfter(previousCommitIndex);
+        // The application may disconnect a peer when it applies such a slot. That peer's promise must then no longer count.
+        return core.hasPauseAfter(previousCommitIndex);
       default:
         return false;
     }
@@ -407,7 +407,6 @@ export class Replica<A extends App = AnyApp> {
     const { core } = this;
     this.snapshots.offer(snapshot);
     core.log.compact(Math.max(core.log.base, snapshot.slot - core.config.keptSlots));
-    if (core.targetLogId.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.targetLogId });
     for (const vote of core.observedVotes.all()) core.write({ t: 'observed-vote', ...vote });
   }
 
@@ -464,10 +463,6 @@ export class Replica<A extends App = AnyApp> {
 
   private get isReady(): boolean {
     return this.core.isBootstrapped && !this.core.isSuspended && this.learner.lag === 0;
-  }
-
-  get logId(): LogId {
-    return this.core.logId;
   }
 
   get isSuspended(): boolean {

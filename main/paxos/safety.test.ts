@@ -1,6 +1,6 @@
 /** Tests the safety rules by sending one replica hand-written messages. */
 import { describe, expect, it } from 'vitest';
-import { BOOTSTRAP_RECORD, FIRST_LOG_ID, IDLE_STATUS, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from './cluster.fixtures';
+import { BOOTSTRAP_RECORD, IDLE_STATUS, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from './cluster.fixtures';
 import { ballot, command, configuration, member } from './fixtures';
 import type { JournalRecord } from './journal';
 import { ALPHA } from './timing';
@@ -14,7 +14,7 @@ function listProposals(node: TestReplica): readonly { readonly slot: number; rea
 /** Returns a log page with slots 2 to 4, each a sale whose id is `prefix` and the slot. */
 function salesPage(chosenIn: ReturnType<typeof ballot>, prefix: string) {
   const entries = [2, 3, 4].map((slot) => ({ slot, ballot: chosenIn, value: command(`${prefix}${slot}`) }));
-  return { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 4, entries } as const;
+  return { t: 'log-page', commitIndex: 4, entries } as const;
 }
 
 describe('what a disk holds', () => {
@@ -34,11 +34,10 @@ describe('what a disk holds', () => {
   it('does not change while a snapshot is being installed, whatever arrives', () => {
     const acceptedRecord: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: command('barrier-ack'), commitIndex: 1 };
     const node = new TestReplica(1, [BOOTSTRAP_RECORD, acceptedRecord]);
-    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 30 });
+    node.receive(3, { t: 'log-page', commitIndex: 40, entries: [], base: 30 });
     node.receive(3, WHOLE_SNAPSHOT_PAGE);
     node.receive(2, {
       t: 'log-page',
-      ...FIRST_LOG_ID,
       commitIndex: 2,
       entries: [{ slot: 2, ballot: ballot(1, 2), value: command('barrier-ack') }],
     });
@@ -50,7 +49,6 @@ describe('what a disk holds', () => {
     const node = new TestReplica(1);
     node.receive(2, {
       t: 'log-page',
-      ...FIRST_LOG_ID,
       commitIndex: 3,
       entries: [{ slot: 3, ballot: ballot(1, 2), value: command('third') }],
     });
@@ -121,7 +119,7 @@ describe('choosing values, message by message', () => {
     node.step({ type: 'connected', peer: peer(9) });
     node.network.queue.splice(0);
     const page = [{ slot: 2, ballot: ballot(50, 3), value: command('chosen') }];
-    node.receive(9, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 2, entries: page });
+    node.receive(9, { t: 'log-page', commitIndex: 2, entries: page });
     node.tick(25);
     expect(node.applied.at(-1)?.value).toEqual(command('chosen'));
     expect(node.view.role).not.toBe('leader');
@@ -136,7 +134,7 @@ describe('choosing values, message by message', () => {
     node.becomeLeader();
     node.propose(command('overruled'));
     expect(node.view.role).toBe('leader');
-    node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 30 });
+    node.receive(3, { t: 'log-page', commitIndex: 40, entries: [], base: 30 });
     node.receive(3, WHOLE_SNAPSHOT_PAGE);
     expect(node.view.role).not.toBe('leader');
   });
@@ -223,7 +221,6 @@ describe('choosing values, message by message', () => {
     const myBallot = node.becomeLeader();
     node.receive(2, {
       t: 'log-page',
-      ...FIRST_LOG_ID,
       commitIndex: 2,
       entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }],
     });
@@ -321,7 +318,6 @@ describe('a leader', () => {
     const myBallot = node.becomeLeader();
     node.receive(2, {
       t: 'log-page',
-      ...FIRST_LOG_ID,
       commitIndex: 2,
       entries: [{ slot: 2, ballot: myBallot, value: configuration(1, 4, 5) }],
     });
@@ -356,63 +352,10 @@ describe('a node that learns', () => {
     const node = new TestReplica(9, []);
     const { slot, ballot: firstBallot, value } = BOOTSTRAP_RECORD;
     const foreignBootstrap = { ...value, uid: 'uid00001' } as Value;
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 1, entries: [{ slot, ballot: firstBallot, value: foreignBootstrap }] });
+    node.receive(2, { t: 'log-page', commitIndex: 1, entries: [{ slot, ballot: firstBallot, value: foreignBootstrap }] });
     expect(node.applied).toEqual([]);
-    node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 1, entries: [{ slot, ballot: firstBallot, value }] });
+    node.receive(2, { t: 'log-page', commitIndex: 1, entries: [{ slot, ballot: firstBallot, value }] });
     expect(node.applied).toEqual([{ slot, value }]);
-  });
-
-  it('learns from one generation when linked with two, and says which one before it has the log', () => {
-    const { slot, ballot: firstBallot, value } = BOOTSTRAP_RECORD;
-    const bootstrapEntry = { slot, ballot: firstBallot, value };
-    const recoveredLog = { generation: 2, recovery: '2.3:incarnation3' } as const;
-    const firstNode = new TestReplica(9, []);
-    firstNode.receive(2, { t: 'log-page', commitIndex: 2, entries: [bootstrapEntry], ...FIRST_LOG_ID });
-    firstNode.receive(3, {
-      t: 'log-page',
-      commitIndex: 3,
-      entries: [{ slot: 2, ballot: ballot(1, 3), value: command('new') }],
-      ...recoveredLog,
-    });
-    firstNode.receive(3, { t: 'log-page', commitIndex: 40, entries: [], base: 30, ...recoveredLog });
-    expect([firstNode.applied.length, firstNode.sentMessages('snapshot-request').length]).toEqual([1, 0]);
-    firstNode.receive(2, {
-      t: 'log-page',
-      commitIndex: 2,
-      entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }],
-      ...FIRST_LOG_ID,
-    });
-    expect(firstNode.applied.at(-1)?.value).toEqual(command('old'));
-    expect(firstNode.view).toMatchObject(FIRST_LOG_ID);
-
-    // Even an empty page that only points to a snapshot ties the node to the sender's log, for as long as it is fetching that snapshot.
-    const secondNode = new TestReplica(9, []);
-    secondNode.receive(2, { t: 'log-page', commitIndex: 40, entries: [], base: 30, ...FIRST_LOG_ID });
-    secondNode.receive(3, { t: 'log-page', commitIndex: 2, entries: [bootstrapEntry], ...recoveredLog });
-    expect(secondNode.applied).toEqual([]);
-    secondNode.step({ type: 'disconnected', node: 2 });
-    expect(secondNode.view).toMatchObject({ generation: 0, recovery: '' });
-    secondNode.receive(3, { t: 'log-page', commitIndex: 2, entries: [bootstrapEntry], ...recoveredLog });
-    expect(secondNode.view).toMatchObject({ ...recoveredLog, members: [{}, {}, {}] });
-    secondNode.step({ type: 'connected', peer: peer(2) });
-    secondNode.receive(2, { t: 'log-request', fromSlot: 1, bytes: 1_000 });
-    expect(secondNode.sentMessages('log-page').at(-1)).toMatchObject({ entries: [bootstrapEntry], ...recoveredLog });
-    secondNode.receive(2, {
-      t: 'log-page',
-      commitIndex: 2,
-      entries: [{ slot: 2, ballot: ballot(1, 2), value: command('old') }],
-      ...FIRST_LOG_ID,
-    });
-    const recovery: Value = { kind: 'recovery', generation: 2, members: [member(3)], at: 7 };
-    secondNode.receive(3, {
-      t: 'log-page',
-      commitIndex: 2,
-      entries: [{ slot: 2, ballot: ballot(1, 3), value: recovery }],
-      ...recoveredLog,
-    });
-    expect(secondNode.applied.map((entry) => entry.value)).toEqual([value, recovery]);
-    secondNode.step({ type: 'recover', at: 8 });
-    expect(secondNode.view).toMatchObject({ generation: 3, members: [{ node: 9 }] });
   });
 });
 
@@ -429,7 +372,7 @@ describe('a recovery', () => {
       node.receive(2, { t: 'accepted', ballot: leaderBallot, slots: chosenSlots });
       for (const id of [2, 3]) node.step({ type: 'disconnected', node: id });
       node.tick(5_000);
-      node.step({ type: 'recover', at: 7, replacements: new Map(slots.map((slot) => [slot, NO_OP])) });
+      node.step({ type: 'recover', replacements: new Map(slots.map((slot) => [slot, NO_OP])) });
       const restarted = new TestReplica(1, [BOOTSTRAP_RECORD, ...node.records]);
       const recoveredSlots = node.applied.slice(1, 5).map(({ value }) => value);
       expect(recoveredSlots, `chosen: ${chosenSlots}`).toEqual(
@@ -446,11 +389,11 @@ describe('a recovery', () => {
       (value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, commitIndex: 1 }),
     );
     const node = new TestReplica(3, [BOOTSTRAP_RECORD, ...records]);
-    node.step({ type: 'recover', at: 7 });
+    node.step({ type: 'recover' });
     expect(node.applied.slice(1, 4).map(({ value }) => value)).toEqual([
       command('barrier-ack'),
       NO_OP,
-      { kind: 'recovery', generation: 2, members: [member(3)], at: 7 },
+      { kind: 'recovery', generation: 2, members: [member(3)] },
     ]);
   });
 });

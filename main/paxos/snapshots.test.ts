@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FIRST_LOG_ID, peer, TestReplica } from './cluster.fixtures';
+import { peer, TestReplica } from './cluster.fixtures';
 import type { MessageOf } from './messages';
 import { SNAPSHOT_RETRY_MS } from './timing';
 import type { Snapshot } from './values';
@@ -25,7 +25,7 @@ function startSource(id: number, offered: Snapshot): TestReplica {
 /** Lets a node fetch up to `count` chunks from a source. Returns how many it has fetched. */
 function fetchChunks(node: TestReplica, source: TestReplica, count: number, change = (page: MessageOf<'snapshot-page'>) => page): number {
   node.network.queue.length = 0;
-  node.receive(source.id, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 20 });
+  node.receive(source.id, { t: 'log-page', commitIndex: 40, entries: [], base: 20 });
   for (let fetched = 0; fetched < count; fetched += 1) {
     const request = node.sentMessages('snapshot-request')[fetched];
     if (request === undefined) return fetched;

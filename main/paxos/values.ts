@@ -59,8 +59,6 @@ export interface Recovery {
   readonly kind: 'recovery';
   readonly generation: number;
   readonly members: readonly Member[];
-  /** The time of the recovery, in milliseconds since 1970. */
-  readonly at: number;
 }
 
 /** A new list of members. If this entry is chosen in slot i, the new members decide the slots from i + ALPHA on. */

@@ -40,8 +40,6 @@ export interface ReplicaView<A extends App = AnyApp> {
   /** Whether the slot `membersEffectiveFrom` is committed. */
   readonly areMembersEffective: boolean;
   readonly generation: number;
-  /** The id of the recovery that started this generation; see `LogId`. */
-  readonly recovery: string;
   /** Whether this node has lost its data, and the configuration still lists its old incarnation. */
   readonly lostData: boolean;
   /** How much longer the journal write in progress has taken than the previous one. */
@@ -98,7 +96,7 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean, now: Mil
     members: newest?.members ?? [],
     membersEffectiveFrom: newest?.fromSlot ?? 0,
     areMembersEffective: newest !== null && core.log.commitIndex >= newest.fromSlot,
-    ...core.logId,
+    generation: core.log.configurations.generation,
     lostData: core.hasLostData,
     disputedBy: core.disputedBy,
     clockOffMs: heartbeats.clusterTime.skewMs,

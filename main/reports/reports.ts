@@ -1,6 +1,7 @@
 import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { KioskId, Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import { toDateInput } from '../../shared/domain/day';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
@@ -8,6 +9,7 @@ import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
 import { toClientKind } from '../history/logEntryView';
+import type { MembershipEntry } from '../paxos';
 import { CashMovements } from './cashMovements';
 import { buildExport, listPeriodDates } from './exports';
 import { SalesTotals, type TotalsDeps } from './salesTotals';
@@ -78,14 +80,17 @@ export class Reports {
    * are null.
    */
   async membershipChanges(): Promise<readonly MembershipChange[]> {
-    const entries = [...this.deps.tickets().memberships, ...(await this.listNonVoterRetirements())];
+    const entries: (MembershipEntry & { command?: Command })[] = [
+      ...this.deps.tickets().memberships,
+      ...(await this.listNonVoterRetirements()),
+    ];
     return Promise.all(
       entries
         .sort((a, b) => b.slot - a.slot)
         .slice(0, CHANGES_MAX)
         .map(async (entry): Promise<MembershipChange> => {
           const { slot, kind, members, generation } = entry;
-          const command = 'command' in entry ? entry.command : (await this.listCommandsAt(slot))[0];
+          const command = entry.command ?? (await this.listCommandsAt(slot))[0];
           const change = command?.op === 'change' ? command.change : null;
           const { kiosk = null, at = null } = command ?? {};
           const cause = await this.findCause(slot, change, command?.clerk);

@@ -84,7 +84,7 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
   };
   const hash = '0'.repeat(64);
   const bytes = 100_000;
-  const page = { commitIndex: slot, generation: 1, recovery: '' };
+  const page = { commitIndex: slot };
   return {
     ping: [...statuses, { ...leads, version: 1_000 }].map((status) => ({ t: 'ping', heartbeatRound: 1, status })),
     pong: statuses.map((status) => ({ t: 'pong', heartbeatRound: 1, status })),

@@ -144,7 +144,7 @@ class Kiosk {
     for (const record of droppedRecords) {
       if (record.t === 'accept' || record.t === 'learn') expect(record.slot).toBeLessThanOrEqual(snapshotSlot);
       if (record.t === 'accept' || record.t === 'promise') expect(compareBallots(record.ballot, highestPromise)).toBeLessThanOrEqual(0);
-      if (record.t === 'follow') expect(records.some(({ t }) => t === 'follow')).toBe(true);
+      if (record.t === 'observed-vote') expect(records.some(({ t }) => t === record.t)).toBe(true);
     }
   }
 
@@ -161,7 +161,7 @@ class Kiosk {
 
   private async checkpoint(store: Store): Promise<void> {
     await this.pause();
-    this.pendingRecords = [this.followRecord(), ...Array.from({ length: this.random.int(0, 5) }, () => this.randomRecord())];
+    this.pendingRecords = [this.observedVoteRecord(), ...Array.from({ length: this.random.int(0, 5) }, () => this.randomRecord())];
     await this.write(store, store.checkpoint(this.pendingRecords));
   }
 
@@ -174,7 +174,7 @@ class Kiosk {
   /** Awaits a write. If it fails, checks that the store refuses the next one too. */
   private async awaitWrite(store: Store, work: Promise<void>): Promise<void> {
     await work.catch(async (error: Error) => {
-      await expect(store.append([this.followRecord()])).rejects.toBe(error);
+      await expect(store.append([this.observedVoteRecord()])).rejects.toBe(error);
       throw error;
     });
   }
@@ -182,7 +182,7 @@ class Kiosk {
   /** Returns a random record that differs from all earlier ones. */
   private randomRecord(): JournalRecord {
     const { random } = this;
-    if (random.chance(0.2)) return this.followRecord();
+    if (random.chance(0.2)) return this.observedVoteRecord();
     this.recordCount += 1;
     const recordBallot = { ...ballot(random.int(1, 1_000)), priority: this.recordCount };
     if (random.chance(0.3)) return { t: 'promise', ballot: recordBallot };
@@ -190,10 +190,10 @@ class Kiosk {
     return { t: 'accept', slot, ballot: recordBallot, value: entry(slot).value, commitIndex: this.snapshot?.slot ?? 0 };
   }
 
-  /** Returns a unique `follow` record. It represents the state that a checkpoint must carry over into the new segment. */
-  private followRecord(): JournalRecord {
+  /** Returns a unique `observed-vote` record. It represents the state that a checkpoint must carry over into the new segment. */
+  private observedVoteRecord(): JournalRecord {
     this.recordCount += 1;
-    return { t: 'follow', generation: this.recordCount, recovery: 'r'.repeat(this.random.int(1, 80)) };
+    return { t: 'observed-vote', node: 2, incarnation: 'a'.repeat(this.random.int(8, 32)), ballot: ballot(1), slot: this.recordCount };
   }
 
   /** Appends newly applied entries to the archive, or inserts entries that are missing below a snapshot. */

@@ -8,6 +8,7 @@ import { makeJob } from '../printing/testing/job';
 import { SettingsFile } from '../routes/settings';
 import { readLedger, Store } from '../storage';
 import { spyOnSync } from '../storage/testing/sync';
+import { buy } from '../tickets/fixtures';
 
 async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
   const store = await Store.open({ folder: tempPath('data'), marksFolder: tempPath('state'), kiosk: 1, uid: 'uid00000' });
@@ -28,7 +29,7 @@ const openSettings = () => SettingsFile.open(tempPath(), expect.unreachable);
 /** For each kind of stored data, a function that saves the word "written", and one that reads it back as a restarted kiosk would. */
 const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unknown> }> = {
   journal: {
-    write: () => withStore((store) => store.append([1, 2, 3].map((generation) => ({ t: 'follow', generation, recovery: 'written' })))),
+    write: () => withStore((store) => store.append([1, 2, 3].map((n) => ({ t: 'pending', command: buy('written', `${n} match`) })))),
     read: () => withStore(async (store) => store.takeState().records),
   },
   ledger: {

@@ -10,11 +10,11 @@ const EPOCH = { slot: 7, hash: 'true' };
 const OTHER_EPOCH = { slot: 7, hash: 'other' };
 
 it.each([
-  ['has an earlier part of the log', { recoveredAt: 5, epoch: EPOCH }, 'all'],
-  ['was left behind by a recovery', { recoveredAt: 0, epoch: OTHER_EPOCH }, 'all'],
-  ['was deceived', { recoveredAt: 5, epoch: OTHER_EPOCH }, 'ledgers'],
+  ['has an earlier part of the log', { id: 'recovered', epoch: EPOCH }, 'all'],
+  ['was left behind by a recovery', { id: '', epoch: OTHER_EPOCH }, 'all'],
+  ['was deceived', { id: 'recovered', epoch: OTHER_EPOCH }, 'ledgers'],
 ])('a machine that %s (%j) is asked for: %s', async (_what, log, scope) => {
-  const keyring = new Keyring('uid', [], { keys: [], log: { recoveredAt: 5, epochs: [EPOCH] } });
+  const keyring = new Keyring('uid', [], { keys: [], log: { id: 'recovered', epochs: [EPOCH] } });
   const tickets = { epochs: [EPOCH, { slot: 9, hash: 'later' }] };
   const deps = { self: { id: 1 }, files: { site: { uid: 'uid' }, keyring }, engine: { tickets } } as unknown as HandlerDeps;
   const old: FormerKiosk = { uid: 'uid', kiosk: 2, key: null, log, fetchHandIn: vi.fn(async () => null), ask: vi.fn() };

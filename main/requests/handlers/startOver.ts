@@ -63,7 +63,7 @@ function isStolen({ key, kiosk }: FormerKiosk, { files: { keyring } }: HandlerDe
 
 /** A machine was deceived if its log has an epoch that the site's lacks, although no recovery lies between the two. */
 function chooseScope({ log }: FormerKiosk, { files, engine }: HandlerDeps): HandInScope {
-  if (log === null || log.recoveredAt !== (files.keyring.log?.recoveredAt ?? 0)) return 'all';
+  if (log === null || log.id !== (files.keyring.log?.id ?? '')) return 'all';
   return engine.tickets.epochs.some(({ slot, hash }) => slot === log.epoch.slot && hash === log.epoch.hash) ? 'all' : 'ledgers';
 }
 

@@ -6,7 +6,7 @@ import { expect } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
-import { BOOTSTRAP_RECORD, FIRST_LOG_ID, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
+import { BOOTSTRAP_RECORD, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
 import { ballot, command, configuration } from '../../paxos/fixtures';
 import { Tickets } from '../../tickets';
 import { batch, bootstrap, buy, event, fakeEnrolment } from '../../tickets/fixtures';
@@ -16,7 +16,14 @@ import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from 
 import { reconnect, sellThree } from '../scenarios/offline';
 
 export { runRandomSimulation } from '../run';
-export { Attack, checkRule, endAdditionWithoutLeader, offerSnapshotWithoutRevocation, passOnFalseTheft } from '../scenarios/adversary';
+export {
+  Attack,
+  checkRule,
+  endAdditionWithoutLeader,
+  offerFalseRecovery,
+  offerSnapshotWithoutRevocation,
+  passOnFalseTheft,
+} from '../scenarios/adversary';
 export { sellDuringDispute } from '../scenarios/dispute';
 export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from '../scenarios/keys';
 export { loseCounter } from '../scenarios/lostCounter';
@@ -47,7 +54,7 @@ export function findValueAtNewMember(): void {
   const ownBallot = node.becomeLeader();
   const slot = ALPHA + 2;
   const change = { slot: 2, ballot: ownBallot, value: configuration(1, 4, 5) };
-  node.receive(2, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 2, entries: [change] });
+  node.receive(2, { t: 'log-page', commitIndex: 2, entries: [change] });
   node.receive(2, { t: 'accepted', ballot: ownBallot, slots: Array.from({ length: ALPHA - 1 }, (_, index) => index + 3) });
   // The barrier is passed before the promise arrives, which reports what an earlier leader has proposed to the new members.
   node.receive(4, { t: 'barrier-ack', ballot: ownBallot, slot: slot - 1 });
@@ -72,7 +79,7 @@ export function readWithoutPeers(): void {
 
 export function leadDuringInstallation(): void {
   const node = new TestReplica(1);
-  node.receive(3, { t: 'log-page', ...FIRST_LOG_ID, commitIndex: 40, entries: [], base: 30 });
+  node.receive(3, { t: 'log-page', commitIndex: 40, entries: [], base: 30 });
   node.receive(3, WHOLE_SNAPSHOT_PAGE);
   expect(node.installs).toHaveLength(1);
   node.answerPings(ZERO_BALLOT);

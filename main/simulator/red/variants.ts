@@ -414,6 +414,14 @@ const KEY_VARIANTS: readonly RedVariant[] = [
     caughtBy: /has no answer/,
   },
   {
+    name: 'learns a recovery that its keyring does not come from',
+    patches: [patch('main/engine/peers.ts', 'this.keys.isLogCurrent && generation', 'false && generation')],
+    scenario: ({ offerFalseRecovery }) => {
+      if (offerFalseRecovery()) throw new Error('the recovery is learned');
+    },
+    caughtBy: /the recovery is learned/,
+  },
+  {
     name: 'takes a snapshot whose epochs revoke its sender',
     patches: [patch('main/engine/peers.ts', 'revoked.includes(from)', 'false')],
     scenario: ({ offerSnapshotWithoutRevocation }) => {

@@ -18,6 +18,7 @@ import {
   endAdditionWithoutLeader,
   KEYS,
   meetThief,
+  offerFalseRecovery,
   offerSnapshotWithoutRevocation,
   passOnFalseTheft,
 } from './adversary';
@@ -109,7 +110,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
           );
       };
       site.run(500);
-      attack.send({ t: 'log-page', entries: [], commitIndex: 1_000_000, base: 999_999, generation: 1, recovery: '' });
+      attack.send({ t: 'log-page', entries: [], commitIndex: 1_000_000, base: 999_999 });
       site.heal();
       for (let step = 1; step <= 300; step += 1) {
         const raised = { round: Math.floor(max / 300) * step, priority: 0, ...self };
@@ -473,4 +474,8 @@ it('a kiosk refuses a snapshot that has another kiosk without another epoch, eve
   expect(state.roster.get(99)).toBeDefined();
   state.epochs = [];
   expect(engine!.peers.acceptsSnapshot(state, 3)).toBe(false);
+});
+
+it('a kiosk that has missed a theft takes no recovery from the thief, because it would then stop the others by reporting another log', () => {
+  expect(offerFalseRecovery()).toBe(false);
 });

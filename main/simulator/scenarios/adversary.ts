@@ -9,7 +9,7 @@ import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { toSnapshotPage } from '../../paxos/snapshots';
 import { Tickets } from '../../tickets';
-import { fakeEnrolment } from '../../tickets/fixtures';
+import { fakeEnrolment, recovery } from '../../tickets/fixtures';
 import { claimToBeAhead, FORGED, listAttacks, showsData, toBatch } from '../attacks';
 import { Random } from '../random';
 import { execute, openSite, sell, startOver, waitUntil } from './harness';
@@ -97,13 +97,13 @@ export class Attack {
   givePages(values: readonly Value[]): void {
     const first = this.kiosk.tickets.applied + 1;
     const entries = values.map((value, index) => ({ slot: first + index, ballot: { round: 1, priority: 0, ...this.self }, value }));
-    for (const _ of values) this.send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot, generation: 1, recovery: '' });
+    for (const _ of values) this.send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot });
   }
 
   /** Offers the victim a snapshot of this state, and sends all its parts. */
   giveSnapshot(state: Tickets): void {
     const snapshot = state.snapshot();
-    this.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot, generation: 1, recovery: '' });
+    this.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot });
     for (const [part, { bytes }] of snapshot.parts.entries()) this.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
     this.site.run(200);
   }
@@ -246,6 +246,20 @@ export function offerSnapshotWithoutRevocation(
   attack.giveSnapshot(state);
   expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
   return attack.kiosk.tickets.applied > applied;
+}
+
+/** Offers a kiosk that has missed a theft a recovery by the thief, in a page and in a snapshot. Returns whether it has taken either. */
+export function offerFalseRecovery(): boolean {
+  const attack = meetThief('stolen');
+  const { kiosk, self } = attack;
+  const value = { ...recovery(), members: [{ ...kiosk.member, ...self }] };
+  const state = new Tickets(kiosk.tickets.snapshot());
+  state.apply(state.applied + 1, value);
+  // Otherwise the snapshot would be refused because it revokes its sender.
+  expect(state.roster.stateOf(self.node)).toBe('known');
+  attack.givePages([value]);
+  attack.giveSnapshot(state);
+  return kiosk.tickets.memberships.some(({ kind }) => kind === 'recovery');
 }
 
 /** A leader is cut off while it could give a kiosk its vote back. The others end that request with `op`, and then the old leader returns. */
