@@ -10,18 +10,13 @@ const STATUS = {
   claims: false,
   serves: false,
   reachesMajority: true,
-  reaches: [],
   hasFitLeader: true,
   commitIndex: 4,
-  applied: 4,
-  version: 1,
-  firstSlot: 1,
-  clock: 0,
-  wrongClock: false,
   behind: false,
   majorityMs: 0,
   quietMs: 0,
 };
+const SHOP_STATUS = { applied: 4, version: 1, supports: 1, firstSlot: 1, clock: 0, reaches: [] };
 const MEMBER = { node: 2, incarnation: '0123456789abcdef', name: 'Two', host: '127.0.0.1', port: 7402, priority: 0 };
 const EVENT = { id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 1 }] };
 const COMMAND: Command = {
@@ -37,8 +32,8 @@ const NO_OP = { kind: 'no-op' } as const;
 
 /** One valid message of each type. The fuzzer makes malformed messages by mutating these. */
 export const SAMPLES: readonly Message[] = [
-  { t: 'ping', heartbeatRound: 1, status: STATUS },
-  { t: 'pong', heartbeatRound: 1, status: STATUS },
+  { t: 'ping', heartbeatRound: 1, status: STATUS, shop: SHOP_STATUS },
+  { t: 'pong', heartbeatRound: 1, status: STATUS, shop: SHOP_STATUS },
   { t: 'prepare', ballot: BALLOT, fromSlot: 1 },
   { t: 'promise', ballot: BALLOT, fromSlot: 1, commitIndex: 4, entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }] },
   { t: 'accept', ballot: BALLOT, commitIndex: 4, entries: [{ slot: 5, value: { kind: 'batch', at: 0, commands: [COMMAND] } }] },

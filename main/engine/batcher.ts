@@ -121,7 +121,7 @@ export class Batcher {
     }
     // An empty batch sets the log's time. One is due if that time is wrong, or if something in the state is due to end.
     const tickets = this.deps.tickets();
-    const at = this.deps.replica.clusterTime;
+    const at = this.deps.statuses.clusterTime.now;
     const setsTimeBack = isClearlyAfter(tickets.now, at);
     const isTimeDue = () => (setsTimeBack || at >= (tickets.deadline ?? Number.POSITIVE_INFINITY)) && !isProposing('batch');
     return commands.length > 0 || isTimeDue() ? { kind: 'batch', at, ...(setsTimeBack ? { setsTimeBack } : {}), commands } : null;
@@ -129,13 +129,16 @@ export class Batcher {
 
   /** Returns the command version that a manager has allowed and all members support, or null if it is not newer than the log's. */
   private findNewVersion(leadership: Leadership<Shop>): number | null {
-    const { config, replica, tickets } = this.deps;
+    const { config, replica, statuses, tickets } = this.deps;
     const { commandsVersion, updates } = tickets();
-    if (updates?.finished === undefined || isOverdue(updates.finished, replica.clusterTime)) return null;
+    if (updates?.finished === undefined || isOverdue(updates.finished, statuses.clusterTime.now)) return null;
     const allowed = Math.min(config.supports, updates.finished.version);
     if (allowed <= commandsVersion || leadership.isChangePending) return null;
     const peers = replica.configurations.newest!.members.filter((member) => !isSameIdentity(member, config.self));
-    const version = Math.min(allowed, ...peers.map((member) => replica.peers.findLinkedNeighbour(member)?.peer.supports ?? 0));
+    const version = Math.min(
+      allowed,
+      ...peers.map((member) => (replica.peers.findLinkedNeighbour(member) && statuses.get(member.node))?.supports ?? 0),
+    );
     return version > commandsVersion ? version : null;
   }
 

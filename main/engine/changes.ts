@@ -9,7 +9,7 @@ import type { Keys } from './keys';
 /** A kiosk can become a member once it is at most this many slots behind the leader. */
 const JOIN_LAG_SLOTS_MAX = 64;
 
-export interface ChangeDeps extends Pick<EngineDeps, 'config' | 'replica' | 'tickets' | 'enqueueInput'> {
+export interface ChangeDeps extends Pick<EngineDeps, 'config' | 'replica' | 'statuses' | 'tickets' | 'enqueueInput'> {
   readonly keys: Pick<Keys, 'hasAll' | 'listVotersWithoutKey'>;
 }
 
@@ -93,11 +93,11 @@ function isMajorityRunning({ config, replica: { peers } }: ChangeDeps, members: 
  * the size of a majority without adding a vote, and so stall the cluster (Ongaro, "Consensus: Bridging Theory and Practice", section
  * 4.2.1).
  */
-function findReadyKiosk({ replica, tickets }: ChangeDeps, id: KioskId): Member | null {
+function findReadyKiosk({ replica, statuses, tickets }: ChangeDeps, id: KioskId): Member | null {
   const neighbour = replica.peers.neighbour(id);
   if (neighbour?.status == null || !replica.peers.reaches(id)) return null;
   // A kiosk whose software is too old would stop at the first command that it does not know.
-  if (neighbour.peer.supports < tickets().commandsVersion) return null;
+  if ((statuses.get(id)?.supports ?? 0) < tickets().commandsVersion) return null;
   if (neighbour.status.commitIndex + JOIN_LAG_SLOTS_MAX < replica.commitIndex || neighbour.status.commitIndex === 0) return null;
   const { node: kiosk, incarnation, name, host, port, priority } = neighbour.peer;
   return { node: kiosk, incarnation, name, host, port, priority };
@@ -107,10 +107,10 @@ function findReadyKiosk({ replica, tickets }: ChangeDeps, id: KioskId): Member |
  * Reports whether a majority of the remaining members has archived the log from slot 1 on. A removal must wait for this, because the
  * removed member might otherwise take the only copy of the oldest entries with it.
  */
-function majorityHasFullHistory({ config, replica }: ChangeDeps, remainingMembers: readonly Member[]): boolean {
+function majorityHasFullHistory({ config, replica, statuses }: ChangeDeps, remainingMembers: readonly Member[]): boolean {
   const withFullHistory = remainingMembers.filter((member) => {
-    if (isSameIdentity(member, config.self)) return replica.firstSlot === 1;
-    return replica.peers.findLinkedNeighbour(member)?.status?.firstSlot === 1;
+    if (isSameIdentity(member, config.self)) return statuses.firstSlot === 1;
+    return replica.peers.findLinkedNeighbour(member) !== undefined && statuses.get(member.node)?.firstSlot === 1;
   });
   return 2 * withFullHistory.length > remainingMembers.length;
 }

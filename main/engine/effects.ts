@@ -1,50 +1,20 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import type { Enrolment } from '../../shared/domain/enrolment';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
-import type { KeyRecord, KeyState } from '../../shared/domain/keys';
-import type { EventSpec, FirstManager, VenueSettings } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
-import type { EpochList, LogMark } from '../log/epochs';
+import type { EpochList } from '../log/epochs';
 import type { JournalRecord } from '../log/journal';
 import type { LedgerRecord } from '../log/ledger';
 import type { Greeting, Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
-import type { Identity, Input, Millis, Peer, Replica, ReplicaConfig } from '../paxos';
-import type { Tickets } from '../tickets';
+import type { Identity, Input, Millis, Peer } from '../paxos';
+import type { EngineState } from './config';
 import type { ProgressMonitor } from './progress';
-
-export interface EngineConfig
-  extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
-    Pick<Required<ReplicaConfig>, 'uid' | 'mayBootstrap' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
-  /** This field and the next three come from the site file. They are ignored once the site is bootstrapped. */
-  readonly events: readonly EventSpec[];
-  readonly venueSettings: VenueSettings;
-  readonly manager?: FirstManager | undefined;
-  /** The keys in the site file, by ascending number. */
-  readonly enrolments: Enrolment[];
-  /** Returns a new id for each command that the kiosk issues by itself. A thief who could guess it could use it first. */
-  readonly createId: () => string;
-  /** The number of slots after which a snapshot is taken. This limits how much a restart has to replay. */
-  readonly snapshotIntervalSlots: number;
-  /** The number of commands after which a snapshot is taken, even if `snapshotIntervalSlots` has not been reached. */
-  readonly snapshotIntervalCommands: number;
-  /** What this kiosk knows of the others' keys. It is kept outside the data folder, and may know more than the log. The engine adds the log's keys to it. */
-  readonly keyring: {
-    readonly keys: readonly KeyRecord[];
-    readonly savedCount: number;
-    log: LogMark | null;
-    stateOf(kiosk: KioskId): KeyState | 'unknown';
-    findByLink(link: string): KeyRecord | undefined;
-    add(keys: readonly KeyRecord[]): void;
-  };
-  /** The path of the data folder. The engine uses it only in messages. */
-  readonly dataFolder: string;
-}
+import type { ShopStatuses } from './shopStatuses';
 
 /** A client's request to execute a command. The engine emits exactly one `response` effect with the same handle. */
 export interface RequestEvent {
@@ -64,7 +34,7 @@ export interface ReadEvent {
 }
 
 /** The types of replica input that the engine generates itself. Callers can't pass them in as events. */
-type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'read' | 'write' | 'hand-over';
+type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'read' | 'write' | 'hand-over' | 'condition';
 
 /** Starts sending a command to the leader, or stops sending it; see `Forwarder`. */
 export type CommandInput =
@@ -77,6 +47,8 @@ export type Event =
   | Exclude<LogInput, { readonly type: InternalInput | 'message' | 'connected' | 'recover' }>
   | { readonly type: 'connected'; readonly peer: Peer; readonly epochs: EpochList }
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
+  /** The kiosk's archive now starts at `firstSlot`. */
+  | { readonly type: 'history'; readonly firstSlot: Slot }
   | RequestEvent
   | ReadEvent
   /** The journal write requested by the last `append` effect is durable. */
@@ -157,16 +129,11 @@ export type StopReason =
   | { readonly kind: 'too_old'; readonly version: number };
 
 /** The dependencies that the engine passes to each of its components. */
-export interface EngineDeps {
-  readonly config: EngineConfig;
-  /** The components may only read the replica. */
-  readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
+export interface EngineDeps extends EngineState {
   /** What the components may ask the `Forwarder`. */
   readonly forwarder: { isSending(id: RequestId): boolean };
+  readonly statuses: Readonly<Omit<ShopStatuses, 'onInput' | 'addTo'>>;
   readonly progress: Readonly<Omit<ProgressMonitor, 'update'>>;
-  /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
-  readonly tickets: () => Tickets;
-  readonly now: () => Millis;
   /** Has an input handled before the current step ends. */
   readonly enqueueInput: (input: LogInput) => void;
   /** Like `enqueueInput`, but for a client's command. `Escrow`, which handles offline work, sees the command first and may intercept it. */

@@ -14,22 +14,13 @@ import type { PersistedState } from '../log/journal';
 import { isPaxosMessage, type Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
-import {
-  type Entry,
-  type Envelope,
-  HASH_INTERVAL_SLOTS,
-  type Input,
-  type Lsn,
-  type Millis,
-  type Ready,
-  Replica,
-  type RoundTripEstimate,
-  type StateSummary,
-} from '../paxos';
+import { type Entry, type Envelope, type Input, type Lsn, type Millis, type Ready, Replica, type RoundTripEstimate } from '../paxos';
 import { Tickets, toShiftView } from '../tickets';
 import { Batcher } from './batcher';
-import { type EngineView, toEngineView } from './consensus';
-import type { Effect, EngineConfig, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
+import type { EngineConfig } from './config';
+import { buildEngineView, type EngineView } from './consensus';
+import { HASH_INTERVAL_SLOTS } from './divergence';
+import type { Effect, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
 import { Forwarder } from './forwarder';
@@ -39,6 +30,7 @@ import { PendingRequests } from './pendingRequests';
 import { ProgressMonitor } from './progress';
 import { Reads } from './reads';
 import { Reconciler } from './reconciler';
+import { ShopStatuses } from './shopStatuses';
 import { SplitBrainGuard } from './splitBrainGuard';
 
 /** Journal records that are appended in one write. */
@@ -65,6 +57,8 @@ export class Engine {
   readonly escrow: Escrow;
   readonly peers: Peers;
   readonly keys: Keys;
+  readonly statuses: ShopStatuses;
+  private readonly deps: EngineDeps;
   private readonly reconciler: Reconciler;
   private readonly replica: Replica<Shop>;
   private readonly forwarder: Forwarder;
@@ -100,11 +94,10 @@ export class Engine {
     this.application = new Tickets(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
-    const { venueSettings, events, manager, enrolments } = config;
     const replica = new Replica<Shop>(
       {
         ...config,
-        bootstrapFields: { locality: venueSettings, events: [...events], ...(manager && { manager }), enrolments },
+        getBootstrapFields: () => this.getBootstrapFields(),
         nextProposal: () => this.batcher.nextProposal(),
         canRestore: (snapshot, from) => this.canRestore(snapshot, from),
         // Such an entry may revoke its own sender, whose message must then not be believed any further.
@@ -112,16 +105,15 @@ export class Engine {
       },
       persisted,
       this.application.memberships,
-      this.summary,
     );
     this.replica = replica;
-    this.progress = new ProgressMonitor(replica);
+    const readers = { config, replica, tickets: () => this.application, now: () => this.now };
+    this.statuses = new ShopStatuses(readers);
+    this.progress = new ProgressMonitor(replica, this.statuses);
     const logDeps: Omit<EngineDeps, 'forwarder'> = {
-      config,
-      replica,
+      ...readers,
+      statuses: this.statuses,
       progress: this.progress,
-      tickets: () => this.application,
-      now: () => this.now,
       enqueueInput: (input) => this.enqueueInput(input),
       submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
@@ -133,6 +125,7 @@ export class Engine {
     );
     this.forwarder = new Forwarder(logDeps, this.batcher, persisted.records, this.requests);
     const deps: EngineDeps = { ...logDeps, forwarder: this.forwarder };
+    this.deps = deps;
     this.peers = new Peers(deps, this.keys);
     this.reads = new Reads(deps);
     this.fences = new Fences(deps, persisted.fences ?? {});
@@ -203,7 +196,7 @@ export class Engine {
 
   /** The time that the site agrees on, in ms since 1970. */
   get siteTime(): number {
-    return this.replica.clusterTime;
+    return this.statuses.clusterTime.now;
   }
 
   /** Whether this kiosk can reach a leader that accepts commands. This is a cheaper equivalent of `view().canPropose`. */
@@ -245,8 +238,7 @@ export class Engine {
   }
 
   view(now: Millis): EngineView {
-    const pending = this.requests.listUndecided();
-    return toEngineView(this.replica.view(now), { isStalled: this.progress.isStalled, pending });
+    return buildEngineView(this.deps, this.requests.listUndecided(), now);
   }
 
   /** Returns the votes that this kiosk has seen from a peer. They are sent in the handshake, so that the peer can detect lost votes. */
@@ -278,6 +270,9 @@ export class Engine {
         return;
       case 'appended':
         this.enqueueInput(this.onAppended());
+        return;
+      case 'history':
+        this.statuses.firstSlot = event.firstSlot;
         return;
       case 'snapshot-saved':
         this.onSnapshotSaved();
@@ -346,7 +341,12 @@ export class Engine {
       else return input;
       return { type: 'activity' };
     });
-    this.stepReplica(replicaInputs);
+    for (const input of replicaInputs) this.statuses.onInput(input);
+    const { divergence, clusterTime } = this.statuses;
+    divergence.update();
+    // A leader with a wrong clock would stamp batches with a time that it only knows from the others.
+    const condition = { isSuspended: divergence.disputedBy.length > 0, isReluctant: clusterTime.isLocalClockWrong };
+    this.stepReplica([{ type: 'condition', ...condition }, ...replicaInputs]);
     if (forwarder.advance()) this.stepReplica([]);
     this.reads.advance();
     this.progress.update(forwarder.oldestCommand);
@@ -360,8 +360,10 @@ export class Engine {
     this.forwarder.onLeadershipLost();
   }
 
-  private get summary(): StateSummary {
-    return { version: this.application.commandsVersion, time: this.application.now };
+  private getBootstrapFields() {
+    const { venueSettings, events, manager, enrolments, initialMembers, bootstrapVersion = 1, supports } = this.config;
+    const version = Math.min(bootstrapVersion, ...initialMembers.map((kiosk) => this.statuses.get(kiosk)?.supports ?? supports));
+    return { locality: venueSettings, events: [...events], ...(manager && { manager }), enrolments, version };
   }
 
   /**
@@ -376,7 +378,7 @@ export class Engine {
     // If a stalled disk has stopped sales, check after every step whether it has recovered, instead of waiting for the next tick.
     if (guard.problem?.code === 'disk_silent') guard.reevaluate();
     if (requests.awaitsMembershipChange) {
-      const { areMembersEffective, leader } = replica.view(this.now);
+      const { areMembersEffective, leader } = replica.view();
       requests.onMembershipStatus(areMembersEffective, leader);
     }
     if (isTick) {
@@ -434,7 +436,7 @@ export class Engine {
     this.escrow.onSnapshotInstalled();
     this.requests.onSnapshotInstalled();
     this.forwarder.onSnapshotInstalled();
-    return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships }, summary: this.summary };
+    return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships } };
   }
 
   /**
@@ -460,7 +462,7 @@ export class Engine {
       this.reads.onApplied(this.application.applied);
       this.snapshotToInstall = ready.install ?? this.snapshotToInstall;
       if (ready.committed.length === 0) break;
-      this.stepLog({ type: 'applied', slot: this.application.applied, summary: this.summary });
+      this.stepLog({ type: 'applied', slot: this.application.applied });
     }
     this.saveSnapshotIfDue();
   }
@@ -470,14 +472,15 @@ export class Engine {
    * so would never catch up.
    */
   private stopIfOutdated(message: Message): void {
-    if ((message.t !== 'ping' && message.t !== 'pong') || message.status === undefined) return;
-    const { version } = message.status;
+    if ((message.t !== 'ping' && message.t !== 'pong') || message.shop === undefined) return;
+    const { version } = message.shop;
     if (version > this.config.supports) this.stop({ kind: 'too_old', version });
   }
 
-  private stopOnFault({ divergence, amnesia }: Ready<Shop>): void {
-    if (divergence !== null) {
-      const { slot, hash } = divergence;
+  private stopOnFault({ amnesia }: Ready<Shop>): void {
+    const { divergence } = this.statuses;
+    if (divergence.isOutvoted) {
+      const { slot, hash } = divergence.latestHash!;
       const why = `kiosk ${this.config.self.node} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
       this.stop({ kind: 'divergence', why });
     } else if (amnesia !== null) {
@@ -519,7 +522,7 @@ export class Engine {
    */
   private send(envelope: Envelope<Shop>): void {
     if (envelope.afterLsn > this.durableLsn) this.heldMessages.push(envelope);
-    else this.effects.push({ type: 'send', to: envelope.to, message: envelope.message });
+    else this.effects.push({ type: 'send', to: envelope.to, message: this.statuses.addTo(envelope.message) });
   }
 
   /** Applies a committed entry. If the entry needs a newer version of the app, this stops the engine and returns false instead. */
@@ -535,7 +538,7 @@ export class Engine {
     this.effects.push({ type: 'applied', entry });
     for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
     this.requests.onEntry(entry);
-    if (slot % HASH_INTERVAL_SLOTS === 0) this.stepLog({ type: 'applied', slot, hash: entry.hash, summary: this.summary });
+    if (slot % HASH_INTERVAL_SLOTS === 0) this.statuses.divergence.onApplied(slot, entry.hash);
     return true;
   }
 

@@ -13,7 +13,12 @@ async function start(commitIndex = 10) {
   const log = { now: 0, commitIndex, peers: [{ commitIndex }] };
   const writes: FencesByKind[] = [];
   const deps = {
-    replica: { view: () => log },
+    replica: {
+      get commitIndex() {
+        return log.commitIndex;
+      },
+      peers: { allNeighbours: () => log.peers.map((status) => ({ status })) },
+    },
     now: () => log.now,
     emit: (effect: { fences: FencesByKind }) => writes.push(effect.fences),
   };

@@ -65,9 +65,10 @@ export class Fences {
       if (fence.liftedAt !== undefined) continue;
       const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MIN_DURATION_MS;
       if (isRecent) continue;
-      const { commitIndex, peers } = this.replicaView;
+      const { commitIndex, peers } = this.deps.replica;
       // A peer's commit index is never saved, because a false one would keep the fence after that peer is barred.
-      if (peers.every((peer) => peer.commitIndex <= commitIndex)) this.save(kind, { ...fence, liftedAt: commitIndex });
+      if (peers.allNeighbours().every(({ status }) => (status?.commitIndex ?? 0) <= commitIndex))
+        this.save(kind, { ...fence, liftedAt: commitIndex });
     }
   }
 
@@ -76,15 +77,11 @@ export class Fences {
    * can be lower than that after a power cut.
    */
   private isActive({ liftedAt }: Fence): boolean {
-    return liftedAt === undefined || this.replicaView.commitIndex < liftedAt;
+    return liftedAt === undefined || this.deps.replica.commitIndex < liftedAt;
   }
 
   private save(kind: FenceKind, fence: Fence): void {
     this.fencesByKind = { ...this.fencesByKind, [kind]: fence };
     this.deps.emit({ type: 'save-fences', fences: this.fencesByKind });
-  }
-
-  private get replicaView() {
-    return this.deps.replica.view(this.deps.now());
   }
 }

@@ -37,7 +37,7 @@ export class LedgerWriter {
   withCorrectTime(sale: ReserveSale): ReserveSale {
     const soldAt = this.soldAt.get(sale.sale);
     if (soldAt === undefined) return sale;
-    const at = Math.max(0, Math.round(this.deps.replica.clusterTime - (this.deps.now() - soldAt)));
+    const at = Math.max(0, Math.round(this.deps.statuses.clusterTime.now - (this.deps.now() - soldAt)));
     // The clock may have been so far behind that the sale got the log's last time, which is from before the outage.
     return sale.wrongClock || !doClocksAgree(at, sale.at) ? { ...sale, at, wrongClock: true } : sale;
   }

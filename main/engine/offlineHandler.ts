@@ -133,8 +133,8 @@ export class OfflineHandler {
 
   /** This kiosk's best estimate of the site's time, in ms since 1970. */
   private get siteTime(): number {
-    const { replica, tickets } = this.deps;
-    return Math.max(tickets().now, replica.clusterTime);
+    const { statuses, tickets } = this.deps;
+    return Math.max(tickets().now, statuses.clusterTime.now);
   }
 
   private dependsOnLedger(command: Command): boolean {

@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { listKiosksIn } from '../../shared/domain/keys';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../log/epochs';
-import type { Message } from '../log/messages';
+import type { Message, ShopStatus } from '../log/messages';
 import { findSubmitter, type Value } from '../log/values';
 import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../paxos';
 import type { Tickets } from '../tickets';
@@ -142,8 +142,11 @@ export class Peers {
       case 'ping':
       case 'pong': {
         if (message.status === undefined) return message;
-        const status = link.hearing === 'everything' ? this.checkStatus(link, message.status) : this.reduceStatus(message.status);
-        if (status !== null) return { ...message, status };
+        if (link.hearing !== 'everything') return { ...message, ...this.reduceStatus(message.status, message.shop) };
+        const status = this.checkStatus(link, message.status);
+        // The state of a peer that is behind may be a thief's work. Another hash or a newer version would stop this kiosk's sales.
+        const shop = message.shop && link.relation.kind === 'behind' ? { ...message.shop, hash: undefined, version: 0 } : message.shop;
+        if (status !== null) return { ...message, status, shop };
         // The peer still gets its response, from which it learns that it is behind.
         return message.t === 'ping' ? { t: 'ping', heartbeatRound: message.heartbeatRound } : null;
       }
@@ -278,9 +281,7 @@ export class Peers {
   }
 
   /** Returns as much of a peer's status as is believed, or null. */
-  private checkStatus({ relation }: Link, reported: PeerStatus): PeerStatus | null {
-    // The state of a peer that is behind may be a thief's work. Another hash or a newer version would stop this kiosk's sales.
-    const status = relation.kind === 'behind' ? { ...reported, hash: undefined, version: 0 } : reported;
+  private checkStatus({ relation }: Link, status: PeerStatus): PeerStatus | null {
     const { promised } = status;
     // A peer that is behind may have made its promise to a thief, who could then depose every leader through it.
     if (relation.kind === 'behind' && (status.commitIndex >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))
@@ -291,9 +292,13 @@ export class Peers {
   }
 
   /** Returns the status of a peer that is leaving, without everything that could sway this kiosk. */
-  private reduceStatus({ commitIndex, applied, quietMs, clock, reaches }: PeerStatus): PeerStatus {
+  private reduceStatus({ commitIndex, quietMs }: PeerStatus, shop: ShopStatus | undefined) {
     const limit = this.deps.tickets().applied;
-    return { ...NO_CLAIMS, commitIndex: Math.min(commitIndex, limit), applied: Math.min(applied, limit), quietMs, clock, reaches };
+    const { applied = 0, clock = 0, reaches = [] } = shop ?? {};
+    return {
+      status: { ...NO_CLAIMS, commitIndex: Math.min(commitIndex, limit), quietMs },
+      shop: { applied: Math.min(applied, limit), clock, reaches, version: 0, supports: 1, firstSlot: 0 },
+    };
   }
 
   /** An entry that needs a newer program would stop this kiosk at every start. If it is real, the members' heartbeats say so too. */
@@ -330,9 +335,6 @@ const NO_CLAIMS = {
   serves: false,
   reachesMajority: false,
   hasFitLeader: false,
-  version: 0,
-  firstSlot: 0,
   behind: false,
   majorityMs: 0,
-  wrongClock: false,
 } as const;

@@ -41,7 +41,10 @@ export class ProgressMonitor {
   private stallMs = STALL_MS;
   private commitIndex: Slot;
 
-  constructor(private readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>) {
+  constructor(
+    private readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>,
+    private readonly statuses: { readonly leaderVoteMs: Millis },
+  ) {
     this.commitIndex = replica.commitIndex;
   }
 
@@ -69,7 +72,7 @@ export class ProgressMonitor {
     else if (this.waitingSince === null || (canPropose && hasAdvanced)) this.waitingSince = health.runningMs;
 
     // If the leader knows that its majority is too slow, there is no need to wait and find out again with every command.
-    const { leaderVoteMs } = peers;
+    const { leaderVoteMs } = this.statuses;
     if (leaderVoteMs > STALL_MS + 2 * health.diskMs) this.tooSlowAt = health.runningMs;
     const isTooSlow = leaderVoteMs > 0 && health.runningMs - this.tooSlowAt < TOO_SLOW_MEMORY_MS;
     // A disk that is slow but within STALL_MS delays a command by two writes at most, and that is still in time. The first of the two need

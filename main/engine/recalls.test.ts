@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Identity } from '../paxos';
 import { RESERVE_ID } from '../tickets/testing/office';
 import { buyCommand, command, EscrowRig } from './testing/rig';
 
@@ -62,6 +63,8 @@ it.each([
   ['other', false],
 ])('counts a linked kiosk with %s as the holder: %s', (incarnation, isHolder) => {
   const { replica, escrow, office } = new EscrowRig();
-  Object.assign(replica, { view: () => ({ peers: [{ node: 2, incarnation, isReachable: true }] }) });
+  Object.assign(replica, {
+    peers: { reaches: () => true, findLinkedNeighbour: (peer: Identity) => (peer.incarnation === incarnation ? {} : undefined) },
+  });
   expect(escrow.recalls.isHolderReachable({ ...office.tickets.reserves.get(RESERVE_ID)!, kiosk: 2 })).toBe(isHolder);
 });

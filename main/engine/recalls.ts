@@ -63,12 +63,11 @@ export class Recalls {
    * For this kiosk's own reserve, the result is true unless its ledger records were lost.
    */
   isHolderReachable({ id, kiosk, incarnation }: Reserve): boolean {
-    const { config, replica, now, tickets } = this.deps;
+    const { config, replica, statuses, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;
     if (kiosk === config.self.node) return incarnation === config.self.incarnation && !this.ledger.mayBeMissingSales(id);
-    const peers = replica.view(now()).peers.filter(({ isReachable }) => isReachable);
-    const directPeer = peers.find((peer) => peer.node === kiosk);
-    return directPeer === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : directPeer.incarnation === incarnation;
+    if (replica.peers.reaches(kiosk)) return replica.peers.findLinkedNeighbour({ node: kiosk, incarnation }) !== undefined;
+    return replica.peers.reachableNeighbours().some(({ peer }) => statuses.get(peer.node)?.reaches.includes(kiosk));
   }
 
   private waitFor(id: RequestId, reserves: readonly string[]): void {

@@ -52,7 +52,7 @@ export class Reconciler {
   }
 
   private listSteps(): readonly CommandBody[] {
-    const { config, replica, now } = this.deps;
+    const { config, replica } = this.deps;
     const { node: self, host, port } = config.self;
     const tickets = this.deps.tickets();
     const { roster, members } = tickets;
@@ -66,7 +66,7 @@ export class Reconciler {
     const stolenMember = members.find(({ node: kiosk }) => roster.isStolen(kiosk));
     if (stolenMember !== undefined) {
       // Only the leader proposes the removal, so that the log gets one command and not one from each member.
-      const { role, areMembersEffective } = replica.view(now());
+      const { role, areMembersEffective } = replica.view();
       if (role === 'leader' && areMembersEffective) steps.push({ op: 'change', change: { kind: 'remove', kiosk: stolenMember.node } });
     }
     return steps;

@@ -14,14 +14,15 @@ const enrol = (kiosk: number) => fakeEnrolment(kiosk, `machine${kiosk}`, null).e
 /** Creates the guard of kiosk 1, which has just started with the given fences and can't reach any peer. */
 function startGuard(savedFences: FencesByKind = {}, commitIndex = 5) {
   const clock = { now: 0 };
-  const view = { commitIndex: 5, disputedBy: [] as number[], diskDelayMs: 0 };
+  const view = { disputedBy: [] as number[], diskDelayMs: 0 };
   const effects: Effect[] = [];
   const keyring = new Keyring('uid00000', [1, 2, 3, 4].map(enrol));
   keyring.markStolen([4]);
   const deps = {
     config: { self: { node: 1 }, uid: 'uid00000', keyring },
     tickets: () => ({ isReplaced: () => false }),
-    replica: { view: () => view, commitIndex, canPropose: false },
+    statuses: { divergence: view, clusterTime: { isKnown: true } },
+    replica: { health: view, commitIndex, canPropose: false },
     now: () => clock.now,
     emit: (effect: Effect) => effects.push(effect),
   } as unknown as EngineDeps;

@@ -96,11 +96,11 @@ export class SplitBrainGuard {
   /** Updates `problem` and `otherLog`, and raises fences as needed. */
   reevaluate(): void {
     if (this.isLeaving) return;
-    const { config, replica, emit } = this.deps;
+    const { config, replica, statuses, emit } = this.deps;
     const { node: kiosk } = config.self;
     const now = this.deps.now();
     const previousReason = this.problem ?? this.otherLog;
-    const { disputedBy, diskDelayMs, lacksTime } = replica.view(now);
+    const { disputedBy } = statuses.divergence;
     const formatClock = () => formatClockTime(config.clock(), (this.deps.tickets().venueSettings ?? config.venueSettings).timeZone);
     this.evaluatedAt = now;
     // A rival's word ends as soon as it is retired or stolen.
@@ -113,8 +113,8 @@ export class SplitBrainGuard {
       // If the members' states differ and neither side has a majority, nobody knows whose is right, so even offline sales stop.
       this.raiseFence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??
       (this.deps.tickets().isReplaced(config.self) ? localized('own_vote_replaced', kiosk) : null) ??
-      (lacksTime ? localized('not_valid_now', kiosk, formatClock()) : null) ??
-      (diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null);
+      (statuses.clusterTime.isKnown ? null : localized('not_valid_now', kiosk, formatClock())) ??
+      (replica.health.diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null);
     const reason = this.problem ?? this.otherLog;
     if ((previousReason === null) === (reason === null)) return;
     emit({ type: 'log', line: `kiosk ${kiosk} ${reason === null ? 'may sell again' : `sells nothing: ${toEnglish(reason)}`}` });

@@ -7,9 +7,9 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
+import { HASH_INTERVAL_SLOTS } from '../engine/divergence';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
-import { HASH_INTERVAL_SLOTS } from '../paxos';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 

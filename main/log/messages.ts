@@ -14,9 +14,35 @@ const HISTORY_ENTRIES_MAX = 1_024;
 const paxosMessageSchema = createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES);
 const PAXOS_TYPES: ReadonlySet<string> = new Set(paxosMessageSchema.options.map((option) => option.shape.t.value));
 
+/** What the shop tells its peers. It travels with each heartbeat that has the replica's status. */
+const shopStatusSchema = z.object({
+  applied: slotSchema,
+  /** The current command version of the kiosk's log. */
+  version: z.int().min(0),
+  /** The newest command version that the kiosk can apply. */
+  supports: z.int().min(1),
+  /** The oldest slot in the kiosk's archive. */
+  firstSlot: slotSchema,
+  /** The kiosk's wall clock, in milliseconds since 1970. It may show any time. */
+  clock: z.int(),
+  /** The time that a majority has confirmed, carried forward by the kiosk; see `ClusterTime`. It is omitted if the kiosk knows none. */
+  confirmedTime: z.int().optional(),
+  /** If the kiosk's leader needs a slow or suspended member for its majority, how many ms that member takes to vote. */
+  voteMs: z.int().min(0).optional(),
+  /** The peers that the kiosk reaches. */
+  reaches: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
+  /** The kiosk's latest state hash; see `DivergenceCheck`. */
+  hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
+});
+export type ShopStatus = z.infer<typeof shopStatusSchema>;
+
+const [pingSchema, pongSchema, ...otherPaxosSchemas] = paxosMessageSchema.options;
+
 /** All messages between kiosks, including those of Paxos. They have no sender field, because the link identifies the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
-  ...paxosMessageSchema.options,
+  pingSchema.extend({ shop: shopStatusSchema.optional() }),
+  pongSchema.extend({ shop: shopStatusSchema.optional() }),
+  ...otherPaxosSchemas,
   /** Commands on their way to the leader. `applied` is their origin's last applied slot. A relay sets `origin` to their sender. */
   z.object({ t: z.literal('forward'), commands: z.array(commandSchema).min(1), applied: slotSchema, origin: kioskIdSchema.optional() }),
   /** The sender's epochs. They are sent when they change, and for as long as they differ from the receiver's or it lacks keys. */
@@ -46,7 +72,7 @@ export const messageSchema = z.discriminatedUnion('t', [
 ]);
 export type Message = z.infer<typeof messageSchema>;
 
-export function isPaxosMessage(message: Message): message is z.infer<typeof paxosMessageSchema> {
+export function isPaxosMessage(message: Message): message is Extract<Message, z.infer<typeof paxosMessageSchema>> {
   return PAXOS_TYPES.has(message.t);
 }
 

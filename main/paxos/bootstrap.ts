@@ -116,7 +116,6 @@ export class Bootstrapper {
   /** Returns the bootstrap entry, or null while an initial member is not connected. */
   private buildEntry(): Bootstrap | null {
     const members: Member[] = [];
-    let version = this.core.config.bootstrapVersion;
     for (const node of [...this.core.config.initialMembers].sort((a, b) => a - b)) {
       if (node === this.core.config.self.node) members.push(this.core.config.self);
       else {
@@ -125,11 +124,10 @@ export class Bootstrapper {
         if (neighbour === undefined || neighbour.status === null || neighbour.status.commitIndex > 0) return null;
         const { incarnation, name, host, port, priority } = neighbour.peer;
         members.push({ node, incarnation, name, host, port, priority });
-        version = Math.min(version, neighbour.peer.supports);
       }
     }
-    const { uid, bootstrapFields } = this.core.config;
-    return { kind: 'bootstrap', uid, members, ...bootstrapFields, version };
+    const { uid, getBootstrapFields } = this.core.config;
+    return { kind: 'bootstrap', uid, members, ...getBootstrapFields() };
   }
 
   private commitIfSigned(signed: Bootstrap): void {

@@ -2,7 +2,7 @@
 import { type Ballot, ZERO_BALLOT } from '../../shared/ballot';
 import { ballot, bootstrap, command, member } from './fixtures';
 import { type Input, type Peer, type PeerStatus, Replica } from './index';
-import type { Proposal, StateHash } from './io';
+import type { Proposal } from './io';
 import type { JournalRecord } from './journal';
 import type { Message } from './messages';
 import { toSnapshotPage } from './snapshots';
@@ -21,8 +21,6 @@ class Network {
   now = 0;
   /** The messages that were sent, and not delivered yet. */
   readonly queue: Packet[] = [];
-  /** Returns the state hash that a node reports for a slot. */
-  hash = (_id: number, slot: number) => `state ${slot}`;
 
   constructor(readonly initialMembers: readonly number[] = [1, 2, 3]) {}
 }
@@ -31,7 +29,7 @@ class Network {
 export const BOOTSTRAP_RECORD = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) } as const;
 
 export function peer(id: number): Peer {
-  return { ...member(id), supports: 1, observedVote: null };
+  return { ...member(id), observedVote: null };
 }
 
 const SMALL_SNAPSHOT: Snapshot = { slot: 30, hash: 'x', parts: [{ kind: 'head', bytes: new Uint8Array(1) }] };
@@ -49,8 +47,6 @@ export class TestReplica {
   /** What this replica will propose once it leads. */
   private readonly proposals: Proposal[] = [];
   hasAmnesia = false;
-  /** The replica's own state hash if it has found that the majority has a different one, and otherwise null. */
-  divergence: StateHash | null = null;
 
   /** Starts a replica from a journal. By default its peers are the rest of nodes 1, 2 and 3, which the test impersonates. */
   constructor(
@@ -74,7 +70,7 @@ export class TestReplica {
   }
 
   get view() {
-    return this.replica.view(this.network.now);
+    return this.replica.view();
   }
 
   /** The names of the applied commands. */
@@ -87,16 +83,15 @@ export class TestReplica {
     const { id, replica, network } = this;
     replica.step(network.now, input);
     for (;;) {
-      const { messages, writes, committed, reads, install, amnesia, divergence } = replica.takeReady();
+      const { messages, writes, committed, reads, install, amnesia } = replica.takeReady();
       network.queue.push(...messages.map(({ to, message }) => ({ from: id, to, message })));
       this.records.push(...writes.map(({ record }) => record));
       this.applied.push(...committed.map(({ slot, value }) => ({ slot, value })));
       this.reads.push(...reads.map(({ id }) => id));
       if (install !== null) this.installs.push(install);
       this.hasAmnesia ||= amnesia !== null;
-      this.divergence ??= divergence;
       if (writes.length > 0) replica.step(network.now, { type: 'durable', lsn: writes.at(-1)!.lsn });
-      for (const { slot } of committed) replica.step(network.now, { type: 'applied', slot, hash: network.hash(id, slot) });
+      for (const { slot } of committed) replica.step(network.now, { type: 'applied', slot });
       if (writes.length + committed.length + messages.length === 0) return;
     }
   }
@@ -158,14 +153,8 @@ export const IDLE_STATUS: PeerStatus = {
   claims: false,
   serves: false,
   reachesMajority: true,
-  reaches: [],
-  clock: 0,
-  wrongClock: false,
   hasFitLeader: false,
   commitIndex: 1,
-  applied: 1,
-  version: 1,
-  firstSlot: 1,
   behind: false,
   majorityMs: 0,
   quietMs: 0,

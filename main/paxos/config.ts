@@ -19,8 +19,6 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   readonly nextProposal: () => Proposal<A> | null;
   /** Returns a random number in [0, 1). It is used to randomize the backoff after a failed election. */
   readonly random: () => number;
-  /** Returns the wall-clock time in milliseconds since 1970. The clock may be wrong and may jump. The default always returns 0. */
-  readonly clock?: () => number;
   /** Reports whether the application can be restored from this peer's snapshot. If not, the snapshot is dropped. The default is true. */
   readonly canRestore?: (snapshot: Snapshot<A['partKind']>, from: NodeId) => boolean;
   /** Reports whether the application must apply this value before more is learned from the same message. The default is false. */
@@ -30,12 +28,8 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   readonly uid?: string;
   /** Must be false if this node has lost its data: it may then join the cluster, but not bootstrap it again. The default is true. */
   readonly mayBootstrap?: boolean;
-  /** The application's fields of the bootstrap entry. They must be the same at all initial members. */
-  readonly bootstrapFields?: Omit<A['bootstrap'], keyof Bootstrap>;
-  /** The newest version of commands that this node can apply. The default is 1. */
-  readonly supports?: number;
-  /** The command version at which a new cluster starts, provided that all initial members support it. The default is 1. */
-  readonly bootstrapVersion?: number;
+  /** Returns the application's fields of the bootstrap entry, once all initial members are heard. They must be the same at all of them. */
+  readonly getBootstrapFields?: () => Omit<A['bootstrap'], keyof Bootstrap>;
 
   /**
    * How many entries below the newest snapshot stay in memory, so that a node that is slightly behind does not have to fetch the
@@ -50,14 +44,11 @@ export interface ReplicaConfig<A extends App = AnyApp> {
 
 export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
   return {
-    clock: () => 0,
     canRestore: () => true,
     pausesLearner: () => false,
     uid: '',
     mayBootstrap: true,
-    bootstrapFields: {},
-    supports: 1,
-    bootstrapVersion: 1,
+    getBootstrapFields: () => ({}),
     keptSlots: 512,
     pageBytes: 256 * 1024,
     batchesInFlight: ALPHA,

@@ -16,16 +16,14 @@ it.each<[string, (out: Output) => void, object]>([
   ['a confirmed read', (out) => out.confirmRead('r', 3), { reads: [{ id: 'r', index: 3 }] }],
   ['a snapshot', (out) => out.install(SNAPSHOT), { install: SNAPSHOT }],
   ['amnesia', (out) => out.reportAmnesia(AMNESIA), { amnesia: AMNESIA }],
-  ['a divergence', (out) => out.reportDivergence({ slot: 64, hash: 'own' }), { divergence: { slot: 64, hash: 'own' } }],
 ])('%s is handed out though there is nothing else', (_, fill, expected) => {
-  const emptyReady = { writes: [], messages: [], committed: [], reads: [], install: null, amnesia: null, divergence: null };
+  const emptyReady = { writes: [], messages: [], committed: [], reads: [], install: null, amnesia: null };
   const out = new Output();
   expect(out.take([])).toEqual(emptyReady);
   fill(out);
   expect(out.take([])).toEqual({ ...emptyReady, ...expected });
-  const { amnesia, divergence, ...rest } = out.take([]);
+  const { amnesia, ...rest } = out.take([]);
   // A fault is returned by every call, whereas all other output is returned only once.
   expect(rest).toEqual({ writes: [], messages: [], committed: [], reads: [], install: null });
-  const faults = { ...emptyReady, ...expected };
-  expect([amnesia, divergence]).toEqual([faults.amnesia, faults.divergence]);
+  expect(amnesia).toEqual({ ...emptyReady, ...expected }.amnesia);
 });

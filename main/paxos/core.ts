@@ -4,7 +4,7 @@ import { invariant } from '../../shared/invariant';
 import type { ReplicaConfig } from './config';
 import { Configurations, isMember, toMembershipEntry, type VoterKey } from './configurations';
 import { Health } from './health';
-import type { Amnesia, Envelope, LogStart, Lsn, Ready, StateHash, StateSummary, WriteRequest } from './io';
+import type { Amnesia, Envelope, LogStart, Lsn, Ready, WriteRequest } from './io';
 import type { JournalRecord, ObservedVote } from './journal';
 import type { Message } from './messages';
 import { ObservedVotes } from './observedVotes';
@@ -36,8 +36,9 @@ export class Core {
   signedBootstrap: Bootstrap | null;
   /** Set when the node is shutting down. It then takes no new commands as leader, and starts no election. */
   leaving = false;
-  /** The members whose state hash differs from this node's. It is set only while neither state has a majority; see `DivergenceCheck`. */
-  disputedBy: readonly NodeId[] = [];
+  /** These two are set by the `condition` input. */
+  isSuspended = false;
+  isReluctant = false;
   /** The highest commit index saved in a `commit` journal record or in a snapshot. The node must not acknowledge a barrier beyond it. */
   savedCommitIndex: Slot;
   /**
@@ -46,8 +47,6 @@ export class Core {
    */
   commitIndexInLastVote: Slot = 0;
   readonly observedVotes: ObservedVotes;
-  /** The oldest slot in the application's archive of applied entries. */
-  firstSlot: Slot = 1;
   /** True while a snapshot is being installed. The commit index must not advance meanwhile, or it could pass the snapshot's slot. */
   installing = false;
   /** The promised ballot and the log's last slot, as read from disk at startup. */
@@ -61,7 +60,6 @@ export class Core {
   constructor(
     readonly config: Required<ReplicaConfig>,
     durable: DurableState,
-    public summary: StateSummary,
   ) {
     this.log = durable.log;
     this.signedBootstrap = durable.signedBootstrap;
@@ -108,11 +106,6 @@ export class Core {
   /** Whether this node knows slot 1. It does not vote before that. */
   get isBootstrapped(): boolean {
     return this.log.commitIndex > 0;
-  }
-
-  /** Whether this node's log or state may be wrong. It then neither votes nor sends entries to others. */
-  get isSuspended(): boolean {
-    return this.disputedBy.length > 0;
   }
 
   /** Writes the commit index to the journal. */
@@ -303,7 +296,6 @@ export class Output {
   private reads: { id: ReadId; index: Slot }[] = [];
   private snapshot: Snapshot | null = null;
   private amnesia: Amnesia | null = null;
-  private divergence: StateHash | null = null;
   private newestLsn: Lsn = 0;
   private durableLsn: Lsn = 0;
 
@@ -364,11 +356,7 @@ export class Output {
     this.amnesia ??= evidence;
   }
 
-  reportDivergence(localHash: StateHash): void {
-    this.divergence ??= localHash;
-  }
-
-  /** Returns the collected output and clears it. `amnesia` and `divergence` stay set, so that a driver cannot miss them. */
+  /** Returns the collected output and clears it. `amnesia` stays set, so that a driver cannot miss it. */
   take(committed: Ready['committed']): Ready {
     const ready: Ready = {
       writes: this.writes,
@@ -377,7 +365,6 @@ export class Output {
       reads: this.reads,
       install: this.snapshot,
       amnesia: this.amnesia,
-      divergence: this.divergence,
     };
     this.snapshot = null;
     this.writes = [];

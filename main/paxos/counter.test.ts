@@ -25,8 +25,8 @@ class Node {
     const nextProposal = () => (this.proposals.length > 0 ? { value: this.proposals.shift()! } : null);
     this.replica = new Replica<Counter>({ self: this.self, initialMembers: [1, 2, 3], firstRound: 0, random: () => id / 10, nextProposal });
     for (const other of nodes.values()) {
-      this.step({ type: 'connected', peer: { ...other.self, supports: 1, observedVote: null } });
-      other.step({ type: 'connected', peer: { ...this.self, supports: 1, observedVote: null } });
+      this.step({ type: 'connected', peer: { ...other.self, observedVote: null } });
+      other.step({ type: 'connected', peer: { ...this.self, observedVote: null } });
     }
     nodes.set(id, this);
   }
@@ -68,7 +68,7 @@ test('a counter survives the crash of its leader and a change of members', () =>
   const [node1, node2, node3] = [new Node(1), new Node(2), new Node(3)];
   node1.propose({ kind: 'add', amount: 1 });
   expect(settle()).toEqual([1, 1, 1]);
-  expect(node3.replica.view(now).leader).toBe(1);
+  expect(node3.replica.view().leader).toBe(1);
 
   // The leader crashes just after proposing a command. Only node 2 gets the Accept, so nobody knows whether the command was chosen.
   // The next leader finds it in phase 1 and has to propose it again.
@@ -77,13 +77,13 @@ test('a counter survives the crash of its leader and a change of members', () =>
   node1.crash();
   expect(node2.count).toBe(1);
   expect(settle()).toEqual([11, 11]);
-  expect(node3.replica.view(now).leader).toBe(2);
+  expect(node3.replica.view().leader).toBe(2);
 
   // A new node replaces the dead one. The members are changed by an entry in the same log, and the newcomer learns all of that log.
   const node4 = new Node(4);
   node2.propose({ kind: 'configuration', members: [node2.self, node3.self, node4.self] });
   expect(settle()).toEqual([11, 11, 11]);
-  expect(node4.replica.view(now).members.map(({ node }) => node)).toEqual([2, 3, 4]);
+  expect(node4.replica.view().members.map(({ node }) => node)).toEqual([2, 3, 4]);
 
   // Two of the first three nodes are now gone, but nodes 3 and 4 are a majority of the new members.
   node2.crash();

@@ -3,7 +3,7 @@ import { compareFitness, type Fitness } from './fitness';
 import { Health } from './health';
 import { SLOW_MEMORY_MS } from './timing';
 
-const FAST: Fitness = { behind: false, majorityMs: 0, wrongClock: false };
+const FAST: Fitness = { behind: false, majorityMs: 0 };
 const withDisk = (ms: number): Fitness => ({ ...FAST, delay: { cause: 'disk', ms }, wasSlow: true });
 
 it('a slow node yields to a fast one, but to one that was slow a moment ago only if it is far slower', () => {

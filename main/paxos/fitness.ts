@@ -3,7 +3,7 @@ import { type Millis, SLOW_DISK_MS, SLOW_MS, SLOWER_FACTOR } from './timing';
 import type { Member } from './values';
 
 /** What decides how well a node can lead. Every node reports it in its heartbeats. */
-export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wasSlow' | 'wrongClock'>;
+export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wasSlow' | 'isReluctant'>;
 
 /** A member that could lead. */
 export interface Contender {
@@ -21,7 +21,7 @@ export function compareContenders(a: Contender, b: Contender): number {
  * order decides who campaigns first, when a leader hands over, and to whom.
  *
  * A node that is behind comes last, because it has to catch up before it can serve. Then comes the speed of the node together with its
- * majority, then its own speed, and then a correct clock. Only a large difference in speed counts, so that the leadership does not bounce
+ * majority, then its own speed, and then its willingness. Only a large difference in speed counts, so that the leadership does not bounce
  * between nodes that are all slow. For the same reason, a node that was slow a moment ago does not count as fast.
  */
 export function compareFitness(a: Fitness, b: Fitness): number {
@@ -29,7 +29,7 @@ export function compareFitness(a: Fitness, b: Fitness): number {
     Number(a.behind) - Number(b.behind) ||
     compareSpeeds(a, b, a.majorityMs, b.majorityMs) ||
     compareSpeeds(a, b, 0, 0) ||
-    Number(a.wrongClock) - Number(b.wrongClock)
+    Number(a.isReluctant ?? false) - Number(b.isReluctant ?? false)
   );
 }
 

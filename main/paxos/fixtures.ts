@@ -17,7 +17,7 @@ export function command(name: string): Value & { readonly name: string } {
 }
 
 export function bootstrap(...ids: number[]): Value {
-  return { kind: 'bootstrap', uid: '', members: ids.map((id) => member(id)), version: 1 };
+  return { kind: 'bootstrap', uid: '', members: ids.map((id) => member(id)) };
 }
 
 export function configuration(...ids: number[]): Value {

@@ -1,5 +1,4 @@
 import { type Ballot, compareBallots, isSameBallot, type NodeId } from '../../shared/ballot';
-import { ClusterTime } from './clusterTime';
 import { isMajority, isMember, isSameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
 import { type Contender, compareContenders, compareFitness, type Fitness } from './fitness';
@@ -82,16 +81,12 @@ export class Heartbeats {
   private outranked: { readonly ballot: Ballot; readonly since: Millis } | null = null;
   /** Caches the result of `reachesMajority`. The result is valid until the time `until`, as long as `voters` has not changed. */
   private cachedMajority: { readonly result: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
-  readonly clusterTime: ClusterTime;
-  /** The state hash that this node reports in its heartbeats. */
-  stateHash: PeerStatus['hash'];
 
   constructor(
     private readonly core: Core,
     private readonly claim: () => LeadershipClaim,
   ) {
     this.round = core.config.firstRound;
-    this.clusterTime = new ClusterTime(core);
   }
 
   onConnected(peer: Peer): void {
@@ -118,7 +113,6 @@ export class Heartbeats {
   /** Forgets a disconnected peer. A closed link usually means a crash, so a heartbeat round starts at once to speed up any election. */
   onDisconnected(node: NodeId): void {
     if (!this.neighbours.delete(node)) return;
-    this.clusterTime.onDisconnected(node);
     this.cachedMajority = null;
     this.startRound();
   }
@@ -147,7 +141,7 @@ export class Heartbeats {
     return [...this.neighbours.values()];
   }
 
-  private reachableNeighbours(): readonly Neighbour[] {
+  reachableNeighbours(): readonly Neighbour[] {
     return this.allNeighbours().filter((neighbour) => this.isReachable(neighbour));
   }
 
@@ -247,9 +241,8 @@ export class Heartbeats {
     return ms > limitMs + STALL_ROUND_TRIPS * roundTripMs + 2 * this.core.health.diskMs;
   }
 
-  /** How long the leader's majority takes to vote, not counting the network. It is 0 unless a member that the leader needs is slow. */
-  get leaderVoteMs(): Millis {
-    if (!this.claim().claims) return this.nextHop()?.status?.voteMs ?? 0;
+  /** How long this node's majority takes to vote, not counting the network. It is 0 unless a member that it needs is slow. */
+  get majorityVoteMs(): Millis {
     // This runs in every step, so skip the sorting in the usual case that no peer is slow. This node's own disk then makes no difference.
     return this.allNeighbours().some((neighbour) => getVoteMs(neighbour) > 0) ? this.measureMajority(getVoteMs, this.ownVoteMs) : 0;
   }
@@ -382,7 +375,6 @@ export class Heartbeats {
 
   status(): PeerStatus {
     const { claims, serves } = this.claim();
-    const voteMs = Math.round(this.leaderVoteMs);
     const hop = claims ? null : this.nextHop();
     return {
       promised: this.core.promised,
@@ -393,15 +385,7 @@ export class Heartbeats {
       reachesMajority: this.reachesMajority(),
       hasFitLeader: this.hasFitLeader,
       commitIndex: this.core.log.commitIndex,
-      applied: this.core.applied,
-      version: this.core.summary.version,
-      firstSlot: this.core.firstSlot,
-      clock: this.core.config.clock(),
-      confirmedTime: this.clusterTime.confirmedTime,
       ...this.fitness(),
-      ...(voteMs === 0 ? {} : { voteMs }),
-      reaches: this.reachableNeighbours().map(({ peer }) => peer.node),
-      ...(this.stateHash === undefined ? {} : { hash: this.stateHash }),
     };
   }
 
@@ -429,6 +413,11 @@ export class Heartbeats {
     this.core.out.send(from.node, { t: 'pong', heartbeatRound: round, status: this.status() });
   }
 
+  /** Reports whether a pong responds to a recent round, and to a later one than all of that peer's earlier pongs. */
+  isNewResponse(from: Identity, round: number): boolean {
+    return this.rounds.has(round) && round > (this.findLinkedNeighbour(from)?.lastRound ?? round);
+  }
+
   /** Records a peer's response to a heartbeat. Returns false if the peer is not connected, or if the round is unknown or too old. */
   onPong(from: Identity, round: number, status: PeerStatus): boolean {
     const neighbour = this.findLinkedNeighbour(from);
@@ -449,7 +438,6 @@ export class Heartbeats {
         this.core.health.pausedMs - roundStart.pausedMs,
         this.reachabilityTimeoutMs(neighbour),
       );
-      this.clusterTime.onStatus(neighbour.peer, status);
       neighbour.lastPong = { round, promised: status.promised };
     }
     return true;
@@ -472,7 +460,6 @@ export class Heartbeats {
   }
 
   tick(): void {
-    this.clusterTime.update();
     this.extendTimeoutsAfterPause();
     const { now, promised } = this.core;
     if (!this.isLeaderOutranked()) this.outranked = null;
@@ -524,13 +511,13 @@ export class Heartbeats {
         { cause: 'disk', ms: this.ownVoteMs },
         { cause: 'processor', ms: health.pauseMs },
         // If no member admits to being slow and the votes are missing all the same, the fault may be this leader's.
-        { cause: 'votes', ms: overdueMs > 0 && this.leaderVoteMs === 0 ? overdueMs : 0 },
+        { cause: 'votes', ms: overdueMs > 0 && this.majorityVoteMs === 0 ? overdueMs : 0 },
       ] as const
     ).toSorted((a, b) => b.ms - a.ms);
     return {
       behind: this.allNeighbours().some(({ status }) => status !== null && status.commitIndex > log.commitIndex + ALPHA),
       majorityMs: Math.round(this.measureMajority((neighbour) => this.measureLinkMs(neighbour) + getVoteMs(neighbour), this.ownVoteMs)),
-      wrongClock: this.clusterTime.isLocalClockWrong,
+      ...(this.core.isReluctant ? { isReluctant: true } : {}),
       ...(health.wasSlow ? { wasSlow: true } : {}),
       ...(delay!.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay!.cause, ms: Math.round(delay!.ms) } }),
     };

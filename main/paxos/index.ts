@@ -15,12 +15,13 @@ export { ChunkSizer } from './chunkSizer';
 export type { ReplicaConfig } from './config';
 export { getFirstGovernedSlot, isMember, isSameIdentity, type MembershipEntry, toMembershipEntry } from './configurations';
 export { describeMessage, describeSlots, describeValue } from './describe';
-export type { Envelope, Input, Lsn, Peer, Proposal, Ready, Route, StateSummary } from './io';
+export type { Fitness } from './fitness';
+export type { Envelope, Input, Lsn, Peer, Proposal, Ready, Route } from './io';
 export { createRecordSchema, type JournalRecord, type PersistedState } from './journal';
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
 export { type Leadership, Replica } from './replica';
 export type { RoundTripEstimate } from './roundTrip';
-export { ALPHA, HASH_INTERVAL_SLOTS, IDLE_AFTER_MS, type Millis, STALL_MS, TICK_MS } from './timing';
+export { ALPHA, HEARTBEAT_MS, IDLE_AFTER_MS, type Millis, ROUND_TRIP_MAX_MS, SLOW_MS, STALL_MS, TICK_MS } from './timing';
 export {
   type App,
   type AppSchemas,

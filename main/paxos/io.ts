@@ -10,8 +10,6 @@ export type Lsn = number;
 
 /** A peer, as it described itself in the link's handshake. */
 export interface Peer extends Member {
-  /** The newest version of the command set that the peer can apply. */
-  readonly supports: number;
   /**
    * The highest vote that the peer has seen this incarnation cast, or null. It is used to detect lost data; see `Replica.observedVotes`.
    */
@@ -22,14 +20,6 @@ export interface Peer extends Member {
 export interface LogStart {
   readonly slot: Slot;
   readonly memberships: readonly MembershipEntry[];
-}
-
-/** What a replica has to know about the application's state. It tells the version to its peers, and judges their clocks by the time. */
-export interface StateSummary {
-  /** The version of the command set that the log has reached. */
-  readonly version: number;
-  /** The time of the applied commands, in milliseconds since 1970. */
-  readonly time: number;
 }
 
 /** What the leader is to propose in its next slot. A configuration is not allowed while `Leadership.isChangePending`. */
@@ -63,25 +53,25 @@ export type Input<A extends App = AnyApp> =
   | { readonly type: 'write'; readonly record: A['record']; readonly isDeferred: boolean }
   /** All journal records up to and including `lsn` are on disk. */
   | { readonly type: 'durable'; readonly lsn: Lsn }
-  /**
-   * The application has applied the log up to `slot`. The leader proposes at most ALPHA slots beyond this. To enable divergence detection,
-   * report every slot that is a multiple of HASH_INTERVAL_SLOTS, and include a hash of the state.
-   */
-  | { readonly type: 'applied'; readonly slot: Slot; readonly hash?: string; readonly summary?: StateSummary }
+  /** The application has applied the log up to `slot`. The leader proposes at most ALPHA slots beyond this. */
+  | { readonly type: 'applied'; readonly slot: Slot }
   /**
    * The application has saved this snapshot. The replica compacts its log and offers the snapshot to nodes that are far behind. It also
    * rewrites what it still needs to the journal, so that the older journal records can be deleted.
    */
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A['partKind']> }
   /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
-  | { readonly type: 'installed'; readonly start: LogStart; readonly summary: StateSummary }
+  | { readonly type: 'installed'; readonly start: LogStart }
   /**
    * Saves the commit index to the journal, so that after a restart the node can apply the log up to `slot` without contacting any peer.
    * `slot` must be committed. Nothing is written if the saved commit index is already at least `slot`.
    */
   | { readonly type: 'save-commit-index'; readonly slot: Slot }
-  /** The application's archive of applied entries starts at `firstSlot` (1 by default). The replica only tells that to its peers. */
-  | { readonly type: 'history'; readonly firstSlot: Slot }
+  /**
+   * Says how far the application wants this node to take part. A suspended node only exchanges heartbeats: it does not vote, lead or serve
+   * the log. A reluctant one leads only if it is fitter than the others. Both are false at first.
+   */
+  | { readonly type: 'condition'; readonly isSuspended: boolean; readonly isReluctant: boolean }
   /** Forces a new generation with this node as its only member; see `forceRecovery`. The other fields go into the recovery entry. */
   | ({ readonly type: 'recover'; readonly replacements?: ReadonlyMap<Slot, Value<A>> } & Omit<A['recovery'], keyof Recovery>)
   /** Signals that there are commands, or that some are likely to arrive soon. If the cluster was idle, heartbeats return to their normal rate. */
@@ -107,11 +97,6 @@ export interface Ready<A extends App = AnyApp> {
   readonly install: Snapshot<A['partKind']> | null;
   /** If this is set, the node's disk has lost votes that it had cast. The node must stop, and may come back only as a new incarnation. */
   readonly amnesia: Amnesia | null;
-  /**
-   * If this is set, the node's state differs from the majority's, and the node must stop and discard its data. The value is the node's
-   * latest state hash.
-   */
-  readonly divergence: StateHash | null;
 }
 
 export interface WriteRequest<A extends App = AnyApp> {
@@ -131,9 +116,4 @@ export interface Amnesia {
   readonly peer: NodeId;
   readonly observed: { readonly ballot: Ballot; readonly slot: Slot };
   readonly stored: { readonly ballot: Ballot; readonly slot: Slot };
-}
-
-export interface StateHash {
-  readonly slot: Slot;
-  readonly hash: string;
 }

@@ -30,31 +30,16 @@ const statusSchema = z.object({
   quietMs: z.int().min(0),
   /** The node's commit index. */
   commitIndex: slotSchema,
-  applied: slotSchema,
-  /** The current command version of the node's log. */
-  version: z.int().min(0),
-  /** The oldest slot in the node's archive of applied entries. */
-  firstSlot: slotSchema,
   /** Whether the node's commit index is more than a window behind a peer's. */
   behind: z.boolean(),
   /** What delays the node itself most, and by how long: its disk, its processor, or slots that get no votes. A suspended node never votes. */
   delay: z.strictObject({ cause: z.enum(['disk', 'processor', 'votes', 'suspended']), ms: z.int().min(0) }).optional(),
   /** How long the node would wait for the votes of a majority if it led, counting links and disks. */
   majorityMs: z.int().min(0),
-  /** If the node's leader needs a slow or suspended member for its majority, how long that member takes to vote. */
-  voteMs: z.int().min(0).optional(),
-  /** The node's wall clock, in milliseconds since 1970. It may show any time. */
-  clock: z.int(),
-  /** The time that a majority has confirmed, carried forward by the node; see `ClusterTime`. It is omitted if the node knows none. */
-  confirmedTime: z.int().optional(),
   /** Set if the node's disk or processor has been slow within SLOW_MEMORY_MS. */
   wasSlow: z.literal(true).optional(),
-  /** Whether the node's wall clock is far from the cluster time. */
-  wrongClock: z.boolean(),
-  /** The peers that the node reaches. Paxos does not use this; it only passes it on to the application. */
-  reaches: z.array(nodeIdSchema).max(255),
-  /** The node's state hash at the last applied slot that is a multiple of HASH_INTERVAL_SLOTS. */
-  hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
+  /** Set if the node's application would rather have another node lead. */
+  isReluctant: z.literal(true).optional(),
 });
 export type PeerStatus = z.infer<typeof statusSchema>;
 

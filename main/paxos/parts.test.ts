@@ -4,16 +4,13 @@ import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { ChunkSizer } from './chunkSizer';
 import { BOOTSTRAP_RECORD } from './cluster.fixtures';
 import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
-import type { Core } from './core';
 import { Log } from './core';
-import { DivergenceCheck } from './divergence';
 import { ballot, bootstrap, command, configuration, member, PAGE_BYTES } from './fixtures';
-import type { Heartbeats } from './heartbeats';
 import type { JournalRecord } from './journal';
-import { entryBytes, type PeerStatus, takePage } from './messages';
+import { entryBytes, takePage } from './messages';
 import { ObservedVotes } from './observedVotes';
 import { replayJournal } from './replay';
-import { ALPHA, CHUNK_BYTES_MIN, CHUNK_TARGET_MS, HEARTBEAT_MS } from './timing';
+import { ALPHA, CHUNK_BYTES_MIN, CHUNK_TARGET_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
 
 const ballotArbitrary = fc.record({ round: fc.nat(3), priority: fc.nat(2), node: fc.nat(3), incarnation: fc.constantFrom('a', 'b') });
@@ -81,24 +78,6 @@ describe('the votes heard from a peer', () => {
     memory.observe(member(3), ballot(1), 0);
     expect(memory.forNode(2)).toHaveLength(1);
     expect(memory.all()).toHaveLength(2);
-  });
-});
-
-describe('a state hash that differs from that of a peer', () => {
-  it('blocks a node after a few rounds, unless that peer has gone by then', () => {
-    const [self, peer] = [member(1), member(2)] as const;
-    const core = { voters: [self, peer], config: { self }, now: 1_000 };
-    const heartbeats = { stateHash: { slot: 64, hash: 'mine' } };
-    for (const disconnects of [true, false]) {
-      core.now = 1_000;
-      const check = new DivergenceCheck(core as unknown as Core, heartbeats as unknown as Heartbeats);
-      check.onApplied(64, 'mine');
-      check.onStatus(peer, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
-      expect(check.evaluate()).toBeNull();
-      if (disconnects) check.onDisconnected(peer);
-      core.now += 10 * HEARTBEAT_MS;
-      expect(check.evaluate() === null).toBe(disconnects);
-    }
   });
 });
 

@@ -134,7 +134,7 @@ describe('a replica', () => {
     const { cluster, leader } = elect([1]);
     cluster.run(60_500);
     const { tickMs } = leader.replica;
-    leader.step({ type: 'history', firstSlot: 1 });
+    leader.step({ type: 'condition', isSuspended: false, isReluctant: false });
     leader.step({ type: 'snapshot', snapshot: { slot: 1, hash: '', parts: [] } });
     expect(leader.replica.tickMs).toBe(tickMs);
     leader.step({ type: 'activity' });
@@ -239,43 +239,19 @@ describe('a replica', () => {
     cluster.run(1_000);
     expect(joiner.commands).toEqual(['before', 'after']);
   });
-});
 
-describe('a replica whose state differs', () => {
-  /** Makes `corruptNode` report wrong state hashes, and sells past slot 64, where the hashes are compared. */
-  function diverge(corruptId: number, stoppedId?: number): TestCluster {
-    const { cluster } = elect();
-    cluster.hash = (id, slot) => (id === corruptId ? 'corrupt' : `state ${slot}`);
-    if (stoppedId !== undefined) cluster.stop(stoppedId);
-    for (let sale = 0; sale < 70; sale += 1) {
-      sell(cluster.leader() ?? cluster.node(1), `r${sale}`);
-      cluster.run(25);
-    }
-    cluster.run(1_000);
-    return cluster;
-  }
-  const listDivergences = (cluster: TestCluster) => [1, 2, 3].map((id) => cluster.node(id).divergence);
-
-  it('stops if a majority has another state, and the others continue', () => {
-    const cluster = diverge(2);
-    expect(listDivergences(cluster)).toEqual([null, { slot: 64, hash: 'corrupt' }, null]);
-    expect(cluster.node(3).commands).toHaveLength(70);
-  });
-
-  it('sells nothing while neither side has a majority', () => {
-    const cluster = diverge(1, 3);
-    const node2 = cluster.node(2);
-    const { length } = node2.commands;
-    expect(length).toBeGreaterThan(60);
-    for (const node of [node2, cluster.node(1)]) sell(node, 'disputed');
-    cluster.run(1_000);
-    expect([node2.commands.length, listDivergences(cluster)]).toEqual([length, [null, null, null]]);
-    cluster.stop(1);
-    const node3 = cluster.start(3);
+  it('that is suspended does not vote, and one that is reluctant hands over', () => {
+    const { cluster, leader, follower, other } = elect();
+    const suspend = (node: TestReplica, isSuspended: boolean) => node.step({ type: 'condition', isSuspended, isReluctant: false });
+    for (const node of [follower, other]) suspend(node, true);
+    sell(leader, 'r1');
+    cluster.run(500);
+    expect(leader.commands).toEqual([]);
+    for (const node of [follower, other]) suspend(node, false);
+    cluster.run(500);
+    expect([leader.commands, cluster.leader()]).toEqual([['r1'], leader]);
+    leader.step({ type: 'condition', isSuspended: false, isReluctant: true });
     cluster.run(1_500);
-    sell(cluster.leader()!, 'resolved');
-    cluster.run(100);
-    expect(node3.commands).toEqual(node2.commands);
-    expect(node3.commands).toContain('resolved');
+    expect(cluster.leader()).toBe(follower);
   });
 });

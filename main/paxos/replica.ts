@@ -6,11 +6,11 @@ import { Candidate } from './candidate';
 import { type ReplicaConfig, withDefaults } from './config';
 import type { Configurations, MembershipEntry } from './configurations';
 import { Core } from './core';
-import { DivergenceCheck } from './divergence';
+import type { Fitness } from './fitness';
 import { Follower } from './follower';
 import type { Health } from './health';
 import { Heartbeats } from './heartbeats';
-import type { Input, LogStart, Ready, Route, StateSummary } from './io';
+import type { Input, LogStart, Ready, Route } from './io';
 import type { JournalRecord, ObservedVote, PersistedState } from './journal';
 import { Leader } from './leader';
 import { Learner } from './learner';
@@ -20,7 +20,7 @@ import { forceRecovery } from './recovery';
 import { replayJournal } from './replay';
 import { SnapshotExchange } from './snapshots';
 import { type Millis, SAVE_VOTES_INTERVAL_MS } from './timing';
-import type { AnyApp, App, Entry, Identity, Snapshot, Value } from './values';
+import type { AnyApp, App, Entry, Identity, Member, Snapshot, Value } from './values';
 import { buildView, type ReplicaView } from './view';
 
 /** The maximum number of entries per `takeReady` call, so that replaying a long log does not block other work. */
@@ -50,7 +50,6 @@ export class Replica<A extends App = AnyApp> {
   private readonly learner: Learner;
   private readonly bootstrapper: Bootstrapper;
   private readonly reads: Reads;
-  private readonly divergence: DivergenceCheck;
   private readonly snapshots: SnapshotExchange;
   private role: Follower | Candidate | Leader;
   /** The peers that have connected since this run started. */
@@ -64,18 +63,16 @@ export class Replica<A extends App = AnyApp> {
    * Restores a replica from what is on disk, or creates an empty one. After a restore, `takeReady` returns all committed entries above the
    * snapshot again, so that the application can replay them.
    * @param memberships the membership entries that the application kept in the snapshot
-   * @param summary describes the state in the snapshot
    * @throws InvariantError if the journal contradicts itself
    */
   constructor(
     config: ReplicaConfig<A>,
     { snapshot, promised, records }: PersistedState<A> = { snapshot: null, promised: ZERO_BALLOT, records: [] },
     memberships: readonly MembershipEntry[] = [],
-    summary: StateSummary = { version: 1, time: 0 },
   ) {
     const start = snapshot === null ? null : { slot: snapshot.slot, memberships };
     const durable = replayJournal(records as readonly JournalRecord[], start, promised);
-    const core = new Core(withDefaults(config as unknown as ReplicaConfig), durable, summary);
+    const core = new Core(withDefaults(config as unknown as ReplicaConfig), durable);
     const heartbeats = new Heartbeats(core, () => ({
       claims: this.role.kind !== 'follower',
       serves: this.role.kind === 'leader' && !core.leaving,
@@ -91,7 +88,6 @@ export class Replica<A extends App = AnyApp> {
     this.learner = new Learner(core, heartbeats, this.snapshots);
     this.bootstrapper = new Bootstrapper(core, heartbeats);
     this.reads = new Reads(core, heartbeats);
-    this.divergence = new DivergenceCheck(core, heartbeats);
   }
 
   /**
@@ -155,19 +151,20 @@ export class Replica<A extends App = AnyApp> {
         core.health.onWriteEnded();
         return;
       case 'applied':
-        this.onApplied(input);
+        this.onApplied(input.slot);
         return;
       case 'snapshot':
         this.onSnapshot(input.snapshot);
         return;
       case 'installed':
-        this.onSnapshotInstalled(input.start, input.summary);
+        this.onSnapshotInstalled(input.start);
         return;
       case 'save-commit-index':
         if (input.slot > Math.max(core.commitIndexInLastVote, core.savedCommitIndex)) core.saveCommitIndex();
         return;
-      case 'history':
-        core.firstSlot = input.firstSlot;
+      case 'condition':
+        core.isSuspended = input.isSuspended;
+        core.isReluctant = input.isReluctant;
         return;
       case 'recover': {
         const { type: _, replacements, ...details } = input;
@@ -177,7 +174,6 @@ export class Replica<A extends App = AnyApp> {
       }
       case 'slept':
         heartbeats.resetReachability();
-        heartbeats.clusterTime.onSlept();
         if (role.kind === 'follower') role.onSlept();
         return;
       case 'leave':
@@ -266,7 +262,6 @@ export class Replica<A extends App = AnyApp> {
   }
 
   private onStatus(from: Identity, status: PeerStatus): void {
-    this.divergence.onStatus(from, status);
     if (status.claims && status.promised.node === from.node) this.learner.onCommit(from, status.promised, status.commitIndex);
   }
 
@@ -299,9 +294,6 @@ export class Replica<A extends App = AnyApp> {
   private advance(): void {
     const { core, heartbeats } = this;
     this.bootstrapper.advance();
-    const verdict = this.divergence.evaluate();
-    if (verdict?.kind === 'wrong') core.out.reportDivergence(verdict.own);
-    core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     this.resignIfDue();
     if (this.role.kind === 'follower' && this.role.shouldCampaign()) this.role = new Candidate(core, heartbeats, this.role.failedCampaigns);
     if (this.role.kind === 'candidate') {
@@ -383,23 +375,19 @@ export class Replica<A extends App = AnyApp> {
   }
 
   private onDisconnected(node: NodeId): void {
-    const neighbour = this.heartbeats.neighbour(node);
-    if (neighbour !== undefined) this.divergence.onDisconnected(neighbour.peer);
     this.heartbeats.onDisconnected(node);
     if (this.role.kind !== 'follower') this.role.promises.onDisconnected(node);
     this.learner.onDisconnected(node);
     this.snapshots.onDisconnected(node);
   }
 
-  private onApplied({ slot, hash, summary }: Extract<Input, { type: 'applied' }>): void {
+  private onApplied(slot: Slot): void {
     const { core } = this;
     invariant(
       slot >= core.applied && slot <= core.log.commitIndex,
       `applied ${slot} is not between ${core.applied} and chosen ${core.log.commitIndex}`,
     );
     core.applied = slot;
-    core.summary = summary ?? core.summary;
-    if (hash !== undefined) this.divergence.onApplied(slot, hash);
   }
 
   /** Compacts the log, and rewrites the journal records that are still needed, so that the driver can delete the old ones. */
@@ -410,11 +398,10 @@ export class Replica<A extends App = AnyApp> {
     for (const vote of core.observedVotes.all()) core.write({ t: 'observed-vote', ...vote });
   }
 
-  private onSnapshotInstalled(start: LogStart, summary: StateSummary): void {
+  private onSnapshotInstalled(start: LogStart): void {
     const { core } = this;
     core.log.install(start);
     core.applied = start.slot;
-    core.summary = summary;
     core.savedCommitIndex = Math.max(core.savedCommitIndex, start.slot);
     core.installing = false;
     this.lastTakenSlot = start.slot;
@@ -422,9 +409,9 @@ export class Replica<A extends App = AnyApp> {
 
   // The rest is what the application may read.
 
-  view(now: Millis): ReplicaView<A> {
+  view(): ReplicaView<A> {
     const { core, heartbeats, bootstrapper, learner } = this;
-    return buildView({ core, heartbeats, bootstrapper, learner, role: this.role.kind }, this.canPropose, now) as ReplicaView<A>;
+    return buildView({ core, heartbeats, bootstrapper, learner, role: this.role.kind }, this.canPropose) as ReplicaView<A>;
   }
 
   /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */
@@ -469,9 +456,18 @@ export class Replica<A extends App = AnyApp> {
     return this.core.isSuspended;
   }
 
-  /** The time that the members agree on, in milliseconds since 1970; see `clusterTime.ts`. */
-  get clusterTime(): number {
-    return this.heartbeats.clusterTime.now;
+  get fitness(): Fitness {
+    return this.heartbeats.fitness();
+  }
+
+  /** The members that decide the first uncommitted slot. */
+  get voters(): readonly Member[] {
+    return this.core.voters;
+  }
+
+  /** Reports whether this node is stuck, because the page of the log that it needs from this peer does not arrive. */
+  isStuckOn(node: NodeId): boolean {
+    return this.learner.isStuckOn(node);
   }
 
   get promised(): Ballot {
@@ -501,19 +497,17 @@ export class Replica<A extends App = AnyApp> {
     | 'isSilent'
     | 'isSuspected'
     | 'estimateRoundTrip'
-    | 'leaderVoteMs'
+    | 'majorityVoteMs'
+    | 'allNeighbours'
+    | 'reachableNeighbours'
+    | 'isNewResponse'
     | 'isOverdue'
   > {
     return this.heartbeats;
   }
 
-  get health(): Readonly<Pick<Health, 'runningMs' | 'diskMs'>> {
+  get health(): Readonly<Pick<Health, 'runningMs' | 'diskMs' | 'diskDelayMs'>> {
     return this.core.health;
-  }
-
-  /** The oldest slot in the application's archive, as the `history` input has set it. */
-  get firstSlot(): Slot {
-    return this.core.firstSlot;
   }
 
   /**
@@ -529,5 +523,5 @@ export class Replica<A extends App = AnyApp> {
 function isActivity(input: Input): boolean {
   const { type } = input;
   if (type === 'message') return input.message.t !== 'ping' && input.message.t !== 'pong' && input.message.t !== 'commit';
-  return type !== 'tick' && type !== 'durable' && type !== 'applied' && type !== 'history' && type !== 'snapshot' && type !== 'write';
+  return type !== 'tick' && type !== 'durable' && type !== 'applied' && type !== 'condition' && type !== 'snapshot' && type !== 'write';
 }

@@ -6,10 +6,6 @@ export type Millis = number;
  * governs from slot i + ALPHA (Lamport, "Paxos Made Simple", section 3). Existing logs depend on this value, so it must never change.
  */
 export const ALPHA = 16;
-/** Nodes compare their state hashes at every slot that is a multiple of this. */
-export const HASH_INTERVAL_SLOTS = 64;
-/** If a majority of the wall clocks jump, the cluster time follows them only after this long. */
-export const CLOCK_JUMP_WAIT_MS: Millis = 10_000;
 /** The normal interval between ticks. Timeouts are checked once per tick, so this is also their resolution. */
 export const TICK_MS: Millis = 50;
 /** The interval between ticks while the cluster is idle. */
@@ -102,8 +98,3 @@ export const CAMPAIGN_BACKOFF_MAX_MS: Millis = 4_000;
 export const LAG_SLOTS_MAX = 512;
 /** The maximum number of log entries in one page. Pages are also limited by their size in bytes. */
 export const PAGE_ENTRIES_MAX = 512;
-/**
- * When a node's state hash differs from a peer's, the node waits this many heartbeat rounds for a majority to agree on one hash. If none
- * does, the node suspends itself.
- */
-export const DIVERGENCE_ROUNDS = 3;

@@ -50,8 +50,6 @@ export interface Bootstrap {
   /** The id of the cluster. */
   readonly uid: string;
   readonly members: readonly Member[];
-  /** The version of the command set that the log starts with. */
-  readonly version: number;
 }
 
 /** Starts a new generation after a majority was lost for good. From the next slot on, the recovered node is the only member. */

@@ -1,7 +1,6 @@
 import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { Command } from '../../shared/commands';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import { toDateInput } from '../../shared/domain/day';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
@@ -80,7 +79,7 @@ export class Reports {
    * are null.
    */
   async membershipChanges(): Promise<readonly MembershipChange[]> {
-    const entries: (MembershipEntry & { command?: Command })[] = [
+    const entries: (MembershipEntry & { command?: LoggedCommand })[] = [
       ...this.deps.tickets().memberships,
       ...(await this.listNonVoterRetirements()),
     ];

@@ -57,19 +57,14 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     hasFitLeader: true,
     quietMs: 0,
     commitIndex,
-    applied: commitIndex,
-    version: 1,
-    firstSlot: 1,
     behind: false,
     majorityMs: 0,
-    clock: 0,
-    wrongClock: false,
-    reaches: [...members],
   };
+  const shop = { applied: commitIndex, version: 1, supports: 1, firstSlot: 1, clock: 0, reaches: [...members] };
   const statuses = [
-    leads,
-    { ...leads, commitIndex: commitIndex + 100_000, applied: commitIndex + 100_000 },
-    { ...leads, promised: lastBallot },
+    { status: leads, shop },
+    { status: { ...leads, commitIndex: commitIndex + 100_000 }, shop: { ...shop, applied: commitIndex + 100_000 } },
+    { status: { ...leads, promised: lastBallot }, shop },
   ];
   const member = { ...self, name: 'Mallory', host: '127.0.0.1', port: 1, priority: 0 };
   const events = [{ id: 'demo', name: 'Demo', capacity: 1, keep: 0, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
@@ -86,8 +81,12 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
   const bytes = 100_000;
   const page = { commitIndex: slot };
   return {
-    ping: [...statuses, { ...leads, version: 1_000 }].map((status) => ({ t: 'ping', heartbeatRound: 1, status })),
-    pong: statuses.map((status) => ({ t: 'pong', heartbeatRound: 1, status })),
+    ping: [...statuses, { status: leads, shop: { ...shop, version: 1_000 } }].map((status) => ({
+      t: 'ping',
+      heartbeatRound: 1,
+      ...status,
+    })),
+    pong: statuses.map((status) => ({ t: 'pong', heartbeatRound: 1, ...status })),
     prepare: [ballot, lastBallot].map((attempt) => ({ t: 'prepare', ballot: attempt, fromSlot: 1 })),
     promise: [{ t: 'promise', ballot, fromSlot: 1, commitIndex: commitIndex + 100_000, entries }],
     accept: [{ t: 'accept', ballot, commitIndex: slot, entries: [slot, slot + 100].map((next) => ({ slot: next, value })) }],

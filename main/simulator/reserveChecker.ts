@@ -141,7 +141,7 @@ export class ReserveChecker {
       `requests ${firstRequestId} and ${requestId} both got sale ${sale}`,
     );
     if (firstRequestId !== undefined) return;
-    const { disputedBy } = kiosk.engine!.view(kiosk.clock());
+    const { disputedBy } = kiosk.engine!.statuses.divergence;
     assertRule(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
     this.answered.set(sale, { incarnation, requestId, result });
     this.spec.onSold(sale, result.items);

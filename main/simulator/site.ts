@@ -674,7 +674,7 @@ export class Site implements World {
     const { member: self, supports, engine } = this.kiosk(other);
     const { incarnation } = this.kiosk(to).member;
     const observedVote = engine?.observedVotes(to).find((vote) => vote.incarnation === incarnation) ?? null;
-    return { ...self, supports, observedVote };
+    return { ...self, observedVote };
   }
 
   private unlink(self: KioskId, other: KioskId, delayMs: number): void {
@@ -709,8 +709,8 @@ function serialize(message: Message, needsSize: boolean): { readonly deserialize
 }
 
 function withOtherHash(message: Message): Message {
-  if ((message.t !== 'ping' && message.t !== 'pong') || message.status?.hash === undefined) return message;
-  return { ...message, status: { ...message.status, hash: { ...message.status.hash, hash: 'other' } } };
+  if ((message.t !== 'ping' && message.t !== 'pong') || message.shop?.hash === undefined) return message;
+  return { ...message, shop: { ...message.shop, hash: { ...message.shop.hash, hash: 'other' } } };
 }
 
 function nameMachine(id: KioskId): string {

@@ -1,7 +1,7 @@
 import { formatBallot } from '../../shared/ballot';
 
 /** Fields that would make a line of the trace too long. */
-const OMITTED_FIELDS: ReadonlySet<string> = new Set(['status', 'bytes', 'hash', 'bootstrap', 'message', 'said']);
+const OMITTED_FIELDS: ReadonlySet<string> = new Set(['status', 'shop', 'bytes', 'hash', 'bootstrap', 'message', 'said']);
 
 /** Formats a message or a log entry as one short line of the trace. Commands are abbreviated to their request ids. */
 export function formatForTrace(value: object): string {

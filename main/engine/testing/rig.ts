@@ -4,7 +4,8 @@ import type { CommandResult } from '../../../shared/commands/results';
 import type { LedgerRecord } from '../../log/ledger';
 import { batch, buy } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
-import type { Effect, EngineConfig, EngineDeps, Event } from '../effects';
+import type { EngineConfig } from '../config';
+import type { Effect, EngineDeps, Event } from '../effects';
 import { Escrow } from '../escrow';
 import { PendingRequests } from '../pendingRequests';
 
@@ -32,8 +33,7 @@ export class EscrowRig {
     get isOnline() {
       return this.canPropose && !this.isStalled;
     },
-    clusterTime: 0,
-    view: () => ({ peers: [] }),
+    peers: { reaches: () => false, reachableNeighbours: () => [] },
   };
   readonly config = {
     self: { node: 1, incarnation: 'incarnation1' },
@@ -58,6 +58,7 @@ export class EscrowRig {
     const deps: EngineDeps = {
       config: this.config as unknown as EngineConfig,
       replica: this.replica as unknown as EngineDeps['replica'],
+      statuses: { clusterTime: { now: 0 } } as EngineDeps['statuses'],
       progress: this.replica as unknown as EngineDeps['progress'],
       forwarder: { isSending: (id) => this.proposed.some(({ requestId }) => requestId === id) },
       tickets: () => this.office.tickets,

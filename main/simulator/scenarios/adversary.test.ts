@@ -132,11 +132,12 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     const { peers } = leader.engine!;
     const { epochs } = kiosk.engine!.peers;
     const situation = { self: kiosk.identity, members: [1], commitIndex: 1, round: 0, epochs };
-    const status = { ...listAttacks(situation).pong[0]!.status!, promised: ZERO_BALLOT, commitIndex: 1, hash: { slot: 1, hash: 'false' } };
-    leader.input({ type: 'connected', peer: { ...kiosk.member, supports: 1, observedVote: null }, epochs });
+    const pong = listAttacks(situation).pong[0]!;
+    const status = { ...pong.status, promised: ZERO_BALLOT, commitIndex: 1 };
+    leader.input({ type: 'connected', peer: { ...kiosk.member, observedVote: null }, epochs });
     expect(peers.standing(ABSENT)).toBe('behind');
-    const pong = { t: 'pong', heartbeatRound: 1, status: { ...status, version: 1_000 } } as const;
-    expect(peers.receive(kiosk.identity, pong)).toMatchObject({ status: { hash: undefined, version: 0 } });
+    const shop = { ...pong.shop!, hash: { slot: 1, hash: 'false' }, version: 1_000 };
+    expect(peers.receive(kiosk.identity, { ...pong, status, shop })).toMatchObject({ shop: { hash: undefined, version: 0 } });
   });
 
   it('refuses a snapshot that would stop it at every start', () => {
@@ -244,7 +245,7 @@ it.each([
     ];
     say({ t: 'promise', ballot: message.ballot, fromSlot: message.fromSlot, commitIndex, entries });
   };
-  victim.input({ type: 'connected', peer: { ...site.kiosk(3).member, supports: 1, observedVote: null }, epochs: situation.epochs });
+  victim.input({ type: 'connected', peer: { ...site.kiosk(3).member, observedVote: null }, epochs: situation.epochs });
   waitUntil(site, () => site.view(2).role === 'leader');
   if (restarts) {
     site.run(200);

@@ -84,7 +84,7 @@ export class Attack {
   link({ claimsVotes = false } = {}): void {
     const { kiosk, self } = this;
     const observedVote = claimsVotes ? { ...kiosk.identity, ballot: { round: 99, priority: 0, ...self }, slot: 99_999 } : null;
-    const peer = { ...kiosk.member, ...self, supports: kiosk.supports, observedVote };
+    const peer = { ...kiosk.member, ...self, observedVote };
     kiosk.input({ type: 'connected', peer, epochs: claimToBeAhead(kiosk.engine!.peers.epochs) });
   }
 
@@ -282,12 +282,15 @@ export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): vo
   const { member, identity } = site.kiosk(4);
   const { epochs } = leader.engine!.peers;
   const situation = { self: identity, members: [1], commitIndex: epochs.applied, round: 0, epochs };
-  const status = { ...listAttacks(situation).pong[0]!.status, promised: ZERO_BALLOT, claims: false, serves: false };
+  const pong = listAttacks(situation).pong[0]!;
+  const status = { ...pong.status, promised: ZERO_BALLOT, claims: false, serves: false };
   site.onSent = (from, to, message) => {
     if (from === 1 && to === 4 && message.t === 'ping')
-      site.runLater(1, () => leader.input({ type: 'message', from: identity, message: { ...message, t: 'pong', status } }));
+      site.runLater(1, () =>
+        leader.input({ type: 'message', from: identity, message: { ...pong, heartbeatRound: message.heartbeatRound, status } }),
+      );
   };
-  leader.input({ type: 'connected', peer: { ...member, supports: 1, observedVote: null }, epochs });
+  leader.input({ type: 'connected', peer: { ...member, observedVote: null }, epochs });
   site.run(200);
   site.onSent = () => undefined;
   site.crash(1);

@@ -146,12 +146,12 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   it('a kiosk stops once a member says that its log has commands of a newer version', () => {
     const site = openSite(seed);
     const kiosk = site.kiosk(1);
-    const [status] = SAMPLES.flatMap((message) => (message.t === 'ping' ? [message.status!] : []));
+    const ping = SAMPLES.find((message) => message.t === 'ping')!;
     const receivePing = (version: number) =>
       kiosk.input({
         type: 'message',
         from: site.kiosk(2).identity,
-        message: { t: 'ping', heartbeatRound: 1, status: { ...status!, version } },
+        message: { ...ping, shop: { ...ping.shop!, version } },
       });
     kiosk.isExposed = true;
     receivePing(COMMANDS_VERSION);

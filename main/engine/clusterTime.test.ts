@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ClusterTime } from './clusterTime';
-import { CLOCK_JUMP_WAIT_MS, ROUND_TRIP_MAX_MS } from './timing';
+import { ROUND_TRIP_MAX_MS } from '../paxos';
+import { CLOCK_JUMP_WAIT_MS, ClusterTime } from './clusterTime';
 
 const START = Date.UTC(2027, 5, 1);
 const MINUTE = 60_000;
@@ -63,9 +63,8 @@ class Clocks {
 
   private createNode(index: number): ClusterTime {
     const config = { self: identify(index), clock: () => this.read(index) };
-    const core = { config, voters: this.errors.map((_, other) => identify(other)) };
-    Object.defineProperty(core, 'summary', { get: () => ({ time: this.logTime }) });
-    return new ClusterTime(Object.defineProperty(core, 'now', { get: () => this.elapsedMs + index * DAY }) as never);
+    const replica = { voters: this.errors.map((_, other) => identify(other)) };
+    return new ClusterTime({ config, replica, tickets: () => ({ now: this.logTime }), now: () => this.elapsedMs + index * DAY } as never);
   }
 }
 

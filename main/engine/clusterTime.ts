@@ -1,10 +1,11 @@
 import type { NodeId } from '../../shared/ballot';
 import { doClocksAgree, isClearlyAfter, isPossibleTime } from '../../shared/clocks';
-import { isMember } from './configurations';
-import type { Core } from './core';
-import type { PeerStatus } from './messages';
-import { CLOCK_JUMP_WAIT_MS, type Millis, ROUND_TRIP_MAX_MS } from './timing';
-import type { Identity } from './values';
+import type { ShopStatus } from '../log/messages';
+import { type Identity, isMember, type Millis, ROUND_TRIP_MAX_MS } from '../paxos';
+import type { EngineState } from './config';
+
+/** If a majority of the wall clocks jump, the cluster time follows them only after this long. */
+export const CLOCK_JUMP_WAIT_MS: Millis = 10_000;
 
 /** A wall-clock time minus this node's monotonic clock. It stays the same while the wall clock runs steadily, and changes if it jumps. */
 type Offset = number;
@@ -64,11 +65,11 @@ export class ClusterTime {
   private contradictedSince: Millis | null = null;
   private cachedChoice: Choice | null = null;
 
-  constructor(private readonly core: Pick<Core, 'config' | 'now' | 'voters' | 'summary'>) {}
+  constructor(private readonly deps: EngineState) {}
 
   /** The cluster time in milliseconds since 1970. It is the local clock if that agrees with it, and the log's time if it is not known. */
   get now(): number {
-    const clock = this.core.config.clock();
+    const clock = this.deps.config.clock();
     return Math.round(clock - this.computeSkewMs(clock));
   }
 
@@ -83,18 +84,19 @@ export class ClusterTime {
 
   /** How far the local clock is ahead of the cluster time, or 0 if they agree. */
   get skewMs(): Millis {
-    return this.computeSkewMs(this.core.config.clock());
+    return this.computeSkewMs(this.deps.config.clock());
   }
 
   /** The confirmed time that this node reports to its peers, in milliseconds since 1970, or undefined if it knows none. */
   get confirmedTime(): number | undefined {
     const offset = this.findConfirmedOffset(this.getChoice().localOffset);
-    return offset === null ? undefined : Math.round(offset + this.core.now);
+    return offset === null ? undefined : Math.round(offset + this.deps.now());
   }
 
   /** Returns the clocks for display, or null if they all agree with the cluster time. */
   get dispute(): ClockDispute | null {
-    const { config, now } = this.core;
+    const { config } = this.deps;
+    const now = this.deps.now();
     const { localOffset, readings, majority, confirmed, chosen } = this.getChoice();
     const clocks = [{ peer: config.self, offset: localOffset }, ...readings].sort((a, b) => a.peer.node - b.peer.node);
     const differing = clocks.filter(({ offset }) => chosen === null || !this.isPossible(offset) || !doClocksAgree(offset, chosen));
@@ -109,8 +111,8 @@ export class ClusterTime {
   }
 
   /** Stores the clock of a peer that has responded to a heartbeat. */
-  onStatus(peer: Identity, { clock, confirmedTime }: Pick<PeerStatus, 'clock' | 'confirmedTime'>): void {
-    const { now } = this.core;
+  onStatus(peer: Identity, { clock, confirmedTime }: Pick<ShopStatus, 'clock' | 'confirmedTime'>): void {
+    const now = this.deps.now();
     const confirmedOffset = confirmedTime === undefined ? null : confirmedTime - now;
     this.readings.set(peer.node, { peer, readAt: now, offset: clock - now, confirmedOffset });
     this.update();
@@ -132,7 +134,8 @@ export class ClusterTime {
 
   /** Chooses the time again, and confirms it if a majority shows it. Call it on every tick. */
   update(): void {
-    const { config, now } = this.core;
+    const { config } = this.deps;
+    const now = this.deps.now();
     this.cachedChoice = this.choose(config.clock() - now);
     const { localOffset, majority, chosen } = this.cachedChoice;
     this.contradictedSince = majority === null || majority === chosen ? null : (this.contradictedSince ?? now);
@@ -143,21 +146,23 @@ export class ClusterTime {
   }
 
   private computeSkewMs(clock: number): Millis {
-    const { summary, now } = this.core;
+    const now = this.deps.now();
     const { chosen } = this.getChoice(clock);
-    if (chosen === null) return clock - summary.time;
+    if (chosen === null) return clock - this.deps.tickets().now;
     return isPossibleTime(clock) && doClocksAgree(clock, chosen + now) ? 0 : clock - (chosen + now);
   }
 
-  private getChoice(clock = this.core.config.clock()): Choice {
-    const localOffset = clock - this.core.now;
+  private getChoice(clock = this.deps.config.clock()): Choice {
+    const localOffset = clock - this.deps.now();
     if (this.cachedChoice === null || Math.abs(localOffset - this.cachedChoice.localOffset) > RECHOOSE_AFTER_MS)
       this.cachedChoice = this.choose(localOffset);
     return this.cachedChoice;
   }
 
   private choose(localOffset: Offset): Choice {
-    const { config, now, voters } = this.core;
+    const { config } = this.deps;
+    const { voters } = this.deps.replica;
+    const now = this.deps.now();
     const { agreedOffset, contradictedSince } = this;
     const readings = [...this.readings.values()].filter(({ peer, readAt }) => now - readAt <= ROUND_TRIP_MAX_MS && isMember(voters, peer));
     const votes = [...(isMember(voters, config.self) ? [localOffset] : []), ...readings.map(({ offset }) => offset)];
@@ -167,7 +172,7 @@ export class ClusterTime {
     );
     const countVotes = (offset: Offset) => possible.filter((other) => doClocksAgree(offset, other)).length;
     const isConfirmed = (offset: Offset) => confirmed.some((other) => doClocksAgree(offset, other));
-    const isBehindLog = (offset: Offset) => isClearlyAfter(this.core.summary.time, offset + now);
+    const isBehindLog = (offset: Offset) => isClearlyAfter(this.deps.tickets().now, offset + now);
     const byVotes = possible.toSorted((a, b) => countVotes(b) - countVotes(a) || a - b);
     const decide = (majority: Offset | null, chosen: Offset | null) => ({ localOffset, readings, majority, confirmed, chosen });
 
@@ -197,6 +202,6 @@ export class ClusterTime {
   }
 
   private isPossible(offset: Offset): boolean {
-    return isPossibleTime(offset + this.core.now);
+    return isPossibleTime(offset + this.deps.now());
   }
 }
