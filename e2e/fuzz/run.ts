@@ -124,7 +124,6 @@ async function makeTarget(site: Site, kiosk: number): Promise<Target> {
     priority: 0,
     version: '0',
     log: null,
-    supports: 1,
     remembers: [],
     applied: 0,
     epochs: [],

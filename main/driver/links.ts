@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
+import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { MeshIncident } from '../../shared/domain/incidents';
 import type { KioskSpec } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
@@ -370,7 +370,7 @@ export class Links {
     const { incarnation } = engine.config.self;
     const { id: kiosk, name, host, port, priority } = self;
     const { site, uid } = files.site;
-    const versions = { protocol: PROTOCOL_VERSION, version: APP_VERSION, supports: COMMANDS_VERSION };
+    const versions = { protocol: PROTOCOL_VERSION, version: APP_VERSION };
     return { site, uid, kiosk, incarnation, name, host, port, priority, ...versions };
   }
 }

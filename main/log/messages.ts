@@ -112,8 +112,6 @@ export const helloSchema = epochListSchema.extend({
   name: z.string().max(80),
   priority: z.int().min(0).max(255),
   version: z.string().max(40),
-  /** The newest version of the command set that the kiosk supports. */
-  supports: z.int().min(1),
   /**
    * The highest ballot and slot in which the sender has seen the receiver vote, with one item per incarnation of the receiver. The receiver
    * compares them with its journal to detect lost votes.

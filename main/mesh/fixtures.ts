@@ -83,7 +83,6 @@ export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello 
     priority: 0,
     version: '1.2.3',
     log: LOG_ID,
-    supports: 1,
     remembers: [],
     applied: 0,
     epochs: [],

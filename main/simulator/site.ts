@@ -671,7 +671,7 @@ export class Site implements World {
 
   /** Returns what kiosk `to` learns about kiosk `other` in the handshake. */
   private describePeer(other: KioskId, to: KioskId): Peer {
-    const { member: self, supports, engine } = this.kiosk(other);
+    const { member: self, engine } = this.kiosk(other);
     const { incarnation } = this.kiosk(to).member;
     const observedVote = engine?.observedVotes(to).find((vote) => vote.incarnation === incarnation) ?? null;
     return { ...self, observedVote };
