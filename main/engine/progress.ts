@@ -63,7 +63,7 @@ export class ProgressMonitor {
 
   /** Call this at the end of every step. `oldestCommand` says when this kiosk's oldest uncommitted command was submitted. */
   update(oldestCommand: Mark | null): void {
-    const { canPropose, commitIndex, health, peers, route } = this.replica;
+    const { canPropose, commitIndex, health, route } = this.replica;
     if (route !== null) this.leaderlessSince = null;
     else this.leaderlessSince ??= health.runningMs;
     const hasAdvanced = commitIndex > this.commitIndex;
@@ -81,13 +81,13 @@ export class ProgressMonitor {
     const isTrickling =
       oldestCommand !== null &&
       this.committedCount - oldestCommand.committedCount < TRICKLE_COMMANDS &&
-      peers.isOverdue(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, this.stallMs));
-    this.isStalled = peers.isOverdue(this.waitMs, this.stallMs) || isTrickling || isTooSlow;
+      this.replica.isOverdue(health.runningMs - oldestCommand.at, Math.max(TRICKLE_MS, this.stallMs));
+    this.isStalled = this.replica.isOverdue(this.waitMs, this.stallMs) || isTrickling || isTooSlow;
   }
 
   /** Whether the next slot has been waiting too long for its votes. */
   get isSlotOverdue(): boolean {
-    return this.replica.peers.isOverdue(this.waitMs, this.stallMs) && this.awaitsSlot;
+    return this.replica.isOverdue(this.waitMs, this.stallMs) && this.awaitsSlot;
   }
 
   private get waitMs(): Millis {

@@ -27,7 +27,7 @@ export class ShopStatuses {
   /** How long the leader's majority takes to vote, not counting the network. It is 0 unless a member that the leader needs is slow. */
   get leaderVoteMs(): Millis {
     const { replica } = this.deps;
-    if (replica.roleKind !== 'follower') return replica.peers.majorityVoteMs;
+    if (replica.roleKind !== 'follower') return replica.majorityVoteMs;
     const { route } = replica;
     return route === null ? 0 : (this.get(route.via)?.voteMs ?? 0);
   }

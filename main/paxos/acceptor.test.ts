@@ -17,7 +17,7 @@ function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: 
   const replay = (extraRecords: readonly JournalRecord[]) =>
     replayJournal([BOOTSTRAP_RECORD, ...records, ...extraRecords], null, ZERO_BALLOT);
   const config = withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0, nextProposal: () => null });
-  const core = new Core(config, replay([]));
+  const core = new Core(config, replay([]), () => ({ claims: false, serves: false, overdueMs: 0 }));
   act(new Acceptor(core), core);
   const { messages, writes } = core.out.take([]);
   const written = writes.map(({ record }) => record);

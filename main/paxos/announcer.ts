@@ -1,6 +1,5 @@
 import type { Ballot, NodeId, Slot } from '../../shared/ballot';
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
 
 /**
  * Tells the other nodes the leader's commit index. Every Accept carries it, and a Commit for every slot would double the traffic of a
@@ -18,7 +17,6 @@ export class Announcer {
 
   constructor(
     private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
     private readonly ballot: Ballot,
   ) {
     this.lastSeenSlot = core.log.commitIndex;
@@ -33,11 +31,11 @@ export class Announcer {
   }
 
   notifyAll(): void {
-    for (const { peer } of this.heartbeats.allNeighbours()) this.recipients.add(peer.node);
+    for (const { peer } of this.core.detector.allNeighbours()) this.recipients.add(peer.node);
   }
 
   tick(): void {
-    for (const { peer } of this.heartbeats.allNeighbours())
+    for (const { peer } of this.core.detector.allNeighbours())
       if ((this.sent.get(peer.node) ?? 0) < this.commitIndexAtTick) this.recipients.add(peer.node);
     this.commitIndexAtTick = this.core.log.commitIndex;
   }
@@ -54,8 +52,8 @@ export class Announcer {
     }
     if (this.recipients.size === 0) return;
     // A node that this leader does not reach learns the result from its relay, which may be any peer.
-    const needsRelay = [...this.recipients].some((node) => !this.heartbeats.reaches(node));
-    for (const { peer } of this.heartbeats.allNeighbours()) if (needsRelay || this.recipients.has(peer.node)) this.sendTo(peer.node);
+    const needsRelay = [...this.recipients].some((node) => !this.core.detector.reaches(node));
+    for (const { peer } of this.core.detector.allNeighbours()) if (needsRelay || this.recipients.has(peer.node)) this.sendTo(peer.node);
     this.recipients.clear();
   }
 

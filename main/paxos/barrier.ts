@@ -1,7 +1,7 @@
 import { type Ballot, isSameBallot, type Slot } from '../../shared/ballot';
 import { type Configuration, isMajority, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
+import { getResendMs } from './delays';
 import type { Lsn } from './io';
 import type { MessageOf } from './messages';
 import type { Millis } from './timing';
@@ -21,7 +21,6 @@ export class Barrier {
   /** Starts the barrier. The last slot of the old members must be committed. */
   constructor(
     private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
     private readonly ballot: Ballot,
     readonly configuration: Configuration,
   ) {
@@ -42,11 +41,11 @@ export class Barrier {
 
   /** Asks the members that have not acknowledged the barrier, and asks them again from time to time. */
   advance(): void {
-    const { core, heartbeats, ballot, slot } = this;
-    if (core.now - this.sentAt < heartbeats.resendMs) return;
+    const { core, ballot, slot } = this;
+    if (core.now - this.sentAt < getResendMs(core)) return;
     this.sentAt = core.now;
     for (const member of this.configuration.members) {
-      if (!this.acks.has(voterKey(member)) && heartbeats.findLinkedNeighbour(member) !== undefined)
+      if (!this.acks.has(voterKey(member)) && core.detector.findLinkedNeighbour(member) !== undefined)
         core.out.send(member.node, { t: 'barrier', ballot, slot });
     }
   }

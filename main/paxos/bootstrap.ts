@@ -2,7 +2,6 @@ import type { Ballot, NodeId } from '../../shared/ballot';
 import { canonicalJson } from '../hash';
 import { isSameIdentity } from './configurations';
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
 import { HEARTBEAT_MS, type Millis } from './timing';
 import type { AnyApp, App, Bootstrap, Identity, Member } from './values';
 
@@ -38,10 +37,7 @@ export class Bootstrapper {
   private sentAt: Millis = Number.NEGATIVE_INFINITY;
   private readonly conflicts = new Map<NodeId, Conflict>();
 
-  constructor(
-    private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
-  ) {}
+  constructor(private readonly core: Core) {}
 
   get isInitialMember(): boolean {
     return this.core.config.mayBootstrap && this.core.config.initialMembers.includes(this.core.config.self.node);
@@ -51,12 +47,12 @@ export class Bootstrapper {
   get status(): BootstrapStatus | null {
     if (this.core.isBootstrapped) return null;
     if (!this.isInitialMember) {
-      const hasLog = this.heartbeats.allNeighbours().some(({ status }) => status !== null && status.commitIndex > 0);
+      const hasLog = this.core.detector.allNeighbours().some(({ status }) => status !== null && status.commitIndex > 0);
       return { kind: this.core.config.mayBootstrap || hasLog ? 'joining' : 'no-log' };
     }
     const [conflict] = this.conflicts.values();
     if (conflict !== undefined) return conflict;
-    const disconnectedMembers = this.otherMembers().filter((node) => this.heartbeats.neighbour(node) === undefined);
+    const disconnectedMembers = this.otherMembers().filter((node) => this.core.detector.neighbour(node) === undefined);
     const awaited = disconnectedMembers.length > 0 ? disconnectedMembers : this.otherMembers().filter((node) => !this.signatures.has(node));
     return { kind: 'signing', awaited };
   }
@@ -109,7 +105,8 @@ export class Bootstrapper {
   }
 
   private sendSignature(node: NodeId): void {
-    if (this.core.signedBootstrap === null || this.heartbeats.neighbour(node) === undefined || !this.otherMembers().includes(node)) return;
+    if (this.core.signedBootstrap === null || this.core.detector.neighbour(node) === undefined || !this.otherMembers().includes(node))
+      return;
     this.core.out.sendAfterWrites(node, { t: 'sign', bootstrap: this.core.signedBootstrap });
   }
 
@@ -119,7 +116,7 @@ export class Bootstrapper {
     for (const node of [...this.core.config.initialMembers].sort((a, b) => a - b)) {
       if (node === this.core.config.self.node) members.push(this.core.config.self);
       else {
-        const neighbour = this.heartbeats.neighbour(node);
+        const neighbour = this.core.detector.neighbour(node);
         // If a peer already has a log, the cluster exists, and this node must learn that log instead of starting another.
         if (neighbour === undefined || neighbour.status === null || neighbour.status.commitIndex > 0) return null;
         const { incarnation, name, host, port, priority } = neighbour.peer;

@@ -1,5 +1,5 @@
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
+import { estimateVotesMs } from './delays';
 import { Promises } from './promises';
 import { CAMPAIGN_TIMEOUT_MS, type Millis } from './timing';
 
@@ -12,11 +12,10 @@ export class Candidate {
   /** @param failedCampaigns how many of this node's campaigns in a row have timed out */
   constructor(
     private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
     readonly failedCampaigns: number,
   ) {
     this.startedAt = core.now;
-    this.promises = new Promises(core, heartbeats, core.nextBallot());
+    this.promises = new Promises(core, core.nextBallot());
   }
 
   get hasWon(): boolean {
@@ -26,6 +25,6 @@ export class Candidate {
 
   get hasTimedOut(): boolean {
     const { now, health } = this.core;
-    return now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * (this.heartbeats.estimateVotesMs() + health.diskMs);
+    return now - this.startedAt >= CAMPAIGN_TIMEOUT_MS + 4 * (estimateVotesMs(this.core) + health.diskMs);
   }
 }

@@ -1,8 +1,10 @@
 /** What the components of a replica share: its state (`Core`), its log in memory (`Log`) and its pending output (`Output`). */
+
 import { type Ballot, compareBallots, isSameBallot, type NodeId, type Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { ReplicaConfig } from './config';
 import { Configurations, isMember, toMembershipEntry, type VoterKey } from './configurations';
+import { FailureDetector } from './failureDetector';
 import { Health } from './health';
 import type { Amnesia, Envelope, LogStart, Lsn, Ready, WriteRequest } from './io';
 import type { JournalRecord, ObservedVote } from './journal';
@@ -20,6 +22,14 @@ export interface DurableState {
   readonly observedVotes: Map<VoterKey, ObservedVote>;
 }
 
+/** The part of this node's status that depends on its leadership. `PeerStatus` describes the fields. */
+interface LeadershipClaim {
+  readonly claims: boolean;
+  readonly serves: boolean;
+  /** How long the leader's next slot has been waiting for its votes if that is too long, and otherwise 0. */
+  readonly overdueMs: Millis;
+}
+
 /**
  * The state that the components of a replica share. Invariants: `promised` never decreases, in memory or on disk, and `applied` <=
  * `log.commitIndex`.
@@ -27,6 +37,7 @@ export interface DurableState {
 export class Core {
   readonly out = new Output();
   readonly health = new Health();
+  readonly detector: FailureDetector = new FailureDetector(this);
   readonly log: Log;
   /** The monotonic time of the current step. */
   now: Millis = 0;
@@ -60,6 +71,7 @@ export class Core {
   constructor(
     readonly config: Required<ReplicaConfig>,
     durable: DurableState,
+    readonly claim: () => LeadershipClaim,
   ) {
     this.log = durable.log;
     this.signedBootstrap = durable.signedBootstrap;

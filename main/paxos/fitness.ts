@@ -1,6 +1,14 @@
+/** Measures how well a node can lead, and orders the nodes by that. */
+import type { Core } from './core';
+import { getOwnVoteMs, getVoteMs, measureLinkMs, measureMajority, measureMajorityVoteMs } from './delays';
 import type { PeerStatus } from './messages';
-import { type Millis, SLOW_DISK_MS, SLOW_MS, SLOWER_FACTOR } from './timing';
+import { ALPHA, type Millis, SLOW_DISK_MS, SLOW_MS, SLOWER_FACTOR } from './timing';
 import type { Member } from './values';
+
+/** The delay that a suspended node reports. It stands for "never". */
+const SUSPENDED_DELAY_MS: Millis = 60_000;
+/** A node reports no delay below this, which keeps its heartbeats short. */
+const DELAY_MIN_MS: Millis = 10;
 
 /** What decides how well a node can lead. Every node reports it in its heartbeats. */
 export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wasSlow' | 'isReluctant'>;
@@ -9,6 +17,28 @@ export type Fitness = Pick<PeerStatus, 'behind' | 'delay' | 'majorityMs' | 'wasS
 export interface Contender {
   readonly peer: Member;
   readonly status: Fitness;
+}
+
+/** Returns how well this node can lead. */
+export function measureFitness(core: Core): Fitness {
+  const { health, log, isSuspended } = core;
+  const { overdueMs } = core.claim();
+  const [delay] = (
+    [
+      { cause: 'suspended', ms: isSuspended ? SUSPENDED_DELAY_MS : 0 },
+      { cause: 'disk', ms: getOwnVoteMs(core) },
+      { cause: 'processor', ms: health.pauseMs },
+      // If no member admits to being slow and the votes are missing all the same, the fault may be this leader's.
+      { cause: 'votes', ms: overdueMs > 0 && measureMajorityVoteMs(core) === 0 ? overdueMs : 0 },
+    ] as const
+  ).toSorted((a, b) => b.ms - a.ms);
+  return {
+    behind: core.detector.allNeighbours().some(({ status }) => status !== null && status.commitIndex > log.commitIndex + ALPHA),
+    majorityMs: Math.round(measureMajority(core, (neighbour) => measureLinkMs(core, neighbour) + getVoteMs(neighbour), getOwnVoteMs(core))),
+    ...(core.isReluctant ? { isReluctant: true } : {}),
+    ...(health.wasSlow ? { wasSlow: true } : {}),
+    ...(delay!.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay!.cause, ms: Math.round(delay!.ms) } }),
+  };
 }
 
 /** Orders contenders by fitness, then by the highest priority, then by the lowest id. */

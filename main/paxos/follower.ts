@@ -1,6 +1,8 @@
 import { isMajority, voterKey } from './configurations';
 import type { Core } from './core';
-import { compareContenders } from './fitness';
+import { measureMajority } from './delays';
+import type { Election } from './election';
+import { compareContenders, measureFitness } from './fitness';
 import type { Heartbeats } from './heartbeats';
 import {
   CAMPAIGN_BACKOFF_MAX_MS,
@@ -28,6 +30,7 @@ export class Follower {
   constructor(
     private readonly core: Core,
     private readonly heartbeats: Heartbeats,
+    private readonly election: Election,
     public failedCampaigns = 0,
   ) {}
 
@@ -53,9 +56,9 @@ export class Follower {
 
   /** Reports whether this node should campaign now. It runs after every step, and returns early while the leader is healthy. */
   shouldCampaign(): boolean {
-    const { core, heartbeats } = this;
+    const { core, heartbeats, election } = this;
     if (!this.mayCampaign) return false;
-    if (heartbeats.hasFitLeader) {
+    if (election.hasFitLeader) {
       this.leaderless = null;
       this.failedCampaigns = 0;
       return false;
@@ -65,25 +68,25 @@ export class Follower {
       heartbeats.onActivity();
       this.leaderless = { since: core.now, round: heartbeats.startRound() };
     }
-    if (!heartbeats.reachesMajority()) return false;
+    if (!core.detector.reachesMajority()) return false;
 
     // Give the peers that still seem alive a moment to respond to the new round. Responses to earlier rounds don't count, because they may
     // date from before the leader was lost.
     const { since, round } = this.leaderless;
-    const roundTripMs = heartbeats.measureMajority(({ roundTrip }) => roundTrip.timeoutMs);
-    const unfitLeader = heartbeats.isLeaderUnfit ? heartbeats.leaderNeighbour() : null;
-    const asked = heartbeats.allNeighbours().filter((neighbour) => neighbour !== unfitLeader);
-    const isAwaited = asked.some((neighbour) => neighbour.lastRound < round && !heartbeats.isSuspected(neighbour));
+    const roundTripMs = measureMajority(core, ({ roundTrip }) => roundTrip.timeoutMs);
+    const unfitLeader = election.isLeaderUnfit ? election.leaderNeighbour() : null;
+    const asked = core.detector.allNeighbours().filter((neighbour) => neighbour !== unfitLeader);
+    const isAwaited = asked.some((neighbour) => neighbour.lastRound < round && !core.detector.isSuspected(neighbour));
     if (isAwaited && core.now - since < Math.max(HEARTBEAT_MS, roundTripMs)) return false;
-    const responders = asked.filter((neighbour) => neighbour.lastRound >= round && heartbeats.isReachable(neighbour));
+    const responders = asked.filter((neighbour) => neighbour.lastRound >= round && core.detector.isReachable(neighbour));
     if (responders.some(({ status }) => status?.hasFitLeader === true)) return false;
     if (!isMajority(core.voters, new Set([core.config.self, ...responders.map(({ peer }) => peer)].map(voterKey)))) return false;
 
     // The best contender goes first. A less fit one leaves time for a whole campaign: it may be the last to hear of the winner, and would
     // then depose it.
-    const self = { peer: core.config.self, status: heartbeats.fitness() };
-    const rank = heartbeats.listContenders(responders).filter((other) => compareContenders(other, self) < 0).length;
-    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (heartbeats.isOutrankedBy(responders) ? CAMPAIGN_TIMEOUT_MS : 0);
+    const self = { peer: core.config.self, status: measureFitness(core) };
+    const rank = election.listContenders(responders).filter((other) => compareContenders(other, self) < 0).length;
+    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (election.isOutrankedBy(responders) ? CAMPAIGN_TIMEOUT_MS : 0);
     return core.now - since >= waitMs;
   }
 }

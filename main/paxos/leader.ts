@@ -4,7 +4,7 @@ import { Announcer } from './announcer';
 import { Barrier } from './barrier';
 import { type Configuration, isMajority, isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
+import { getResendMs, isOverdue } from './delays';
 import type { Lsn, Proposal } from './io';
 import { entryBytes, type Message, type MessageOf } from './messages';
 import type { Promises } from './promises';
@@ -41,12 +41,11 @@ export class Leader {
 
   constructor(
     private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
     readonly promises: Promises,
   ) {
     this.ballot = promises.ballot;
     this.nextSlot = core.log.commitIndex + 1;
-    this.announcer = new Announcer(core, heartbeats, this.ballot);
+    this.announcer = new Announcer(core, this.ballot);
   }
 
   /** Counts this node's own votes, and proposes in the next slots as far as it may. It runs after every step. */
@@ -162,7 +161,7 @@ export class Leader {
   /** How long this leader's slots have been waiting without a commit if that is too long, and otherwise 0. */
   get overdueMs(): Millis {
     const ms = this.stall === null ? 0 : this.core.health.runningMs - this.stall.since;
-    return this.heartbeats.isOverdue(ms, STALL_MS) ? ms : 0;
+    return isOverdue(this.core, ms, STALL_MS) ? ms : 0;
   }
 
   /** Reports whether any value that is proposed but not yet applied satisfies the predicate. */
@@ -183,10 +182,10 @@ export class Leader {
   }
 
   private advanceBarrier(): void {
-    const { core, heartbeats, ballot } = this;
+    const { core, ballot } = this;
     const configuration = core.log.configurations.newest!;
     if (core.log.commitIndex !== configuration.fromSlot - 1) return;
-    if (this.barrier?.configuration !== configuration) this.barrier = new Barrier(core, heartbeats, ballot, configuration);
+    if (this.barrier?.configuration !== configuration) this.barrier = new Barrier(core, ballot, configuration);
     this.barrier.advance();
   }
 
@@ -218,7 +217,7 @@ export class Leader {
     const { successor, core } = this;
     if (successor === null) return;
     if (successor.askedAt !== null) {
-      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.heartbeats.estimateRoundTrip(successor.node).timeoutMs)
+      if (core.now - successor.askedAt > HAND_OVER_TIMEOUT_MS + 2 * this.core.detector.estimateRoundTrip(successor.node).timeoutMs)
         this.successor = null;
       return;
     }
@@ -235,7 +234,7 @@ export class Leader {
   /** Resends overdue Accepts. */
   tick(): void {
     const { now } = this.core;
-    const { resendMs } = this.heartbeats;
+    const resendMs = getResendMs(this.core);
     this.announcer.tick();
     for (const proposal of this.inFlight.values()) {
       // Back off, because the votes may be late only because the link is congested.
@@ -262,6 +261,6 @@ export class Leader {
       bytes += size;
     }
     const messages = pages.map((entries): Message => ({ t: 'accept', ballot: this.ballot, commitIndex: log.commitIndex, entries }));
-    for (const node of nodes) if (this.heartbeats.neighbour(node) !== undefined) for (const message of messages) out.send(node, message);
+    for (const node of nodes) if (this.core.detector.neighbour(node) !== undefined) for (const message of messages) out.send(node, message);
   }
 }

@@ -2,8 +2,8 @@ import { type Ballot, isSameBallot, type NodeId, type Slot } from '../../shared/
 import { ChunkSizer } from './chunkSizer';
 import { isMember } from './configurations';
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
 import { type MessageOf, takePage } from './messages';
+import { findServingNeighbour } from './routing';
 import type { Progress, SnapshotExchange } from './snapshots';
 import { CHUNK_BYTES_MIN, LAG_SLOTS_MAX, type Millis } from './timing';
 import type { Identity } from './values';
@@ -21,7 +21,6 @@ export class Learner {
 
   constructor(
     private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
     private readonly snapshots: SnapshotExchange,
   ) {
     this.chunkSizer = new ChunkSizer(core.config.pageBytes);
@@ -50,7 +49,7 @@ export class Learner {
     const { request, core } = this;
     if (this.snapshots.isBusy) return;
     if (request !== null) {
-      if (!this.chunkSizer.isLate(core.now - request.at, this.heartbeats.estimateRoundTrip(request.node))) return;
+      if (!this.chunkSizer.isLate(core.now - request.at, this.core.detector.estimateRoundTrip(request.node))) return;
       this.chunkSizer.onTimeout();
     }
     const from = core.log.commitIndex + 1;
@@ -73,7 +72,7 @@ export class Learner {
     if (log.commitIndex === this.lastRelayedSlot) return;
     const from = this.lastRelayedSlot + 1;
     this.lastRelayedSlot = log.commitIndex;
-    for (const { peer, status } of this.heartbeats.allNeighbours()) {
+    for (const { peer, status } of this.core.detector.allNeighbours()) {
       if (status?.relay === config.self.node && isMember(this.core.voters, peer))
         this.onRequest(peer, { t: 'log-request', fromSlot: Math.max(from, status.commitIndex + 1), bytes: CHUNK_BYTES_MIN });
     }
@@ -96,7 +95,7 @@ export class Learner {
     const { core } = this;
     if (core.installing) return;
     if (this.request?.node === from.node)
-      this.chunkSizer.onArrival(core.now - this.request.at, this.heartbeats.estimateRoundTrip(from.node));
+      this.chunkSizer.onArrival(core.now - this.request.at, this.core.detector.estimateRoundTrip(from.node));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
       // If this peer's snapshot is not wanted, leave the request unanswered, so that another peer is asked next.
       if (this.snapshots.start(from.node)) this.request = null;
@@ -125,7 +124,7 @@ export class Learner {
 
   /** How many slots this node is behind the leader. A lag of up to LAG_SLOTS_MAX is normal and counts as 0. */
   get lag(): number {
-    const slotsBehind = (this.heartbeats.servingNeighbour()?.status?.commitIndex ?? 0) - this.core.log.commitIndex;
+    const slotsBehind = (findServingNeighbour(this.core)?.status?.commitIndex ?? 0) - this.core.log.commitIndex;
     return slotsBehind > LAG_SLOTS_MAX ? slotsBehind : 0;
   }
 
@@ -149,7 +148,7 @@ export class Learner {
     const stalled = core.log.commitIndex === this.commitIndexAtLastTick;
     this.commitIndexAtLastTick = core.log.commitIndex;
     if (!stalled) return;
-    const peersAhead = this.heartbeats
+    const peersAhead = this.core.detector
       .allNeighbours()
       .filter(({ status }) => status !== null && status.commitIndex > core.log.commitIndex)
       .sort((a, b) => b.status!.commitIndex - a.status!.commitIndex);

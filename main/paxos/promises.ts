@@ -1,7 +1,7 @@
 import { type Ballot, compareBallots, isSameBallot, type NodeId, type Slot } from '../../shared/ballot';
 import { isMajority, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
+import { getResendMs } from './delays';
 import type { Lsn } from './io';
 import type { MessageOf } from './messages';
 import type { Millis } from './timing';
@@ -39,7 +39,6 @@ export class Promises {
   /** Phase 1a: promises the ballot at this node, and asks the other members to do the same. */
   constructor(
     private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
     readonly ballot: Ballot,
   ) {
     const { log } = core;
@@ -118,7 +117,7 @@ export class Promises {
   }
 
   tick(): void {
-    if (this.core.now - this.preparedAt >= this.heartbeats.resendMs) this.sendPrepares();
+    if (this.core.now - this.preparedAt >= getResendMs(this.core)) this.sendPrepares();
   }
 
   /** Runs after every step. The members of a new configuration are asked at once, so that they have promised when it comes into force. */
@@ -131,7 +130,7 @@ export class Promises {
   private sendPrepares(): void {
     this.preparedAt = this.core.now;
     this.preparedConfigurationSlot = this.core.log.configurations.newest!.slot;
-    for (const { peer } of this.heartbeats.allNeighbours()) if (this.isAwaited(peer)) this.sendPrepare(peer);
+    for (const { peer } of this.core.detector.allNeighbours()) if (this.isAwaited(peer)) this.sendPrepare(peer);
   }
 
   /** Reports whether a peer decides any uncommitted slot, and has yet to send a promise that counts. */

@@ -4,6 +4,7 @@ import type { Core } from './core';
 import type { Heartbeats } from './heartbeats';
 import type { Leader } from './leader';
 import type { MessageOf } from './messages';
+import { findRoute } from './routing';
 import type { ReadId } from './values';
 
 /** How many nodes may relay a read on its way to the leader. */
@@ -37,7 +38,7 @@ export class Reads {
   /** Takes a read from this node or a peer one step towards the leader. Without a route, the read is dropped. */
   onRead(from: NodeId, { id, hops }: Pick<MessageOf<'read'>, 'id' | 'hops'>): void {
     const { out, config } = this.core;
-    const route = this.heartbeats.findRoute();
+    const route = findRoute(this.core);
     if (route === null) return;
     if (route.via === config.self.node) this.waiting.set(id, { from, confirmation: null });
     else if (from === config.self.node) out.send(route.via, { t: 'read', id, hops });
@@ -85,7 +86,7 @@ export class Reads {
    * an earlier round proves nothing, because it may predate a new leader.
    */
   private isConfirmed(ballot: Ballot, index: Slot, round: number): boolean {
-    const confirming = this.heartbeats
+    const confirming = this.core.detector
       .allNeighbours()
       .filter(({ lastPong }) => lastPong !== null && lastPong.round >= round && compareBallots(lastPong.promised, ballot) <= 0);
     const voters = [this.core.config.self, ...confirming.map(({ peer }) => peer)].map(voterKey);

@@ -6,7 +6,11 @@ import { Candidate } from './candidate';
 import { type ReplicaConfig, withDefaults } from './config';
 import type { Configurations, MembershipEntry } from './configurations';
 import { Core } from './core';
+import { isOverdue, measureMajorityVoteMs } from './delays';
+import { Election } from './election';
+import type { FailureDetector } from './failureDetector';
 import type { Fitness } from './fitness';
+import { measureFitness } from './fitness';
 import { Follower } from './follower';
 import type { Health } from './health';
 import { Heartbeats } from './heartbeats';
@@ -18,6 +22,7 @@ import type { Message, PeerStatus } from './messages';
 import { Reads } from './reads';
 import { forceRecovery } from './recovery';
 import { replayJournal } from './replay';
+import { findRoute } from './routing';
 import { SnapshotExchange } from './snapshots';
 import { type Millis, SAVE_VOTES_INTERVAL_MS } from './timing';
 import type { AnyApp, App, Entry, Identity, Member, Snapshot, Value } from './values';
@@ -45,6 +50,7 @@ export interface Leadership<A extends App = AnyApp> extends Pick<Leader, 'ballot
  */
 export class Replica<A extends App = AnyApp> {
   private readonly core: Core;
+  private readonly election: Election;
   private readonly heartbeats: Heartbeats;
   private readonly acceptor: Acceptor;
   private readonly learner: Learner;
@@ -72,22 +78,22 @@ export class Replica<A extends App = AnyApp> {
   ) {
     const start = snapshot === null ? null : { slot: snapshot.slot, memberships };
     const durable = replayJournal(records as readonly JournalRecord[], start, promised);
-    const core = new Core(withDefaults(config as unknown as ReplicaConfig), durable);
-    const heartbeats = new Heartbeats(core, () => ({
+    const core = new Core(withDefaults(config as unknown as ReplicaConfig), durable, () => ({
       claims: this.role.kind !== 'follower',
       serves: this.role.kind === 'leader' && !core.leaving,
       overdueMs: this.role.kind === 'leader' ? this.role.overdueMs : 0,
     }));
     this.core = core;
-    this.heartbeats = heartbeats;
+    this.election = new Election(core);
+    this.heartbeats = new Heartbeats(core, this.election);
     this.lastTakenSlot = core.log.base;
-    this.role = new Follower(core, heartbeats);
+    this.role = new Follower(core, this.heartbeats, this.election);
     this.acceptor = new Acceptor(core);
-    this.snapshots = new SnapshotExchange(core, heartbeats);
+    this.snapshots = new SnapshotExchange(core);
     if (snapshot !== null) this.snapshots.offer(snapshot);
-    this.learner = new Learner(core, heartbeats, this.snapshots);
-    this.bootstrapper = new Bootstrapper(core, heartbeats);
-    this.reads = new Reads(core, heartbeats);
+    this.learner = new Learner(core, this.snapshots);
+    this.bootstrapper = new Bootstrapper(core);
+    this.reads = new Reads(core, this.heartbeats);
   }
 
   /**
@@ -173,7 +179,7 @@ export class Replica<A extends App = AnyApp> {
         return;
       }
       case 'slept':
-        heartbeats.resetReachability();
+        core.detector.resetReachability();
         if (role.kind === 'follower') role.onSlept();
         return;
       case 'leave':
@@ -185,14 +191,15 @@ export class Replica<A extends App = AnyApp> {
   private onMessage(from: Identity, message: Message): void {
     const { core, heartbeats, acceptor, learner, role } = this;
     // Ignore late messages from a closed link or from an earlier incarnation.
-    if (heartbeats.findLinkedNeighbour(from) === undefined) return;
+    const neighbour = core.detector.findLinkedNeighbour(from);
+    if (neighbour === undefined) return;
     if (core.isSuspended && message.t !== 'ping' && message.t !== 'pong') return;
     const previousCommitIndex = core.log.commitIndex;
     switch (message.t) {
       case 'prepare':
         core.observedVotes.observe(from, message.ballot, 0);
         // A node does not vote until it knows which cluster it belongs to.
-        if (core.isBootstrapped && acceptor.onPrepare(from, message)) heartbeats.onClaim(from, message.t);
+        if (core.isBootstrapped && acceptor.onPrepare(from, message)) heartbeats.onClaim(neighbour, message.t);
         break;
       case 'promise':
         core.observedVotes.observe(from, message.ballot, 0);
@@ -202,7 +209,7 @@ export class Replica<A extends App = AnyApp> {
       case 'accept':
         if (!core.isBootstrapped) learner.requestPage(from.node);
         else if (acceptor.onAccept(from, message)) {
-          heartbeats.onClaim(from, message.t);
+          heartbeats.onClaim(neighbour, message.t);
           learner.onCommit(from, message.ballot, message.commitIndex);
         }
         break;
@@ -225,15 +232,15 @@ export class Replica<A extends App = AnyApp> {
         break;
       case 'hand-over':
         learner.onCommit(from, message.ballot, message.commitIndex);
-        if (role.kind === 'follower' && role.mayCampaign && isSameBallot(message.ballot, core.promised) && heartbeats.reachesMajority())
-          this.role = new Candidate(core, heartbeats, role.failedCampaigns);
+        if (role.kind === 'follower' && role.mayCampaign && isSameBallot(message.ballot, core.promised) && core.detector.reachesMajority())
+          this.role = new Candidate(core, role.failedCampaigns);
         break;
       case 'ping':
-        heartbeats.onPing(from, message.heartbeatRound, message.status);
+        heartbeats.onPing(neighbour, message.heartbeatRound, message.status);
         if (message.status !== undefined) this.onStatus(from, message.status);
         break;
       case 'pong':
-        if (!heartbeats.onPong(from, message.heartbeatRound, message.status)) return;
+        if (!heartbeats.onPong(neighbour, message.heartbeatRound, message.status)) return;
         this.onStatus(from, message.status);
         break;
       case 'log-request':
@@ -295,12 +302,12 @@ export class Replica<A extends App = AnyApp> {
     const { core, heartbeats } = this;
     this.bootstrapper.advance();
     this.resignIfDue();
-    if (this.role.kind === 'follower' && this.role.shouldCampaign()) this.role = new Candidate(core, heartbeats, this.role.failedCampaigns);
+    if (this.role.kind === 'follower' && this.role.shouldCampaign()) this.role = new Candidate(core, this.role.failedCampaigns);
     if (this.role.kind === 'candidate') {
       this.role.promises.advance();
       if (this.role.hasWon) {
-        this.role = new Leader(core, heartbeats, this.role.promises);
-        heartbeats.broadcastStatus();
+        this.role = new Leader(core, this.role.promises);
+        heartbeats.startRound();
       }
     }
     if (this.role.kind === 'leader') {
@@ -308,23 +315,23 @@ export class Replica<A extends App = AnyApp> {
       this.reads.advance(this.role);
     }
     this.learner.relayCommits();
-    const { hasFitLeader } = heartbeats;
+    const { hasFitLeader } = this.election;
     // Tell the peers at once that this node has lost its leader. They won't campaign as long as this node reports a healthy leader.
-    if (this.hadFitLeader && !hasFitLeader) heartbeats.broadcastStatus();
+    if (this.hadFitLeader && !hasFitLeader) heartbeats.startRound();
     this.hadFitLeader = hasFitLeader;
   }
 
   /** Gives up a ballot that is of no use to the cluster. Safety does not depend on this. */
   private resignIfDue(): void {
-    const { core, heartbeats, role } = this;
+    const { core, election, role } = this;
     if (role.kind === 'follower') return;
     const hasTimedOut = role.kind === 'candidate' && role.hasTimedOut;
     // A node that has lost its majority steps down, as with CheckQuorum in etcd/raft.
-    const isStuck = hasTimedOut || core.isSuspended || !heartbeats.reachesMajority();
+    const isStuck = hasTimedOut || core.isSuspended || !core.detector.reachesMajority();
     const isDone = role.kind === 'candidate' ? core.leaving : role.isRemovalComplete || (core.leaving && role.isIdle);
     // An unfit leader does not wait for its slots, because it may be the reason why they are not chosen. Its successor finishes them.
-    if (!isStuck && !isDone && !heartbeats.isLeaderUnfit) return;
-    const successor = isStuck ? undefined : heartbeats.findSuccessor();
+    if (!isStuck && !isDone && !election.isLeaderUnfit) return;
+    const successor = isStuck ? undefined : election.findSuccessor();
     if (successor !== undefined) core.sendHandOver(successor.peer.node);
     const follower = this.becomeFollower();
     if (hasTimedOut) follower.onCampaignTimedOut();
@@ -333,17 +340,19 @@ export class Replica<A extends App = AnyApp> {
   private becomeFollower(): Follower {
     const { core, heartbeats, role } = this;
     if (role.kind === 'follower') return role;
-    const follower = new Follower(core, heartbeats, role.kind === 'candidate' ? role.failedCampaigns : 0);
+    const follower = new Follower(core, heartbeats, this.election, role.kind === 'candidate' ? role.failedCampaigns : 0);
     this.role = follower;
     this.reads.onLeadershipLost();
-    heartbeats.broadcastStatus();
+    heartbeats.startRound();
     return follower;
   }
 
   private tick(): void {
     const { core, role } = this;
     core.out.writeDeferred();
-    if (core.health.isProbeDue(this.heartbeats.isIdle)) core.write({ t: 'commit', commitIndex: core.savedCommitIndex });
+    if (core.health.isProbeDue(this.core.detector.isIdle)) core.write({ t: 'commit', commitIndex: core.savedCommitIndex });
+    core.detector.extendTimeoutsAfterPause();
+    this.election.tick();
     this.heartbeats.tick();
     if (role.kind !== 'follower') role.promises.tick();
     if (role.kind === 'leader') role.tick();
@@ -410,13 +419,13 @@ export class Replica<A extends App = AnyApp> {
   // The rest is what the application may read.
 
   view(): ReplicaView<A> {
-    const { core, heartbeats, bootstrapper, learner } = this;
-    return buildView({ core, heartbeats, bootstrapper, learner, role: this.role.kind }, this.canPropose) as ReplicaView<A>;
+    const { core, election, bootstrapper, learner } = this;
+    return buildView({ core, election, bootstrapper, learner, role: this.role.kind }, this.canPropose) as ReplicaView<A>;
   }
 
   /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */
   get tickMs(): Millis {
-    return this.heartbeats.tickMs;
+    return this.core.detector.tickMs;
   }
 
   get roleKind(): 'follower' | 'candidate' | 'leader' {
@@ -430,7 +439,7 @@ export class Replica<A extends App = AnyApp> {
 
   /** Where commands for the leader should go, or null if they would get nowhere. */
   get route(): Route | null {
-    return this.heartbeats.findRoute();
+    return findRoute(this.core);
   }
 
   /** How many slots this node is behind the leader, or 0 if that is normal. */
@@ -445,7 +454,7 @@ export class Replica<A extends App = AnyApp> {
 
   /** Whether an election is expected to succeed soon: this node reaches no leader, but it does reach a majority. */
   get isElecting(): boolean {
-    return this.isReady && this.route === null && this.heartbeats.reachesMajority();
+    return this.isReady && this.route === null && this.core.detector.reachesMajority();
   }
 
   private get isReady(): boolean {
@@ -457,7 +466,7 @@ export class Replica<A extends App = AnyApp> {
   }
 
   get fitness(): Fitness {
-    return this.heartbeats.fitness();
+    return measureFitness(this.core);
   }
 
   /** The members that decide the first uncommitted slot. */
@@ -489,21 +498,28 @@ export class Replica<A extends App = AnyApp> {
 
   /** What the heartbeats say about the peers. */
   get peers(): Pick<
-    Heartbeats,
+    FailureDetector,
     | 'neighbour'
     | 'findLinkedNeighbour'
-    | 'reaches'
-    | 'reachesMajority'
-    | 'isSilent'
-    | 'isSuspected'
-    | 'estimateRoundTrip'
-    | 'majorityVoteMs'
     | 'allNeighbours'
     | 'reachableNeighbours'
+    | 'reaches'
+    | 'isSilent'
+    | 'isSuspected'
     | 'isNewResponse'
-    | 'isOverdue'
+    | 'estimateRoundTrip'
   > {
-    return this.heartbeats;
+    return this.core.detector;
+  }
+
+  /** How long this node's majority takes to vote, not counting the network. It is 0 unless a member that it needs is slow. */
+  get majorityVoteMs(): Millis {
+    return measureMajorityVoteMs(this.core);
+  }
+
+  /** Reports whether a wait for the log exceeds a limit. Links that are always slow extend the limit, and so does this node's own disk. */
+  isOverdue(ms: Millis, limitMs: Millis): boolean {
+    return isOverdue(this.core, ms, limitMs);
   }
 
   get health(): Readonly<Pick<Health, 'runningMs' | 'diskMs' | 'diskDelayMs'>> {

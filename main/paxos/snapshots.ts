@@ -2,7 +2,7 @@ import type { NodeId, Slot } from '../../shared/ballot';
 import { sha256 } from '../hash';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
-import type { Heartbeats, Neighbour } from './heartbeats';
+import type { Neighbour } from './failureDetector';
 import type { MessageOf } from './messages';
 import { type Millis, SNAPSHOT_RETENTION_MS, SNAPSHOT_RETRY_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
@@ -48,10 +48,7 @@ export class SnapshotExchange {
   private readonly rejectedAt = new Map<NodeId, Millis>();
   private readonly chunkSizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
 
-  constructor(
-    private readonly core: Core,
-    private readonly heartbeats: Heartbeats,
-  ) {}
+  constructor(private readonly core: Core) {}
 
   /** Whether a snapshot is being fetched or installed. No log pages are requested meanwhile. */
   get isBusy(): boolean {
@@ -107,7 +104,7 @@ export class SnapshotExchange {
     if (digest !== download.digest) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== download.parts.length || at !== totalLength(download.chunks) || bytes.length === 0) return;
-    this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.heartbeats.estimateRoundTrip(from.node));
+    this.chunkSizer.onArrival(this.core.now - download.requestedAt, this.core.detector.estimateRoundTrip(from.node));
     download.advancedAt = this.core.now;
     download.chunks.push(bytes);
     if (totalLength(download.chunks) >= size) download.parts.push({ kind, bytes: concat(download.chunks.splice(0)) });
@@ -136,16 +133,16 @@ export class SnapshotExchange {
     if (
       download === null ||
       download.from === null ||
-      !this.chunkSizer.isLate(now - download.requestedAt, this.heartbeats.estimateRoundTrip(download.from))
+      !this.chunkSizer.isLate(now - download.requestedAt, this.core.detector.estimateRoundTrip(download.from))
     )
       return;
     this.chunkSizer.onTimeout();
-    const source = this.heartbeats.neighbour(download.from);
+    const source = this.core.detector.neighbour(download.from);
     // A peer may respond to every heartbeat and still send no chunk. If another peer has the missing entries, that one gets a turn.
     const hasMore = ({ peer, status }: Neighbour) => peer.node !== download.from && (status?.commitIndex ?? 0) > this.core.log.commitIndex;
-    const isStuck = now - download.advancedAt > SNAPSHOT_RETRY_MS && this.heartbeats.allNeighbours().some(hasMore);
+    const isStuck = now - download.advancedAt > SNAPSHOT_RETRY_MS && this.core.detector.allNeighbours().some(hasMore);
     if (isStuck) this.rejectedAt.set(download.from, now);
-    if (isStuck || source === undefined || !this.heartbeats.isReachable(source)) download.from = null;
+    if (isStuck || source === undefined || !this.core.detector.isReachable(source)) download.from = null;
     else this.requestChunk(download);
   }
 

@@ -1,8 +1,9 @@
 import type { Ballot, NodeId, Slot } from '../../shared/ballot';
 import type { Bootstrapper, BootstrapStatus } from './bootstrap';
 import type { Core } from './core';
-import type { Heartbeats } from './heartbeats';
+import type { Election } from './election';
 import type { Learner } from './learner';
+import { findServingNeighbour } from './routing';
 import type { Progress } from './snapshots';
 import type { AnyApp, App, Member } from './values';
 
@@ -38,23 +39,23 @@ export interface ReplicaView<A extends App = AnyApp> {
 
 export interface ReplicaComponents {
   readonly core: Core;
-  readonly heartbeats: Heartbeats;
+  readonly election: Election;
   readonly bootstrapper: Bootstrapper;
   readonly learner: Learner;
   readonly role: 'follower' | 'candidate' | 'leader';
 }
 
 export function buildView(deps: ReplicaComponents, canPropose: boolean): ReplicaView {
-  const { core, heartbeats, bootstrapper, learner } = deps;
+  const { core, election, bootstrapper, learner } = deps;
   const { newest } = core.log.configurations;
   return {
     role: determineRole(deps),
-    hasHealthyLeader: heartbeats.hasHealthyLeader(),
+    hasHealthyLeader: election.hasHealthyLeader(),
     ballot: core.promised,
     leader: findLeader(deps),
     canPropose,
-    reachesMajority: heartbeats.reachesMajority(),
-    connectedPeers: heartbeats.allNeighbours().map(({ peer }) => peer.node),
+    reachesMajority: core.detector.reachesMajority(),
+    connectedPeers: core.detector.allNeighbours().map(({ peer }) => peer.node),
     commitIndex: core.log.commitIndex,
     applied: core.applied,
     members: newest?.members ?? [],
@@ -67,10 +68,10 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean): Replica
   };
 }
 
-function findLeader({ core, heartbeats, role }: ReplicaComponents): NodeId | null {
+function findLeader({ core, election, role }: ReplicaComponents): NodeId | null {
   if (role !== 'follower') return role === 'leader' ? core.config.self.node : null;
-  if (heartbeats.hasHealthyLeader()) return core.promised.node;
-  return heartbeats.servingNeighbour()?.peer.node ?? null;
+  if (election.hasHealthyLeader()) return core.promised.node;
+  return findServingNeighbour(core)?.peer.node ?? null;
 }
 
 function determineRole({ core, bootstrapper, role }: ReplicaComponents): ReplicaView['role'] {
