@@ -66,7 +66,7 @@ export class Follower {
     if (core.now < this.earliestCampaignAt) return false;
     if (this.leaderless === null) {
       heartbeats.onActivity();
-      this.leaderless = { since: core.now, round: heartbeats.startRound() };
+      this.leaderless = { since: core.now, round: heartbeats.requestRound() };
     }
     if (!core.detector.reachesMajority()) return false;
 

@@ -11,6 +11,7 @@ import type { Millis } from './timing';
 /** Pings the peers in numbered rounds, and exchanges statuses with them. What it learns goes into the `FailureDetector`. */
 export class Heartbeats {
   private round: number;
+  private isRoundRequested = false;
   private roundStartedAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -21,11 +22,23 @@ export class Heartbeats {
   }
 
   /**
-   * Starts a heartbeat round and returns its number. A response to this round proves that the peer was reachable after the round began.
-   * @param isRoutine true for a periodic round. Such a round skips learners and peers on slow links if they were pinged recently
+   * Has a round start at the end of this step, and returns its number. The peers then get this node's status at once. A response to that
+   * round proves that the peer was reachable after this call.
    */
-  startRound(isRoutine = false): number {
+  requestRound(): number {
+    this.isRoundRequested = true;
+    return this.round + 1;
+  }
+
+  /**
+   * Starts at most one round, at the end of a step. A routine round has no status, and skips learners and peers on slow links if they were
+   * pinged recently.
+   */
+  advance(isTick: boolean): void {
     const { detector, now, out } = this.core;
+    const isRoutine = !this.isRoundRequested;
+    if (isRoutine && !(isTick && now - this.roundStartedAt >= detector.heartbeatMs)) return;
+    this.isRoundRequested = false;
     this.round += 1;
     this.roundStartedAt = now;
     detector.onRoundStarted(this.round);
@@ -35,28 +48,28 @@ export class Heartbeats {
       neighbour.pingedAt = now;
       out.send(neighbour.peer.node, ping);
     }
-    return this.round;
-  }
-
-  tick(): void {
-    if (this.core.now - this.roundStartedAt >= this.core.detector.heartbeatMs) this.startRound(true);
   }
 
   onConnected(peer: Peer): void {
     this.core.detector.onConnected(peer);
-    this.startRound();
+    this.requestRound();
   }
 
   /** A closed link usually means a crash, so a round starts at once to speed up any election. */
   onDisconnected(node: NodeId): void {
-    if (this.core.detector.neighbour(node) === undefined) return;
-    this.core.detector.onDisconnected(node);
-    this.startRound();
+    const { detector } = this.core;
+    const gone = detector.neighbour(node);
+    if (gone === undefined) return;
+    detector.onDisconnected(node);
+    // If that was the leader, the peers have probably lost it too. None counts as a relay until it says so again.
+    if (gone.status?.claims)
+      for (const other of detector.allNeighbours()) if (other.status?.claims === false) other.status = { ...other.status, serves: false };
+    this.requestRound();
   }
 
   /** Notes activity in the cluster. If the cluster was idle, a round starts at once. */
   onActivity(at: Millis = this.core.now): void {
-    if (this.core.detector.onActivity(at)) this.startRound();
+    if (this.core.detector.onActivity(at)) this.requestRound();
   }
 
   onPing(neighbour: Neighbour, round: number, status: PeerStatus | undefined): void {

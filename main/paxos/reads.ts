@@ -66,7 +66,7 @@ export class Reads {
     if (waiting.size === 0) return;
     const newReads = leader.isUpToDate ? [...waiting.values()].filter(({ confirmation }) => confirmation === null) : [];
     if (newReads.length > 0) {
-      const confirmation = { index: core.log.commitIndex, round: heartbeats.startRound() };
+      const confirmation = { index: core.log.commitIndex, round: heartbeats.requestRound() };
       for (const read of newReads) read.confirmation = confirmation;
     }
     for (const [id, { from, confirmation }] of waiting) {

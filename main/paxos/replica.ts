@@ -109,6 +109,7 @@ export class Replica<A extends App = AnyApp> {
     health.onStep(now, this.tickMs, isTick);
     for (const input of inputs) this.handle(input as Input);
     this.advance();
+    this.heartbeats.advance(isTick);
     if (!out.isDurable(out.lastLsn)) health.onWriteStarted();
   }
 
@@ -307,7 +308,7 @@ export class Replica<A extends App = AnyApp> {
       this.role.promises.advance();
       if (this.role.hasWon) {
         this.role = new Leader(core, this.role.promises);
-        heartbeats.startRound();
+        heartbeats.requestRound();
       }
     }
     if (this.role.kind === 'leader') {
@@ -317,7 +318,7 @@ export class Replica<A extends App = AnyApp> {
     this.learner.relayCommits();
     const { hasFitLeader } = this.election;
     // Tell the peers at once that this node has lost its leader. They won't campaign as long as this node reports a healthy leader.
-    if (this.hadFitLeader && !hasFitLeader) heartbeats.startRound();
+    if (this.hadFitLeader && !hasFitLeader) heartbeats.requestRound();
     this.hadFitLeader = hasFitLeader;
   }
 
@@ -343,7 +344,7 @@ export class Replica<A extends App = AnyApp> {
     const follower = new Follower(core, heartbeats, this.election, role.kind === 'candidate' ? role.failedCampaigns : 0);
     this.role = follower;
     this.reads.onLeadershipLost();
-    heartbeats.startRound();
+    heartbeats.requestRound();
     return follower;
   }
 
@@ -353,7 +354,6 @@ export class Replica<A extends App = AnyApp> {
     if (core.health.isProbeDue(this.core.detector.isIdle)) core.write({ t: 'commit', commitIndex: core.savedCommitIndex });
     core.detector.extendTimeoutsAfterPause();
     this.election.tick();
-    this.heartbeats.tick();
     if (role.kind !== 'follower') role.promises.tick();
     if (role.kind === 'leader') role.tick();
     this.learner.tick();
