@@ -216,10 +216,13 @@ class GrayRun {
     if (this.mustBeOffline) assertRule(isStalled, 'true status', `kiosk ${id} says that it is online`);
     for (const [kiosk, { shownAs }] of this.sick) {
       const peer = peers.find((other) => other.node === kiosk);
+      const hasVote = members.some(({ incarnation }) => incarnation === peer?.incarnation);
+      // Lost data heal as soon as a majority can give the vote back.
+      if (shownAs.includes('lost') && hasVote) continue;
       const shown = [
         faults.find((fault) => fault.kiosk === kiosk)?.kind,
         clockDispute?.clocks.some((clock) => clock.node === kiosk) && 'clock',
-        peer !== undefined && !members.some(({ incarnation }) => incarnation === peer.incarnation) && 'lost',
+        peer !== undefined && !hasVote && 'lost',
       ].filter(Boolean);
       const isNamed = shownAs.length === 0 || shownAs.some((kind) => shown.includes(kind));
       // A link that is bad by chance has good moments, so it has to be named only once.
