@@ -154,7 +154,7 @@ it('clients get a response when the kiosk fails, and afterwards', async () => {
 
 it('a fence that cannot be written fails the kiosk', async () => {
   const { driver, faults } = await bootstrapDriver();
-  driver.dispatch({ type: 'replaced' });
+  driver.dispatch({ type: 'replaced', by: 2 });
   await driver.flushFences();
   expect(faults).toHaveLength(1);
   expect([driver.engine.fences.isFenced, driver.engine.fences.reason]).toEqual([true, null]);

@@ -288,7 +288,7 @@ export class Links {
   private onRefusedBy(kiosk: KioskId, { isReplaced, isDouble }: RefusalNotice): void {
     const { engine, driver, onChange } = this.deps;
     if (!engine.peers.believes(kiosk, 'refusal')) return;
-    if (isReplaced) driver.dispatch({ type: 'replaced' });
+    if (isReplaced) driver.dispatch({ type: 'replaced', by: kiosk });
     if (isDouble) {
       this.hasDuplicateId = true;
       onChange();

@@ -60,7 +60,7 @@ export type Event =
   /** The `save-fences` effect has completed: these fences (reasons not to sell) are now on disk. */
   | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
   /** A peer has refused a link, because this incarnation's vote has gone to another. */
-  | { readonly type: 'replaced' }
+  | { readonly type: 'replaced'; readonly by: KioskId }
   /** Somebody has completed a TLS handshake with the link key `link`, which may be unknown. */
   | { readonly type: 'greeting'; readonly link: string; readonly greeting: Greeting }
   /** Starts a new log at this kiosk; see `forceRecovery`. */

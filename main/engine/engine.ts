@@ -278,7 +278,7 @@ export class Engine {
         this.onSnapshotSaved();
         return;
       case 'replaced':
-        this.fences.raise('revoked', localized('own_vote_replaced', this.config.self.node));
+        this.fences.raise('revoked', localized('own_vote_replaced', this.config.self.node), event.by);
         return;
       case 'fences-saved':
         this.fences.onSaved(event.fences);

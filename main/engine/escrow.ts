@@ -37,7 +37,7 @@ export class Escrow {
     private readonly deps: EngineDeps,
     records: readonly LedgerRecord[],
     private readonly requests: PendingRequests,
-    guard: Pick<SplitBrainGuard, 'maySellOffline'>,
+    guard: Pick<SplitBrainGuard, 'maySellOffline' | 'mayWorkOffline'>,
     fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = new Ledger(deps.tickets, records);

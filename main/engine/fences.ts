@@ -1,3 +1,4 @@
+import type { KioskId } from '../../shared/ballot';
 import type { Fence, FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { Millis } from '../paxos';
@@ -34,6 +35,11 @@ export class Fences {
     return Object.values(this.fencesByKind).some((fence) => this.isActive(fence));
   }
 
+  /** Whether a fence also bars this kiosk from printing and admitting. Another log in sight bars only sales. */
+  get isFullyFenced(): boolean {
+    return Object.entries(this.fencesByKind).some(([kind, fence]) => kind !== 'other_log' && this.isActive(fence));
+  }
+
   /**
    * The message that explains an active fence, or null if there is none. The fence for another log has none, because it outlasts its
    * cause: once that log is gone, a kiosk without a majority must be told to recover. `SplitBrainGuard` names the log while it is in sight.
@@ -45,7 +51,7 @@ export class Fences {
   /** Returns the reason for the fence of this kind, or null if there is no such fence on disk or it has been lifted. */
   reasonFor(kind: FenceKind): LocalizedMessage | null {
     const fence = this.durable[kind];
-    return fence?.liftedAt === undefined ? (fence?.reason ?? null) : null;
+    return this.isRaised(fence) ? fence.reason : null;
   }
 
   onSaved(fences: FencesByKind): void {
@@ -53,10 +59,10 @@ export class Fences {
   }
 
   /** Raises a fence. Call it every time that the cause is seen. Raising the same fence again does not write to the disk. */
-  raise(kind: FenceKind, reason: LocalizedMessage): void {
+  raise(kind: FenceKind, reason: LocalizedMessage, by?: KioskId): void {
     this.raisedAt.set(kind, this.deps.now());
     const previous = this.fencesByKind[kind];
-    if (reason.code !== previous?.reason.code || previous.liftedAt !== undefined) this.save(kind, { reason });
+    if (!this.isRaised(previous) || reason.code !== previous.reason.code) this.save(kind, { reason, ...(by && { by }) });
   }
 
   /** Lifts the fences whose cause is gone. Call it only while this kiosk is online: a leader whose log is stalled proves nothing. */
@@ -76,8 +82,13 @@ export class Fences {
    * Reports whether a fence is active. A lifted fence remains active until the commit index reaches the slot `liftedAt`. The commit index
    * can be lower than that after a power cut.
    */
-  private isActive({ liftedAt }: Fence): boolean {
-    return liftedAt === undefined || this.deps.replica.commitIndex < liftedAt;
+  private isActive(fence: Fence): boolean {
+    return this.isRaised(fence) || this.deps.replica.commitIndex < (fence.liftedAt ?? 0);
+  }
+
+  private isRaised(fence: Fence | undefined): fence is Fence & { readonly liftedAt?: undefined } {
+    if (fence === undefined || fence.liftedAt !== undefined) return false;
+    return fence.by === undefined || this.deps.config.keyring.stateOf(fence.by) !== 'stolen';
   }
 
   private save(kind: FenceKind, fence: Fence): void {

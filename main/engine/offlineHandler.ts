@@ -25,7 +25,7 @@ export class OfflineHandler {
     private readonly deps: EngineDeps,
     private readonly writer: LedgerWriter,
     private readonly requests: PendingRequests,
-    private readonly guard: Pick<SplitBrainGuard, 'maySellOffline'>,
+    private readonly guard: Pick<SplitBrainGuard, 'maySellOffline' | 'mayWorkOffline'>,
     private readonly fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = writer.ledger;
@@ -191,7 +191,8 @@ export class OfflineHandler {
   /** Serves a command offline if the log is stalled and offline work is allowed. Returns false if the command must wait for the log. */
   private serveIfStalled(command: Command): boolean {
     const { tickets, progress } = this.deps;
-    if (!progress.isStalled || !this.guard.maySellOffline || (command.op !== 'buy' && !isOfflineCommand(command))) return false;
+    if (!progress.isStalled || (command.op !== 'buy' && !isOfflineCommand(command))) return false;
+    if (!(command.op === 'buy' ? this.guard.maySellOffline : this.guard.mayWorkOffline)) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FencesByKind } from '../../shared/domain/fences';
+import type { KeyState } from '../../shared/domain/keys';
 import { localized } from '../../shared/i18n/messages';
 import type { LogStatus } from '../log/messages';
 import { Keyring } from '../site/keyring';
@@ -37,8 +38,9 @@ function startGuard(savedFences: FencesByKind = {}, commitIndex = 5) {
     for (const effect of effects) if (effect.type === 'save-fences') fences.onSaved(effect.fences);
     guard.reevaluate();
   };
-  const greet = (kiosk: number, status: LogStatus) => guard.onGreeting(enrol(kiosk).link, { ...status, yourKey: 'known' });
-  return { guard, view, keyring, wait, save, greet };
+  const greet = (kiosk: number, status: LogStatus, yourKey: KeyState = 'known') =>
+    guard.onGreeting(enrol(kiosk).link, { ...status, yourKey });
+  return { guard, fences, view, keyring, wait, save, greet };
 }
 
 it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', () => {
@@ -64,7 +66,7 @@ it.each([
   const { guard, save, greet } = startGuard();
   greet(kiosk, { log, hasLeader });
   // The stop is shown only once it would survive a restart.
-  expect([guard.otherLog, guard.maySellOffline]).toEqual([null, !stops]);
+  expect([guard.otherLog, guard.maySellOffline, guard.mayWorkOffline]).toEqual([null, !stops, true]);
   save();
   expect([guard.otherLog, guard.maySellOffline, guard.problem]).toEqual([stops ? localized('other_log_sells', 2) : null, !stops, null]);
 });
@@ -89,4 +91,20 @@ it('the stop ends 15 s after the last report or a restart, or once its kiosk is 
   wait(100);
   // The reserve stays out of sale until this kiosk has a leader.
   expect([guard.otherLog, guard.maySellOffline]).toEqual([null, false]);
+});
+
+it.each([
+  ['reports another log', OTHER_LOG, 'known'],
+  ['calls this kiosk stolen', null, 'stolen'],
+] as const)('the fence of a peer that %s ends when that peer is marked as stolen, and another can raise it again', (_, log, yourKey) => {
+  const { guard, fences, keyring, greet, save } = startGuard();
+  const hear = (kiosk: number) => {
+    greet(kiosk, { log, hasLeader: true }, yourKey);
+    save();
+    return guard.maySellOffline;
+  };
+  expect(hear(2)).toBe(false);
+  keyring.markStolen([2]);
+  expect([hear(2), fences.reason, fences.reasonFor('revoked')]).toEqual([true, null, null]);
+  expect(hear(3)).toBe(false);
 });

@@ -45,7 +45,11 @@ export class SplitBrainGuard {
     private readonly peers: Pick<Peers, 'hasDissenterWithLeader'>,
   ) {}
 
-  /** Whether this kiosk may work from its ledger, which requires that it has no `problem` and no fence. */
+  /** Whether this kiosk may print and admit from its ledger. */
+  get mayWorkOffline(): boolean {
+    return this.problem === null && !this.fences.isFullyFenced;
+  }
+
   get maySellOffline(): boolean {
     return this.problem === null && !this.fences.isFenced;
   }
@@ -83,7 +87,11 @@ export class SplitBrainGuard {
     if (hasLeader && (key?.state !== 'known' || yourKey !== 'known')) this.outsiderLedAt = now();
     // One kiosk's word does not count against a kiosk that the majority still sells with.
     if (key?.state === 'known' && (yourKey === 'retired' || yourKey === 'stolen') && !replica.canPropose)
-      this.fences.raise('revoked', localized(yourKey === 'stolen' ? 'own_certificate_revoked' : 'own_key_retired', config.self.node));
+      this.fences.raise(
+        'revoked',
+        localized(yourKey === 'stolen' ? 'own_certificate_revoked' : 'own_key_retired', config.self.node),
+        key.enrolment.kiosk,
+      );
     if (key === undefined || !isHeeded(key.state) || !hasLeader || !areOtherLogs(greeting, this.logStatus)) return;
     this.rivals.set(key.enrolment.kiosk, now());
     this.reevaluate();
@@ -107,11 +115,11 @@ export class SplitBrainGuard {
     for (const [rival, at] of this.rivals)
       if (now - at > OTHER_LOG_TTL_MS || !isHeeded(config.keyring.stateOf(rival))) this.rivals.delete(rival);
     // The fence keeps the reserve out of sale if this kiosk is cut off or restarted, and hears no more reports.
-    const otherLog = this.rivals.size === 0 ? null : localized('other_log_sells', Math.min(...this.rivals.keys()));
-    this.otherLog = this.raiseFence('other_log', otherLog);
+    const rival = Math.min(...this.rivals.keys());
+    this.otherLog = this.rivals.size === 0 ? null : this.raiseFence('other_log', localized('other_log_sells', rival), rival);
     this.problem =
       // If the members' states differ and neither side has a majority, nobody knows whose is right, so even offline sales stop.
-      this.raiseFence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??
+      (disputedBy.length > 0 ? this.raiseFence('states_differ', localized('states_differ', kiosk, disputedBy)) : null) ??
       (this.deps.tickets().isReplaced(config.self) ? localized('own_vote_replaced', kiosk) : null) ??
       (statuses.clusterTime.isKnown ? null : localized('not_valid_now', kiosk, formatClock())) ??
       (replica.health.diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null);
@@ -120,10 +128,9 @@ export class SplitBrainGuard {
     emit({ type: 'log', line: `kiosk ${kiosk} ${reason === null ? 'may sell again' : `sells nothing: ${toEnglish(reason)}`}` });
   }
 
-  /** Raises a fence if there is a reason. Returns that reason once the fence is durable, and otherwise null. */
-  private raiseFence(kind: FenceKind, reason: LocalizedMessage | null): LocalizedMessage | null {
-    if (reason === null) return null;
-    this.fences.raise(kind, reason);
+  /** Raises a fence. Returns its reason once the fence is durable, and otherwise null. */
+  private raiseFence(kind: FenceKind, reason: LocalizedMessage, by?: KioskId): LocalizedMessage | null {
+    this.fences.raise(kind, reason, by);
     return this.fences.reasonFor(kind) === null ? null : reason;
   }
 }

@@ -230,7 +230,7 @@ it('a kiosk that must not sell does not go offline when the log stalls', () => {
   site.crash(dead);
   site.hangDisk(sick, 60_000);
   expect(sell(site, leader)).toMatchObject({ unreported: true });
-  site.kiosk(leader).input({ type: 'replaced' });
+  site.kiosk(leader).input({ type: 'replaced', by: (leader % 3) + 1 });
   const sale = site.buy(leader);
   site.run(10_000);
   expect(sale).toMatchObject({ result: null, failure: 'no_majority' });

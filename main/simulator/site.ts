@@ -650,7 +650,7 @@ export class Site implements World {
       link: peer.link,
       greeting: { ...status, yourKey: peer.keyring.findByLink(own.link)?.state ?? 'unknown' },
     });
-    if (isReplaced) own.input({ type: 'replaced' });
+    if (isReplaced) own.input({ type: 'replaced', by: other });
     if (!linked) this.schedule.after(REDIAL_MS, () => this.connect(self, other));
     if (!linked || !this.kiosk(self).isAlive) return;
     this.links.add(linkKey(self, other));

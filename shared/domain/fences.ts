@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { kioskIdSchema } from '../ballot';
 import { MESSAGE_CODES } from '../i18n/messages';
 
 /**
@@ -8,6 +9,8 @@ import { MESSAGE_CODES } from '../i18n/messages';
 export const fenceSchema = z.object({
   /** The message for the clerk. */
   reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }),
+  /** The peer on whose word the fence rests, if any. The fence ends when that peer is marked as stolen. */
+  by: kioskIdSchema.optional(),
   /**
    * Set once the fence is lifted, to the highest commit index known at that time. The kiosk stays fenced until it has caught up to that
    * slot.

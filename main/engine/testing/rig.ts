@@ -43,7 +43,7 @@ export class EscrowRig {
     createId: randomUUID,
     clock: () => 0,
   };
-  readonly guard = { maySellOffline: true };
+  readonly guard = { maySellOffline: true, mayWorkOffline: true };
   readonly fences = { isFenced: false };
   /** The results that the escrow has sent to clients. */
   readonly results: CommandResult[] = [];
