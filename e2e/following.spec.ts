@@ -17,6 +17,10 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   const changeEvent = (fields: object) => soloSite.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
   await goToScreen(page, 'Sales');
   const rows = page.getByTestId('sales').getByRole('listitem');
+  // Until the list is scrolled, it draws only a window's worth of its 60 rows.
+  await expect(rows.first()).toBeVisible();
+  await expect(rows.last()).not.toBeInViewport();
+  expect(await rows.count()).toBeLessThan(20);
   await page.getByRole('button', { name: 'Show more' }).click();
   await expect(rows).toHaveCount(120);
   const anchorRow = rows.filter({ hasText: 'Sale 100-1' });

@@ -1,5 +1,5 @@
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
-import { useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
@@ -33,6 +33,13 @@ import { SaleDetails } from './SaleDetails';
 import { findSaleToShow, findSingleMatch, type SaleSelection, type SearchFilter, useSearch } from './useSearch';
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
+/** The usual distance from one row of the list to the next. */
+const ROW_PX = 90;
+
+function watchWindowSize(onChange: () => void): () => void {
+  addEventListener('resize', onChange);
+  return () => removeEventListener('resize', onChange);
+}
 
 interface SalesScreenProps {
   readonly view: KioskView;
@@ -72,6 +79,11 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   /** True if one of the collapsible filters is set. Those filters then stay visible. */
   const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL);
   const search = useSearch(filter);
+  // A busy site replaces every row on each update. Until the list is scrolled, empty space stands in for the rows below the window.
+  const [isScrolled, setScrolled] = useState(false);
+  const windowRows = useSyncExternalStore(watchWindowSize, () => Math.ceil(innerHeight / ROW_PX));
+  const sales = search.sales ?? [];
+  const drawnSales = isScrolled ? sales : sales.slice(0, windowRows);
   const results = search.isSettled ? search.sales : null;
   const listedSale = findSaleToShow(selection, results, filters.text);
   // Fetch the selected sale separately, so that it stays up to date even if it drops out of the search results.
@@ -159,11 +171,19 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
       <Refunds view={view} />
       <ErrorLine error={search.error} />
       <div className="sales-columns">
-        <ScrollRegion className="sales-list scroll" aria-label={messages.nav.sales} data-testid="sales" onScroll={search.pinRows}>
+        <ScrollRegion
+          className="sales-list scroll"
+          aria-label={messages.nav.sales}
+          data-testid="sales"
+          onScroll={({ currentTarget }) => {
+            setScrolled(currentTarget.scrollTop > 0);
+            search.pinRows();
+          }}
+        >
           {search.sales === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
           {search.sales?.length === 0 && <EmptyState title={messages.sales.none} hint={messages.sales.noneHint} />}
-          <ul className="stack">
-            {search.sales?.map((sale) => (
+          <ul className="stack" style={{ paddingBottom: (sales.length - drawnSales.length) * ROW_PX }}>
+            {drawnSales.map((sale) => (
               <SaleRow
                 key={sale.sale}
                 sale={sale}
