@@ -200,7 +200,7 @@ export function HousekeepingRow({ from, to, entries, onDetails, onTrace }: Omit<
 
 /** A button that prints a sale, or a mark if the sale has since been cancelled or refunded. */
 function SaleAction({ id: sale, onPrint }: { id: string } & Pick<LogRowProps, 'onPrint'>) {
-  const status = useSaleView(sale)?.status ?? 'live';
+  const status = useSaleView(sale, ({ status }) => status !== 'live')?.status ?? 'live';
   if (status !== 'live')
     return (
       <span className="button log-button log-reversed">

@@ -115,8 +115,8 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   }, [matches, count, lastRow, matchLimit]);
 
   // Keep the visible rows in place when entries are added or collapsed. Read the scroll offset during rendering, because the browser clamps
-  // it as soon as the list gets shorter.
-  const offset = list.current?.scrollTop ?? 0;
+  // it as soon as the list gets shorter. Reading forces a layout, so skip it at the top, where every update brings new rows.
+  const offset = scrollTop === 0 ? 0 : (list.current?.scrollTop ?? 0);
   const lastRender = useRef({ filter, rows });
   useLayoutEffect(() => {
     const previous = lastRender.current;

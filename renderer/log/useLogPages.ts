@@ -1,7 +1,6 @@
 import { queryOptions, replaceEqualDeep, useQueries } from '@tanstack/react-query';
 import type { Slot } from '../../shared/ballot';
 import { queryClient, routeQuery } from '../api/queries';
-import { useEffect } from '../ui/effects';
 import { addBallotRuns, addFolds, type BallotRun, type Folds } from './rows';
 
 /** Log entries per page, about two screenfuls. Pages are small because a busy site fetches the newest page on every update. */
@@ -37,9 +36,7 @@ export function useLogPages(slots: readonly Slot[], layout: LogLayout, setLayout
     folds: addFolds(layout.folds, entries),
     ballots: addBallotRuns(layout.ballots, entries),
   });
-  useEffect(() => {
-    setLayout(nextLayout);
-  }, [nextLayout, setLayout]);
+  if (nextLayout !== layout) setLayout(nextLayout);
   const entriesBySlot = new Map(entries.map((entry) => [entry.slot, entry]));
   return {
     entryAt: (slot: Slot) => entriesBySlot.get(slot) ?? null,
