@@ -81,11 +81,13 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   const { count } = rows;
 
   const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 24 : 68));
+  const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
   const virtualizer = useVirtualizer({
     count,
     getScrollElement: () => list.current,
     estimateSize: () => rowPx,
-    overscan: OVERSCAN_ROWS,
+    // At the top, a busy site replaces every row on each update.
+    overscan: lastScroll.to === 0 ? 1 : OVERSCAN_ROWS,
     useFlushSync: false,
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches the height of the rows
@@ -95,7 +97,6 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   const items = virtualizer.getVirtualItems();
   // Skip loading while the list scrolls by more than a screenful per frame, because nobody can read those rows.
   const scrollTop = virtualizer.scrollOffset ?? 0;
-  const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
   const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
   const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(rows.getRowSlots(index)));
