@@ -86,7 +86,7 @@ export type Input<A extends App = AnyApp> =
  * until the journal record in its `Envelope.afterLsn` is on disk.
  */
 export interface Ready<A extends App = AnyApp> {
-  /** Records to append to the journal, in this order. Report `durable` once they are synced. */
+  /** Records to append to the journal, in this order. A crash must keep all of them or none; see `forceRecovery`. Report `durable` once they are synced. */
   readonly writes: readonly WriteRequest<A>[];
   readonly messages: readonly Envelope<A>[];
   /** Committed entries, in order and without gaps. Apply them and report `applied`. There is no need to wait for `writes`. */

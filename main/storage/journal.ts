@@ -17,7 +17,7 @@ import { bootstrapSchema, type Value } from '../log/values';
 import { type DataFile, openAppendOnlyFile } from './dataFile';
 import { newerFormatError, requireFormat, StorageError } from './errors';
 import { backUpAndTruncate, syncFolder } from './files';
-import { scan } from './line';
+import { scan, scanWholeGroups } from './line';
 
 export const SEGMENT_NAME = /^journal-(\d{6})\.db$/;
 
@@ -150,7 +150,8 @@ export class JournalReader {
   async read(number: number, isLast: boolean, hasMarker: boolean): Promise<void> {
     const file = segmentFile(this.owner.folder, number);
     const bytes = await readFile(file);
-    const result = scan(bytes);
+    // Half of a recovery would commit entries that nobody has chosen, in the old log.
+    const result = scanWholeGroups(bytes);
     const hasFault = result.tail !== 'whole';
     if (hasFault && (result.tail === 'damaged' || !isLast)) throw this.damagedError(file, `is damaged at byte ${result.intactBytes}`);
     if (result.payloads.length === 0) {

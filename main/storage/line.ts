@@ -136,6 +136,20 @@ export function scan(bytes: Buffer): ScanResult {
   return { payloads, intactBytes: offset, tail: 'whole' };
 }
 
+/** Like `scan`, but keeps nothing of a last append group that is incomplete. */
+export function scanWholeGroups(bytes: Buffer): ScanResult {
+  const result = scan(bytes);
+  let whole = { count: 0, bytes: 0 };
+  let offset = 0;
+  for (const [index, payload] of result.payloads.entries()) {
+    const { remainingBytes } = readHeader(bytes.toString('latin1', offset, offset + HEADER_BYTES))!;
+    offset += lineBytes(payload);
+    if (remainingBytes === lineBytes(payload)) whole = { count: index + 1, bytes: offset };
+  }
+  if (result.tail === 'damaged' || whole.count === result.payloads.length) return result;
+  return { payloads: result.payloads.slice(0, whole.count), intactBytes: whole.bytes, tail: 'torn' };
+}
+
 /** Reports whether a torn write can explain an unreadable header: the header is cut short, or lies in sectors that were never written. */
 function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): boolean {
   const rest = bytes.subarray(offset);

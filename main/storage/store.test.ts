@@ -179,7 +179,8 @@ describe('a damaged journal', () => {
       await cutPower();
       const reopened = await reopen();
       expect(records.slice(0, reopened.records.length)).toEqual(reopened.records);
-      expect(reopened.records.length).toBeGreaterThanOrEqual(3);
+      // A write is kept whole or not at all.
+      expect(reopened.records.length).toBe(length < bytes.length - 1 ? records.length - groups.at(-1)!.length : records.length);
       if (length > lastGroupStart && length < bytes.length - 1) expect(reopened.notes.join()).toMatch(/cut short by a crash/);
     }
   });
