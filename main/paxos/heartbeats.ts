@@ -109,7 +109,7 @@ export class Heartbeats {
     return {
       promised: this.core.promised,
       claims,
-      serves: claims ? serves : findServingNeighbour(this.core) !== null,
+      serves: claims ? serves : !this.core.isSuspended && findServingNeighbour(this.core) !== null,
       ...(hop?.status?.claims === false ? { relay: hop.peer.node } : {}),
       quietMs: Math.round(this.core.detector.quietMs),
       reachesMajority: this.core.detector.reachesMajority(),

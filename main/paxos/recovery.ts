@@ -11,10 +11,11 @@ import { NO_OP, type Recovery, type Value } from './values';
  * and if those nodes are still running, there are now two logs. The transport must never again link this node to them.
  * @param details the application's fields of the recovery entry
  * @param replacements values to commit in place of those that this node has accepted, unless these are known to be chosen
- * @throws InvariantError if this node does not know slot 1
+ * @throws InvariantError if this node does not know slot 1, or is installing a snapshot
  */
 export function forceRecovery(core: Core, details: object, replacements?: ReadonlyMap<Slot, Value>): void {
   invariant(core.isBootstrapped, 'a node that does not know slot 1 has nothing to recover');
+  invariant(!core.installing, 'the snapshot that is being installed would undo a recovery');
   const { log, config } = core;
   const ballot = core.nextBallot();
   core.promise(ballot);
