@@ -45,17 +45,13 @@ export class Acceptor {
     const slots: Slot[] = [];
     let wrote = false;
     for (const { slot, value } of message.entries) {
-      slots.push(slot);
       const stored = core.log.get(slot);
-      if (slot <= core.log.commitIndex) {
-        // A vote for a committed slot need not be stored, because every later promise reports the commit index instead. The Accept may
-        // be from a lower ballot than the chosen value, and so differ from it: learning a value does not raise the promise. Such a ballot
-        // can't reach a majority any more, so it does not matter whether it gets this vote.
-        if (stored !== undefined && compareBallots(message.ballot, stored.ballot) < 0) {
-          slots.pop();
-          continue;
-        }
-        // Once a value is chosen, every higher ballot proposes the same value (P2b in "Paxos Made Simple").
+      const isCommitted = slot <= core.log.commitIndex;
+      // Learning a value does not raise the promise, so an Accept may be from a lower ballot than the chosen value, and differ from it.
+      if (isCommitted && stored !== undefined && compareBallots(message.ballot, stored.ballot) < 0) continue;
+      slots.push(slot);
+      if (isCommitted) {
+        // Every higher ballot proposes the chosen value (P2b in "Paxos Made Simple"), so this vote need not be stored.
         invariant(
           slot <= core.log.base || (stored !== undefined && isSameValue(stored.value, value)),
           `slot ${slot} is proposed again with another value than the chosen one`,

@@ -69,7 +69,6 @@ export class Bootstrapper {
       if (bootstrap === null) return;
       core.signedBootstrap = bootstrap;
       core.write({ t: 'sign', bootstrap });
-      this.sentAt = Number.NEGATIVE_INFINITY;
     }
     if (core.now - this.sentAt >= HEARTBEAT_MS) {
       this.sentAt = core.now;

@@ -24,7 +24,7 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   /** Reports whether the application must apply this value before more is learned from the same message. The default is false. */
   readonly pausesLearner?: (value: Value<A>) => boolean;
 
-  /** The id of the cluster. A node never learns a log with another id. The default is the empty string. */
+  /** The id of the cluster. A node never learns a slot 1 with another id. The default is the empty string. */
   readonly uid?: string;
   /** Must be false if this node has lost its data: it may then join the cluster, but not bootstrap it again. The default is true. */
   readonly mayBootstrap?: boolean;
@@ -38,7 +38,7 @@ export interface ReplicaConfig<A extends App = AnyApp> {
   readonly keptSlots?: number;
   /** The approximate maximum size of the entries in one message. A single larger entry is still sent. The default is 256 KiB. */
   readonly pageBytes?: number;
-  /** How many new values may await a majority at once. A low limit makes batches larger under load. The default and maximum is ALPHA. */
+  /** With this many values in flight, new ones wait for up to BATCH_WAIT_MS. A low limit makes batches larger under load. The default and maximum is ALPHA. */
   readonly batchesInFlight?: number;
 }
 

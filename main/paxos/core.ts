@@ -126,7 +126,7 @@ export class Core {
     return this.write({ t: 'commit', commitIndex: this.log.commitIndex });
   }
 
-  /** Tells a peer to campaign at once. This node must be the leader. */
+  /** Tells a peer to campaign at once. This node must own the promised ballot. */
   sendHandOver(node: NodeId): void {
     this.out.send(node, { t: 'hand-over', ballot: this.promised, commitIndex: this.log.commitIndex });
   }

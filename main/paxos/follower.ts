@@ -1,9 +1,9 @@
 import { isMajority, voterKey } from './configurations';
 import type { Core } from './core';
 import { measureMajority } from './delays';
-import type { Election } from './election';
 import { compareContenders, measureFitness } from './fitness';
 import type { Heartbeats } from './heartbeats';
+import type { LeaderMonitor } from './leaderMonitor';
 import {
   CAMPAIGN_BACKOFF_MAX_MS,
   CAMPAIGN_BACKOFF_MS,
@@ -30,7 +30,7 @@ export class Follower {
   constructor(
     private readonly core: Core,
     private readonly heartbeats: Heartbeats,
-    private readonly election: Election,
+    private readonly leaderMonitor: LeaderMonitor,
     public failedCampaigns = 0,
   ) {}
 
@@ -56,9 +56,9 @@ export class Follower {
 
   /** Reports whether this node should campaign now. It runs after every step, and returns early while the leader is healthy. */
   shouldCampaign(): boolean {
-    const { core, heartbeats, election } = this;
+    const { core, heartbeats, leaderMonitor } = this;
     if (!this.mayCampaign) return false;
-    if (election.hasFitLeader) {
+    if (leaderMonitor.hasFitLeader) {
       this.leaderless = null;
       this.failedCampaigns = 0;
       return false;
@@ -74,7 +74,7 @@ export class Follower {
     // date from before the leader was lost.
     const { since, round } = this.leaderless;
     const roundTripMs = measureMajority(core, ({ roundTrip }) => roundTrip.timeoutMs);
-    const unfitLeader = election.isLeaderUnfit ? election.leaderNeighbour() : null;
+    const unfitLeader = leaderMonitor.isLeaderUnfit ? leaderMonitor.leaderNeighbour() : null;
     const asked = core.detector.allNeighbours().filter((neighbour) => neighbour !== unfitLeader);
     const isAwaited = asked.some((neighbour) => neighbour.lastRound < round && !core.detector.isSuspected(neighbour));
     if (isAwaited && core.now - since < Math.max(HEARTBEAT_MS, roundTripMs)) return false;
@@ -85,8 +85,8 @@ export class Follower {
     // The best contender goes first. A less fit one leaves time for a whole campaign: it may be the last to hear of the winner, and would
     // then depose it.
     const self = { peer: core.config.self, status: measureFitness(core) };
-    const rank = election.listContenders(responders).filter((other) => compareContenders(other, self) < 0).length;
-    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (election.isOutrankedBy(responders) ? CAMPAIGN_TIMEOUT_MS : 0);
+    const rank = leaderMonitor.listContenders(responders).filter((other) => compareContenders(other, self) < 0).length;
+    const waitMs = rank * Math.max(CAMPAIGN_STAGGER_MS, roundTripMs) + (leaderMonitor.isOutrankedBy(responders) ? CAMPAIGN_TIMEOUT_MS : 0);
     return core.now - since >= waitMs;
   }
 }

@@ -1,9 +1,9 @@
 import { compareBallots, isSameBallot, type NodeId } from '../../shared/ballot';
 import type { Core } from './core';
-import type { Election } from './election';
 import type { Neighbour } from './failureDetector';
 import { measureFitness } from './fitness';
 import type { Peer } from './io';
+import type { LeaderMonitor } from './leaderMonitor';
 import type { PeerStatus } from './messages';
 import { findNextHop, findServingNeighbour } from './routing';
 import type { Millis } from './timing';
@@ -16,7 +16,7 @@ export class Heartbeats {
 
   constructor(
     private readonly core: Core,
-    private readonly election: Election,
+    private readonly leaderMonitor: LeaderMonitor,
   ) {
     this.round = core.config.firstRound;
   }
@@ -113,7 +113,7 @@ export class Heartbeats {
       ...(hop?.status?.claims === false ? { relay: hop.peer.node } : {}),
       quietMs: Math.round(this.core.detector.quietMs),
       reachesMajority: this.core.detector.reachesMajority(),
-      hasFitLeader: this.election.hasFitLeader,
+      hasFitLeader: this.leaderMonitor.hasFitLeader,
       commitIndex: this.core.log.commitIndex,
       ...measureFitness(this.core),
     };

@@ -5,7 +5,7 @@
  * - Why is a chosen value never lost? `acceptor.ts`, `promises.ts` and `leader.ts`.
  * - Who decides a slot while the members change? `configurations.ts`, and `mayPropose` in `leader.ts`.
  * - How do the others find out? `learner.ts`, and `endsBallot` in `replica.ts`.
- * - Who leads? `heartbeats.ts` feeds `failureDetector.ts`; `election.ts` and `follower.ts` decide. Safety depends on none of them.
+ * - Who leads? `heartbeats.ts` feeds `failureDetector.ts`; `leaderMonitor.ts` and `follower.ts` decide. Safety depends on none of them.
  * - How is it used? `replica.ts` and `io.ts`.
  *
  * A value is *chosen* once a majority has accepted it in one ballot. It is *committed* at a node that knows it and all earlier values to be

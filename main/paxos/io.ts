@@ -57,10 +57,10 @@ export type Input<A extends App = AnyApp> =
   | { readonly type: 'applied'; readonly slot: Slot }
   /**
    * The application has saved this snapshot. The replica compacts its log and offers the snapshot to nodes that are far behind. It also
-   * rewrites what it still needs to the journal, so that the older journal records can be deleted.
+   * writes its observed votes again. Of the older records, the driver must keep the highest promise and the entries above the snapshot.
    */
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A['partKind']> }
-  /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
+  /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. Report `snapshot` next. */
   | { readonly type: 'installed'; readonly start: LogStart }
   /**
    * Saves the commit index to the journal, so that after a restart the node can apply the log up to `slot` without contacting any peer.
@@ -68,8 +68,8 @@ export type Input<A extends App = AnyApp> =
    */
   | { readonly type: 'save-commit-index'; readonly slot: Slot }
   /**
-   * Says how far the application wants this node to take part. A suspended node only exchanges heartbeats: it does not vote, lead or serve
-   * the log. A reluctant one leads only if it is fitter than the others. Both are false at first.
+   * Says how far the application wants this node to take part. A suspended node ignores all messages but heartbeats, and does
+   * not lead. A reluctant one leads only if it is fitter than the others. Both are false at first.
    */
   | { readonly type: 'condition'; readonly isSuspended: boolean; readonly isReluctant: boolean }
   /** Forces a new generation with this node as its only member; see `forceRecovery`. The other fields go into the recovery entry. */

@@ -76,7 +76,7 @@ export class Promises {
 
   /** Reports whether a majority of these members has promised. */
   hasMajorityOf(members: readonly Member[]): boolean {
-    // A true result can be cached, because a promise that counts is never discarded and the commit index only grows.
+    // A true result can be cached, because those members stay bound by their promises, and what they reported is kept.
     if (this.majorityMembers === members) return true;
     const voters = new Set<VoterKey>();
     for (const [voter, promise] of this.received) if (this.counts(promise)) voters.add(voter);

@@ -7,7 +7,6 @@ import { type ReplicaConfig, withDefaults } from './config';
 import type { Configurations, MembershipEntry } from './configurations';
 import { Core } from './core';
 import { isOverdue, measureMajorityVoteMs } from './delays';
-import { Election } from './election';
 import type { FailureDetector } from './failureDetector';
 import type { Fitness } from './fitness';
 import { measureFitness } from './fitness';
@@ -17,6 +16,7 @@ import { Heartbeats } from './heartbeats';
 import type { Input, LogStart, Ready, Route } from './io';
 import type { JournalRecord, ObservedVote, PersistedState } from './journal';
 import { Leader } from './leader';
+import { LeaderMonitor } from './leaderMonitor';
 import { Learner } from './learner';
 import type { Message, PeerStatus } from './messages';
 import { Reads } from './reads';
@@ -43,14 +43,14 @@ export interface Leadership<A extends App = AnyApp> extends Pick<Leader, 'ballot
  *        ^------------- sees a higher ballot, or has to resign ------------'------------'
  *
  * Like RawNode in etcd/raft, it is a deterministic state machine that does no I/O. The driver passes every event to `step`, and then calls
- * `takeReady` and does what the result says, until nothing is left to do. `counter.test.ts` has a complete driver.
+ * `takeReady` and does what the result says, until nothing is left to do. `counter.test.ts` has a minimal driver.
  *
  * Only this class is generic over the application's types; its components use `AnyApp`. The casts between the two are sound, because the
  * components only return values that the application passed in.
  */
 export class Replica<A extends App = AnyApp> {
   private readonly core: Core;
-  private readonly election: Election;
+  private readonly leaderMonitor: LeaderMonitor;
   private readonly heartbeats: Heartbeats;
   private readonly acceptor: Acceptor;
   private readonly learner: Learner;
@@ -84,10 +84,10 @@ export class Replica<A extends App = AnyApp> {
       overdueMs: this.role.kind === 'leader' ? this.role.overdueMs : 0,
     }));
     this.core = core;
-    this.election = new Election(core);
-    this.heartbeats = new Heartbeats(core, this.election);
+    this.leaderMonitor = new LeaderMonitor(core);
+    this.heartbeats = new Heartbeats(core, this.leaderMonitor);
     this.lastTakenSlot = core.log.base;
-    this.role = new Follower(core, this.heartbeats, this.election);
+    this.role = new Follower(core, this.heartbeats, this.leaderMonitor);
     this.acceptor = new Acceptor(core);
     this.snapshots = new SnapshotExchange(core);
     if (snapshot !== null) this.snapshots.offer(snapshot);
@@ -283,7 +283,7 @@ export class Replica<A extends App = AnyApp> {
       case 'reject':
       case 'ping':
       case 'pong': {
-        // A non-member, such as a removed node, cannot depose the leader.
+        // What a non-member has promised, such as a removed node, does not depose the leader.
         const promised = message.t === 'reject' ? message.promised : message.status?.promised;
         return promised !== undefined && isHigher(promised) && core.decidesUncommittedSlot(from);
       }
@@ -316,7 +316,7 @@ export class Replica<A extends App = AnyApp> {
       this.reads.advance(this.role);
     }
     this.learner.relayCommits();
-    const { hasFitLeader } = this.election;
+    const { hasFitLeader } = this.leaderMonitor;
     // Tell the peers at once that this node has lost its leader. They won't campaign as long as this node reports a healthy leader.
     if (this.hadFitLeader && !hasFitLeader) heartbeats.requestRound();
     this.hadFitLeader = hasFitLeader;
@@ -324,15 +324,15 @@ export class Replica<A extends App = AnyApp> {
 
   /** Gives up a ballot that is of no use to the cluster. Safety does not depend on this. */
   private resignIfDue(): void {
-    const { core, election, role } = this;
+    const { core, leaderMonitor, role } = this;
     if (role.kind === 'follower') return;
     const hasTimedOut = role.kind === 'candidate' && role.hasTimedOut;
     // A node that has lost its majority steps down, as with CheckQuorum in etcd/raft.
     const isStuck = hasTimedOut || core.isSuspended || !core.detector.reachesMajority();
     const isDone = role.kind === 'candidate' ? core.leaving : role.isRemovalComplete || (core.leaving && role.isIdle);
     // An unfit leader does not wait for its slots, because it may be the reason why they are not chosen. Its successor finishes them.
-    if (!isStuck && !isDone && !election.isLeaderUnfit) return;
-    const successor = isStuck ? undefined : election.findSuccessor();
+    if (!isStuck && !isDone && !leaderMonitor.isLeaderUnfit) return;
+    const successor = isStuck ? undefined : leaderMonitor.findSuccessor();
     if (successor !== undefined) core.sendHandOver(successor.peer.node);
     const follower = this.becomeFollower();
     if (hasTimedOut) follower.onCampaignTimedOut();
@@ -341,7 +341,7 @@ export class Replica<A extends App = AnyApp> {
   private becomeFollower(): Follower {
     const { core, heartbeats, role } = this;
     if (role.kind === 'follower') return role;
-    const follower = new Follower(core, heartbeats, this.election, role.kind === 'candidate' ? role.failedCampaigns : 0);
+    const follower = new Follower(core, heartbeats, this.leaderMonitor, role.kind === 'candidate' ? role.failedCampaigns : 0);
     this.role = follower;
     this.reads.onLeadershipLost();
     heartbeats.requestRound();
@@ -353,7 +353,7 @@ export class Replica<A extends App = AnyApp> {
     core.out.writeDeferred();
     if (core.health.isProbeDue(this.core.detector.isIdle)) core.write({ t: 'commit', commitIndex: core.savedCommitIndex });
     core.detector.extendTimeoutsAfterPause();
-    this.election.tick();
+    this.leaderMonitor.tick();
     if (role.kind !== 'follower') role.promises.tick();
     if (role.kind === 'leader') role.tick();
     this.learner.tick();
@@ -399,7 +399,7 @@ export class Replica<A extends App = AnyApp> {
     core.applied = slot;
   }
 
-  /** Compacts the log, and rewrites the journal records that are still needed, so that the driver can delete the old ones. */
+  /** Compacts the log, and writes the observed votes again, because the driver may delete their old records. */
   private onSnapshot(snapshot: Snapshot): void {
     const { core } = this;
     this.snapshots.offer(snapshot);
@@ -419,8 +419,8 @@ export class Replica<A extends App = AnyApp> {
   // The rest is what the application may read.
 
   view(): ReplicaView<A> {
-    const { core, election, bootstrapper, learner } = this;
-    return buildView({ core, election, bootstrapper, learner, role: this.role.kind }, this.canPropose) as ReplicaView<A>;
+    const { core, leaderMonitor, bootstrapper, learner } = this;
+    return buildView({ core, leaderMonitor, bootstrapper, learner, role: this.role.kind }, this.canPropose) as ReplicaView<A>;
   }
 
   /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */

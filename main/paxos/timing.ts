@@ -61,10 +61,7 @@ export const SNAPSHOT_RETENTION_MS: Millis = 10 * 60_000;
 export const SNAPSHOT_RETRY_MS: Millis = 10_000;
 /** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_INTERVAL_MS: Millis = 1_000;
-/**
- * The log is stalled if a node has waited this long for any commit. On a slow disk a command waits for two writes, its own and the one
- * before it, so this is half of the 1.5 s within which a client is served.
- */
+/** The log is stalled if a node has waited this long for any commit. On a slow disk, a command may wait for two such writes. */
 export const STALL_MS: Millis = 750;
 /** How many round trips are added to STALL_MS. A command from a follower needs two, and the rest allows for jitter. */
 export const STALL_ROUND_TRIPS = 2.5;

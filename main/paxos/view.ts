@@ -1,7 +1,7 @@
 import type { Ballot, NodeId, Slot } from '../../shared/ballot';
 import type { Bootstrapper, BootstrapStatus } from './bootstrap';
 import type { Core } from './core';
-import type { Election } from './election';
+import type { LeaderMonitor } from './leaderMonitor';
 import type { Learner } from './learner';
 import { findServingNeighbour } from './routing';
 import type { Progress } from './snapshots';
@@ -39,18 +39,18 @@ export interface ReplicaView<A extends App = AnyApp> {
 
 export interface ReplicaComponents {
   readonly core: Core;
-  readonly election: Election;
+  readonly leaderMonitor: LeaderMonitor;
   readonly bootstrapper: Bootstrapper;
   readonly learner: Learner;
   readonly role: 'follower' | 'candidate' | 'leader';
 }
 
 export function buildView(deps: ReplicaComponents, canPropose: boolean): ReplicaView {
-  const { core, election, bootstrapper, learner } = deps;
+  const { core, leaderMonitor, bootstrapper, learner } = deps;
   const { newest } = core.log.configurations;
   return {
     role: determineRole(deps),
-    hasHealthyLeader: election.hasHealthyLeader(),
+    hasHealthyLeader: leaderMonitor.hasHealthyLeader(),
     ballot: core.promised,
     leader: findLeader(deps),
     canPropose,
@@ -68,9 +68,9 @@ export function buildView(deps: ReplicaComponents, canPropose: boolean): Replica
   };
 }
 
-function findLeader({ core, election, role }: ReplicaComponents): NodeId | null {
+function findLeader({ core, leaderMonitor, role }: ReplicaComponents): NodeId | null {
   if (role !== 'follower') return role === 'leader' ? core.config.self.node : null;
-  if (election.hasHealthyLeader()) return core.promised.node;
+  if (leaderMonitor.hasHealthyLeader()) return core.promised.node;
   return findServingNeighbour(core)?.peer.node ?? null;
 }
 

@@ -7,7 +7,7 @@ import { type Contender, compareContenders, compareFitness, type Fitness, measur
 import { type Millis, UNFIT_LEADER_MS } from './timing';
 
 /** Judges whether the cluster needs another leader, and who that should be. A `Follower` then campaigns, and a `Leader` hands over. */
-export class Election {
+export class LeaderMonitor {
   /** Since when another member has been fitter than the owner of `ballot`, or null if none is. */
   private outranked: { readonly ballot: Ballot; readonly since: Millis } | null = null;
 
