@@ -494,7 +494,7 @@ it('finds a replaced ticket by its old and its new code, says which one it is, a
   applyOne(tickets, { op: 'replace', seed: '0'.repeat(32), sale: '2.1', tickets: [{ event: 'match', number: 1 }] });
   const secrets = [...tickets.ticketSecrets({ sale: '2.1', event: 'match', number: 1 }), 8];
   const pages = await Promise.all(secrets.map((secret) => createReports(tickets).search({ text: `code 2.1 ${secret}`, limit: 1 })));
-  expect(pages.map(({ sales, scanned }) => [sales.length, scanned?.generation])).toEqual([
+  expect(pages.map(({ sales, scanned }) => [sales.length, scanned?.secretIndex])).toEqual([
     [1, 0],
     [1, 1],
     [0, undefined],

@@ -80,8 +80,8 @@ export async function searchSales(
 function findScannedTicket(code: CodeCheckResult, tickets: Tickets): ScannedTicket | null {
   if (!code.ok) return null;
   const secrets = tickets.ticketSecrets(code);
-  const generation = secrets.length === 0 ? 0 : secrets.lastIndexOf(code.secret);
-  return generation === -1 ? null : { sale: code.sale, event: code.event, number: code.number, generation };
+  const secretIndex = secrets.length === 0 ? 0 : secrets.lastIndexOf(code.secret);
+  return secretIndex === -1 ? null : { sale: code.sale, event: code.event, number: code.number, secretIndex };
 }
 
 /** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so it can't be looked up in `Tickets`. */

@@ -68,14 +68,14 @@ function mayHavePrinted(
   standing: SignerStanding,
 ): boolean {
   const ticketIndex = findTicketIndex(sale, event, number);
-  const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
-  if (ticketIndex === -1 || generation === -1) return false;
+  const secretIndex = listSecrets(sale, ticketIndex).lastIndexOf(secret);
+  if (ticketIndex === -1 || secretIndex === -1) return false;
   // An offline sale may enter the log after its kiosk has left.
-  if (sale.kiosk === signer && generation === 0) return true;
+  if (sale.kiosk === signer && secretIndex === 0) return true;
   // This log has no record of who printed what in another one.
-  if (sale.isHandedIn && generation === 0 && standing !== 'stolen') return true;
+  if (sale.isHandedIn && secretIndex === 0 && standing !== 'stolen') return true;
   const leftAt = state.roster.findRevocationSlot(signer) ?? Number.POSITIVE_INFINITY;
-  const secretSlot = (listReplacements(sale, ticketIndex)[generation - 1] ?? sale).slot;
+  const secretSlot = (listReplacements(sale, ticketIndex)[secretIndex - 1] ?? sale).slot;
   if (secretSlot >= leftAt) return false;
   // A kiosk claims another kiosk's ticket in the log before it prints it, and the first claim is the owner's. A recovery may lose claims.
   const wasClaimed = sale.claims[ticketIndex]! > (state.findOwner(sale) === null ? 0 : 1);

@@ -47,7 +47,7 @@ export function filterSelected(tickets: readonly ValidTicket[], selection: Ticke
 
 /** Returns the ticket replacement that superseded a scanned code, or undefined if the code is still current. */
 export function findSupersedingReplacement(sale: SaleView, scan: ScannedTicket): ReplacementView | undefined {
-  return findReplacements(sale, scan)[scan.generation];
+  return findReplacements(sale, scan)[scan.secretIndex];
 }
 
 interface TicketChoiceProps {

@@ -33,7 +33,7 @@ export interface ScannedTicket {
   readonly event: string;
   readonly number: number;
   /** The number of times the ticket had been replaced when this code was issued: 0 for the original. Only the latest code is valid. */
-  readonly generation: number;
+  readonly secretIndex: number;
 }
 
 export interface SearchPage {

@@ -243,10 +243,10 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   const sale = state.sales.findReported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
   const ticketIndex = findTicketIndex(sale, event, number);
-  const generation = listSecrets(sale, ticketIndex).lastIndexOf(secret);
+  const secretIndex = listSecrets(sale, ticketIndex).lastIndexOf(secret);
   // Refuse a code with the wrong secret, even if its signature is valid.
-  if (generation === -1) return refuse('admit', 'bad_code', 'code_not_of_sale', id);
-  const replacement = listReplacements(sale, ticketIndex)[generation];
+  if (secretIndex === -1) return refuse('admit', 'bad_code', 'code_not_of_sale', id);
+  const replacement = listReplacements(sale, ticketIndex)[secretIndex];
   if (replacement !== undefined) {
     const { slot, at, kiosk, clerk } = replacement;
     return { ...refuse('admit', 'replaced', 'ticket_replaced', number, id), replaced: { slot, at, kiosk, clerk } };
