@@ -426,7 +426,7 @@ class Kiosk implements DriverListener {
     const { driver, store, options } = this;
     try {
       // Whether a missing file matters is for `Store.open` to say. These data may be the only copy.
-      if (error.fault === 'damaged') await store.retire(error.message);
+      if (error.fault === 'damaged') await store.condemn(error.message);
     } catch (writeError) {
       options.log((writeError as Error).message);
       return driver.halt(describeError(writeError));

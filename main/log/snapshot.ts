@@ -60,8 +60,8 @@ const countSchema = z.int().min(1).optional();
 /** The saved state of one event's ticket pool. See `Pool` for the fields. An optional field is omitted if it is zero, false or empty. */
 const poolSchema = z.strictObject({
   spec: eventSchema.extend({
-    /** The ticket categories, oldest first. A removed category stays in the list as `retired`, because old sales refer to it by index. */
-    categories: z.array(categorySchema.extend({ retired: z.literal(true).optional() })).min(1),
+    /** The ticket categories, oldest first. A removed category stays in the list, because old sales refer to it by index. */
+    categories: z.array(categorySchema.extend({ removed: z.literal(true).optional() })).min(1),
   }),
   /** False if a manager has closed or cancelled the event. Whether its sales have ended follows from the log's time. */
   open: z.boolean(),

@@ -44,7 +44,7 @@ function formatSnapshot(snapshot: Snapshot | null): string {
 class Kiosk {
   private incarnation: string | null = null;
   private mayBootstrap = true;
-  private retired: 'no' | 'maybe' | 'yes' = 'no';
+  private condemned: 'no' | 'maybe' | 'yes' = 'no';
   /** The journal records that the store has acknowledged, and those that are being written. */
   private records: readonly JournalRecord[] = [];
   private pendingRecords: readonly JournalRecord[] = [];
@@ -69,7 +69,7 @@ class Kiosk {
   async run(): Promise<void> {
     const { random } = this;
     // Without this marker file, a journal that is later truncated would be mistaken for a new one.
-    if (this.incarnation !== null && this.retired === 'no') expect(await readdir(OPTIONS.folder)).toContain('journal.exists');
+    if (this.incarnation !== null && this.condemned === 'no') expect(await readdir(OPTIONS.folder)).toContain('journal.exists');
     const store = await openStore(OPTIONS);
     await this.check(store);
     for (let turns = random.int(0, 12); turns > 0; turns -= 1) {
@@ -84,14 +84,14 @@ class Kiosk {
         );
       await Promise.all(operations);
     }
-    if (random.chance(0.05)) await this.retire(store);
+    if (random.chance(0.05)) await this.condemn(store);
     await store.close();
   }
 
   private async check(store: Store): Promise<void> {
     const restoredState = store.takeState();
     const { incarnation, mayBootstrap, notes } = store;
-    if (this.retired === 'yes' || (this.retired === 'maybe' && incarnation !== this.incarnation)) {
+    if (this.condemned === 'yes' || (this.condemned === 'maybe' && incarnation !== this.incarnation)) {
       expect(incarnation).not.toBe(this.incarnation);
       Object.assign(this, new Kiosk(this.random), { mayBootstrap: false });
     }
@@ -103,7 +103,7 @@ class Kiosk {
     expect([formatSnapshot(this.snapshot), formatSnapshot(this.pendingSnapshot)]).toContain(formatSnapshot(snapshot));
     const history = await this.checkHistory(store);
     this.checkJournal(restoredState, history);
-    Object.assign(this, { incarnation, retired: 'no', records, pendingRecords: [], snapshot, pendingSnapshot: null });
+    Object.assign(this, { incarnation, condemned: 'no', records, pendingRecords: [], snapshot, pendingSnapshot: null });
     this.submittedSlots = new Set(history);
     this.writtenSlots = new Set(history);
     this.appliedSlot = snapshot?.slot ?? 0;
@@ -235,10 +235,10 @@ class Kiosk {
     this.appliedSlot = slot;
   }
 
-  private async retire(store: Store): Promise<void> {
-    this.retired = 'maybe';
-    await store.retire('a test');
-    this.retired = 'yes';
+  private async condemn(store: Store): Promise<void> {
+    this.condemned = 'maybe';
+    await store.condemn('a test');
+    this.condemned = 'yes';
   }
 }
 

@@ -5,7 +5,7 @@ import { exists, FOLDER_MODE, nullIfNoSuchPath, syncFolder, writeDurably } from 
 import { GITIGNORE } from './gitignore';
 
 /** A marker file that records why the data in its folder must not be used again. */
-export const RETIRED_FILE = 'journal.retired';
+export const CONDEMNED_FILE = 'journal.condemned';
 export const QUARANTINE_FOLDER = 'aside';
 /** The folder with the data that the machine had before it started over. */
 export const FORMER_FOLDER = 'former';
@@ -24,14 +24,14 @@ export function isSetAside(folder: string): boolean {
 }
 
 /** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
-export async function retire(folder: string, reason: string): Promise<void> {
-  if (await readRetirementReason(folder)) return;
-  await writeDurably(path.join(folder, RETIRED_FILE), `${JSON.stringify({ reason })}\n`);
+export async function condemn(folder: string, reason: string): Promise<void> {
+  if (await readCondemnation(folder)) return;
+  await writeDurably(path.join(folder, CONDEMNED_FILE), `${JSON.stringify({ reason })}\n`);
 }
 
-/** Returns the reason why the folder was retired, or null if it was not. */
-export async function readRetirementReason(folder: string): Promise<string | null> {
-  const file = path.join(folder, RETIRED_FILE);
+/** Returns the reason why the folder was condemned, or null if it was not. */
+export async function readCondemnation(folder: string): Promise<string | null> {
+  const file = path.join(folder, CONDEMNED_FILE);
   if (!(await exists(file))) return null;
   const marker = tryParseJson(await readFile(file, 'utf8')) as { reason?: unknown } | undefined;
   return marker ? String(marker.reason) : 'the data in this folder were given up';
@@ -39,13 +39,13 @@ export async function readRetirementReason(folder: string): Promise<string | nul
 
 /**
  * Moves a folder's data into a new subfolder for later inspection, and returns the subfolder's path. A crash partway through is harmless:
- * `RETIRED_FILE` stays in place until there is a new journal, so the next start quarantines the rest.
+ * `CONDEMNED_FILE` stays in place until there is a new journal, so the next start quarantines the rest.
  * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {
   const printFiles = (await readdir(path.join(folder, PRINT_FOLDER)).catch(nullIfNoSuchPath)) ?? [];
   const names = [...(await readdir(folder)), ...printFiles.map((name) => path.join(PRINT_FOLDER, name))].filter(
-    (name) => name !== RETIRED_FILE && !NEVER_QUARANTINED.has(name) && !name.endsWith('.sock'),
+    (name) => name !== CONDEMNED_FILE && !NEVER_QUARANTINED.has(name) && !name.endsWith('.sock'),
   );
   const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });

@@ -522,7 +522,7 @@ describe('a data folder', () => {
   it('that must not vote again is quarantined at the next start', async () => {
     const store = await Store.open(options);
     await store.append([accept(1)]);
-    await store.retire('its disk has lost data');
+    await store.condemn('its disk has lost data');
     await store.close();
     await expectSetAside(store.incarnation, /its disk has lost data/);
   });

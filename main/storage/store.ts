@@ -31,7 +31,7 @@ import {
 } from './journal';
 import { LEDGER_FILE, LedgerFile } from './ledgerFile';
 import { type Lock, lockFolder } from './lock';
-import { quarantine, RETIRED_FILE, readRetirementReason, retire } from './quarantine';
+import { CONDEMNED_FILE, condemn, quarantine, readCondemnation } from './quarantine';
 import { SnapshotFolder } from './snapshots';
 
 /** A new segment is started when either limit is reached. Segments must be small, because NeDB keeps the newest one in memory. */
@@ -215,9 +215,9 @@ export class Store {
   }
 
   /** Marks the data as unusable. The next `open` sets them aside, and begins a new incarnation. @throws StorageError */
-  async retire(reason: string): Promise<void> {
+  async condemn(reason: string): Promise<void> {
     const { folder } = this.options;
-    await retire(folder, reason).catch((error: Error) => {
+    await condemn(folder, reason).catch((error: Error) => {
       throw ioError('write', folder, error);
     });
   }
@@ -249,14 +249,14 @@ async function createSegment(options: StoreOptions, number: number, documents: r
 
 async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
-  const retirementReason = await readRetirementReason(folder);
-  if (retirementReason !== null) return setAside(options, lock, retirementReason);
+  const condemnation = await readCondemnation(folder);
+  if (condemnation !== null) return setAside(options, lock, condemnation);
   try {
     return await loadStore(options, lock);
   } catch (error) {
     // The damaged data may have held a vote, so this incarnation must never vote again.
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
-    await retire(folder, error.message);
+    await condemn(folder, error.message);
     return setAside(options, lock, error.message);
   }
 }
@@ -381,7 +381,7 @@ async function setAside(options: StoreOptions, lock: Lock, reason: string): Prom
     notes: [`${reason}. The data were set aside in ${quarantineFolder}; this kiosk loads the log from the others, as a new incarnation`],
     mayBootstrap: false,
   });
-  await rm(path.join(options.folder, RETIRED_FILE), { force: true });
+  await rm(path.join(options.folder, CONDEMNED_FILE), { force: true });
   await syncFolder(options.folder);
   return store;
 }

@@ -388,7 +388,7 @@ describe('the gate', () => {
     expect(checks('3.1', 'match')).toMatchObject([{ check: null }, { check: 'Child' }]);
     changeMatch(tickets, { idChecks: ['adult'] });
     expect(checks('3.1', 'match')).toMatchObject([{ check: 'Adult' }, { check: null }]);
-    // The tickets of a retired category are still checked.
+    // The tickets of a removed category are still checked.
     changeMatch(tickets, { categories: [{ id: 'child', name: 'Child', price: 500 }] });
     expect(checks('3.1', 'match')).toMatchObject([{ check: 'Adult' }, { check: null }]);
 

@@ -24,7 +24,7 @@ const RECALL_MS = 10_000;
 
 export type Range = readonly [first: number, count: number];
 
-/** An event with its current settings, including its retired categories. */
+/** An event with its current settings, including its removed categories. */
 type PoolSpec = PoolState['spec'];
 type Category = PoolSpec['categories'][number];
 
@@ -52,7 +52,7 @@ export class Pool {
   private numbersSoldTwice: number[] = [];
   /** Whether the highest free number is sold first. */
   private sellsHighestFirst = false;
-  /** The number of tickets sold in each category, including retired ones. */
+  /** The number of tickets sold in each category, including removed ones. */
   private soldByCategory: number[] = [];
   /** The tickets that are held for customers. A hold has no ticket numbers, so held tickets are still included in `freeRanges`. */
   holds = new Holds();
@@ -143,12 +143,12 @@ export class Pool {
   }
 
   get categories(): readonly CategorySpec[] {
-    return this.spec.categories.filter(({ retired }) => !retired);
+    return this.spec.categories.filter(({ removed }) => !removed);
   }
 
-  /** Returns the index of a category in `spec.categories`, or -1 if it is unknown or retired. */
+  /** Returns the index of a category in `spec.categories`, or -1 if it is unknown or removed. */
   indexOf(id: string): number {
-    return this.spec.categories.findIndex((category) => category.id === id && !category.retired);
+    return this.spec.categories.findIndex((category) => category.id === id && !category.removed);
   }
 
   /** Returns how many more tickets the quota of a category allows, or null if it has no quota. */
@@ -279,7 +279,7 @@ export class Pool {
   }
 
   /**
-   * Replaces the categories that are on sale. An omitted category is marked as retired rather than deleted, because old sales refer to it
+   * Replaces the categories that are on sale. An omitted category is marked as removed rather than deleted, because old sales refer to it
    * by index.
    */
   setCategories(newCategories: readonly CategorySpec[]): void {
@@ -288,7 +288,7 @@ export class Pool {
       const replacement = byId.get(category.id);
       byId.delete(category.id);
       const { quota: _, ...rest } = category;
-      return replacement ?? { ...rest, retired: true };
+      return replacement ?? { ...rest, removed: true };
     });
     this.spec = { ...this.spec, categories: [...retained, ...byId.values()] };
   }
@@ -345,12 +345,12 @@ export class Pool {
     return this.numbersSoldTwice.includes(number);
   }
 
-  /** Returns the index of a category, which may be retired. A category that was lost in a recovery is added back as retired. */
+  /** Returns the index of a category, which may be removed. A category that was lost in a recovery is added back as removed. */
   ensureCategory(id: string, price: number): number {
     const { categories } = this.spec;
     const index = categories.findIndex((category) => category.id === id);
     if (index !== -1) return index;
-    this.spec = { ...this.spec, categories: [...categories, { id, name: id, price, retired: true }] };
+    this.spec = { ...this.spec, categories: [...categories, { id, name: id, price, removed: true }] };
     return categories.length;
   }
 
@@ -411,7 +411,7 @@ export class Pool {
       ...this.spec,
       categories: this.spec.categories.flatMap((category, index) => {
         const left = this.remainingQuota(index);
-        return category.retired ? [] : [left === null ? category : { ...category, left }];
+        return category.removed ? [] : [left === null ? category : { ...category, left }];
       }),
       sold: this.spec.capacity - this.freeCount - heldBack - lent,
       remaining: this.remaining,

@@ -50,7 +50,7 @@ export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confir
 /** One line of a sale: tickets of one category. */
 export interface SaleItem {
   readonly pool: Pool;
-  /** The index of the category in its event's list of categories, including retired ones. */
+  /** The index of the category in its event's list of categories, including removed ones. */
   readonly categoryIndex: number;
   /** The price of one ticket at the time of the sale, in cents. */
   readonly price: number;

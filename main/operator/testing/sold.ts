@@ -16,7 +16,7 @@ import { highWaterMarkFolder } from '../../site/folders';
 import { writeKeyring } from '../../site/keyFiles';
 import { loadSite, siteFilePath } from '../../site/load';
 import { Store } from '../../storage';
-import { retire } from '../../storage/quarantine';
+import { condemn } from '../../storage/quarantine';
 import { Tickets } from '../../tickets';
 
 /** Makes histories like those of a kiosk, without running one. */
@@ -96,7 +96,7 @@ export function applyCommands(commands: readonly Record<string, unknown>[]): Ret
 
 /** Opens a data folder as kiosk 1 of the test site. With `setsAside`, its data are set aside first. */
 export async function openStore(folder: string, setsAside = false): Promise<Store> {
-  if (setsAside) await retire(folder, 'a test');
+  if (setsAside) await condemn(folder, 'a test');
   return Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
 }
 

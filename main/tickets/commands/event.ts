@@ -9,7 +9,7 @@ import { revalidateTickets } from './admit';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, recallIfNeeded } from './recall';
 
-/** The maximum number of categories of an event, including retired ones. */
+/** The maximum number of categories of an event, including removed ones. */
 const MAX_CATEGORIES = 200;
 
 /** Creates, changes, opens, closes, postpones or cancels an event, or makes its used tickets valid again. */
