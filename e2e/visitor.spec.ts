@@ -275,7 +275,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await press(page, 'Clear');
   await demoButton(page, 'Watch').click();
   await expectTicks(3);
-  await expect(page.locator('.diagram-lane[data-lost=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
+  await expect(page.locator('.diagram-lane[data-unlinked=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
   await expect(sentence).toHaveText(
     /^This kiosk reaches 1 of 3 kiosks\. Without a majority, nothing can be chosen\.It sells only its reserve/,
   );

@@ -35,9 +35,9 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
    * Marks that earlier records may be missing. Every reserve that was still open at this point counts as lost: the kiosk neither sells its
    * tickets nor returns them to the pool.
    */
-  z.strictObject({ t: z.literal('lost') }),
+  z.strictObject({ t: z.literal('gap') }),
   /**
-   * Ends the effect of a `lost` record. `reserve` is the first reserve borrowed after the loss. The ledger is complete starting at the slot
+   * Ends the effect of a `gap` record. `reserve` is the first reserve borrowed after the loss. The ledger is complete starting at the slot
    * in which that reserve was lent.
    */
   z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
@@ -61,7 +61,7 @@ export interface LedgerFault {
   readonly reason: string;
   /**
    * What the kiosk must give up:
-   * - `reserve`: only its reserve. It appends a `lost` record to the ledger, and remains a voter.
+   * - `reserve`: only its reserve. It appends a `gap` record to the ledger, and remains a voter.
    * - `folder`: its whole data folder, which is quarantined.
    */
   readonly discards: 'reserve' | 'folder';

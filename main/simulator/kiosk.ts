@@ -198,7 +198,7 @@ export class SimulatedKiosk {
   start(): void {
     this.epoch += 1;
     const { disk } = this;
-    if (this.ledgerFault !== null) this.storeInLedger([{ t: 'lost' }]);
+    if (this.ledgerFault !== null) this.storeInLedger([{ t: 'gap' }]);
     this.ledgerCounter = disk.ledger.length;
     disk.original = true;
     this.keyring = this.loadKeyring();

@@ -99,7 +99,7 @@ class Kiosk {
     expect(store.incarnation, store.notes.join()).toBe(this.incarnation || store.incarnation);
     expect(records).toEqual(expect.arrayContaining(this.votes));
     expect(ledger.length).toBeGreaterThanOrEqual(this.ledger.length);
-    expect(ledger).not.toContainEqual({ t: 'lost' });
+    expect(ledger).not.toContainEqual({ t: 'gap' });
   }
 }
 

@@ -96,7 +96,7 @@ describe('the ledger', () => {
           await Promise.all([changeFolder(), changeCounter(), changeMark()]);
           const expected = {
             isSame: expectedLoss !== 'vote',
-            ledger: { nothing: RECORDS, reserve: [...RECORDS, { t: 'lost' }], vote: [] }[expectedLoss],
+            ledger: { nothing: RECORDS, reserve: [...RECORDS, { t: 'gap' }], vote: [] }[expectedLoss],
           };
           expect([await restart(), await restart()]).toEqual([expected, expected]);
         });

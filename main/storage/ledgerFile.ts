@@ -103,8 +103,8 @@ export class LedgerFile {
     this.data = await openAppendOnlyFile(file, scannedRecords.length);
     const records = parseRecords(file, await this.data.find());
     if (fault !== null) {
-      // Make the `lost` record durable before writing a new counter, because a valid counter makes the next start trust the ledger.
-      records.push({ t: 'lost' });
+      // Make the `gap` record durable before writing a new counter, because a valid counter makes the next start trust the ledger.
+      records.push({ t: 'gap' });
       await appendDocuments(this.data, [{ _id: records.length, version: DATA_FORMAT, record: records.at(-1) }]);
       notes.push(`the ledger ${file} ${fault.reason}: this kiosk keeps its vote, but no longer sells from the reserve that it had`);
     }

@@ -67,7 +67,7 @@ export class Ledger {
     this.length += 1;
     this.inUse = record.t !== 'ended';
     if (record.t === 'closed') this.closedReserves.add(record.reserve);
-    if (record.t === 'lost') this.completeFrom = Number.POSITIVE_INFINITY;
+    if (record.t === 'gap') this.completeFrom = Number.POSITIVE_INFINITY;
     if (record.t === 'resumed') this.completeFrom = parseSaleSlot(record.reserve);
     if (record.t === 'sale') this.addSale(record);
     if (record.t === 'command') this.addCommand(record);

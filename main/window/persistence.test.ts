@@ -80,7 +80,7 @@ it("a tool that reads a running kiosk's ledger leaves the file alone", async () 
   await withStore(async (store) => {
     const file = tempPath('data/ledger.db');
     const readInodeAndBytes = async () => [(await stat(file)).ino, await readFile(file)];
-    await store.appendToLedger([{ t: 'begun', uid: 'uid00000' }, { t: 'lost' }]);
+    await store.appendToLedger([{ t: 'begun', uid: 'uid00000' }, { t: 'gap' }]);
     const before = await readInodeAndBytes();
     expect((await readLedger(file)).records).toHaveLength(2);
     expect(await readInodeAndBytes()).toEqual(before);

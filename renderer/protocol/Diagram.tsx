@@ -29,7 +29,7 @@ interface DiagramProps {
   readonly lanes: readonly KioskId[];
   readonly self: KioskId;
   readonly leader: KioskId | null;
-  readonly lostKiosks: readonly KioskId[];
+  readonly unlinkedKiosks: readonly KioskId[];
   /** This kiosk's role and ballot. */
   readonly state: string;
   readonly isPaused: boolean;
@@ -43,7 +43,7 @@ interface DiagramProps {
 }
 
 /** A sequence diagram: a line for each kiosk, and time running down. */
-export function Diagram({ rows, lanes, self, leader, lostKiosks, state, isPaused, topic, timeZone, ...scrollProps }: DiagramProps) {
+export function Diagram({ rows, lanes, self, leader, unlinkedKiosks, state, isPaused, topic, timeZone, ...scrollProps }: DiagramProps) {
   const texts = messages.protocol;
   const laneList = lanes.join();
   return (
@@ -53,7 +53,7 @@ export function Diagram({ rows, lanes, self, leader, lostKiosks, state, isPaused
       </p>
       <div className="diagram-head">
         {lanes.map((kiosk) => (
-          <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self} data-lost={lostKiosks.includes(kiosk)}>
+          <span key={kiosk} className="diagram-lane flex-row" data-self={kiosk === self} data-unlinked={unlinkedKiosks.includes(kiosk)}>
             {kiosk === leader && <Crown role="img" aria-label={texts.leads} />}
             {lanes.length > 5 ? kiosk : messages.common.kiosk(kiosk)}
           </span>

@@ -16,7 +16,7 @@ import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
-import { findHousekeeping, findLeader, findOutcome, isAbout, listEventsWith, listLanes, listLostKiosks, toRows } from './rows';
+import { findHousekeeping, findLeader, findOutcome, isAbout, listEventsWith, listLanes, listUnlinkedKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
 
@@ -152,7 +152,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         lanes={lanes}
         self={self}
         leader={seenSeq === Number.POSITIVE_INFINITY ? leader : findLeader(seenEvents, self)}
-        lostKiosks={listLostKiosks(seenEvents)}
+        unlinkedKiosks={listUnlinkedKiosks(seenEvents)}
         state={texts.state(texts.roles[trace.role], trace.ballot)}
         isPaused={paused !== null}
         topic={topic}

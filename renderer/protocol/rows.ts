@@ -85,14 +85,14 @@ export function listLanes(kiosks: readonly KioskId[], rows: readonly Row[]): Kio
 }
 
 /** Returns the kiosks whose links are known to be closed after the last of the events. */
-export function listLostKiosks(events: readonly TraceEvent[]): KioskId[] {
-  const lost = new Set<KioskId>();
+export function listUnlinkedKiosks(events: readonly TraceEvent[]): KioskId[] {
+  const unlinked = new Set<KioskId>();
   for (const [index, event] of events.entries()) {
-    if (events[index - 1]?.seq !== event.seq - 1) lost.clear();
-    if (event.kind === 'disconnected') lost.add(event.peer);
-    if (event.kind === 'connected') lost.delete(event.peer);
+    if (events[index - 1]?.seq !== event.seq - 1) unlinked.clear();
+    if (event.kind === 'disconnected') unlinked.add(event.peer);
+    if (event.kind === 'connected') unlinked.delete(event.peer);
   }
-  return [...lost];
+  return [...unlinked];
 }
 
 /** Reports whether an event is about one of some slots, or belongs to the election of a ballot. */

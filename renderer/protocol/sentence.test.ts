@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
-import { findHousekeeping, findLeader, listEventsWith, listLanes, listLostKiosks, toRows } from './rows';
+import { findHousekeeping, findLeader, listEventsWith, listLanes, listUnlinkedKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { addToTrace } from './useTrace';
 
@@ -134,7 +134,7 @@ describe('the rows', () => {
   it('show whose link was closed at the time, unless the event that opened it again may be left out', () => {
     const link = (kind: string, peer: number) => ({ kind, peer });
     const events = toEvents(link('disconnected', 1), link('disconnected', 3), link('connected', 1), chosen(2, { seq: 9 }));
-    expect(events.map((_, index) => listLostKiosks(events.slice(0, index + 1)))).toEqual([[1], [1, 3], [3], []]);
+    expect(events.map((_, index) => listUnlinkedKiosks(events.slice(0, index + 1)))).toEqual([[1], [1, 3], [3], []]);
   });
 
   it('come from responses that may overlap or skip', () => {

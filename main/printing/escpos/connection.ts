@@ -38,9 +38,9 @@ const STATE_CHANGE_BYTES = 512;
  * How the printing of a page ended.
  * - printed: the printer acknowledged the page.
  * - sent: the page was delivered to a printer that never acknowledges pages.
- * - lost: the page may not have been printed, for example because the connection closed or the acknowledgement never arrived.
+ * - unknown: the page may not have been printed, for example because the connection closed or the acknowledgement never arrived.
  */
-export type PageOutcome = 'printed' | 'sent' | 'lost';
+export type PageOutcome = 'printed' | 'sent' | 'unknown';
 
 export interface Page {
   /** The bitmap, with one bit per dot. See `encodeBand` for its layout. */
@@ -162,7 +162,7 @@ export class Connection {
     else link.destroy();
     if (inFlight === null) return;
     this.printer.isInterrupted = true;
-    this.finishPage('lost');
+    this.finishPage('unknown');
   }
 
   private get isSilent(): boolean {
@@ -213,7 +213,7 @@ export class Connection {
     } else if (this.settleTicksLeft > 0 && ++this.staleResponses <= STALE_RESPONSES_MAX) this.settleTicksLeft = SETTLE_TICKS;
     else if (inFlight?.expectedAck === 'status' && inFlight.isWritten && !this.sendsUnsolicitedStatus) {
       if (inFlight.ack === 'none') inFlight.ack = 'status';
-      this.finishPage(response.hasPaper ? 'printed' : 'lost');
+      this.finishPage(response.hasPaper ? 'printed' : 'unknown');
     } else this.sendsUnsolicitedStatus = true;
   }
 

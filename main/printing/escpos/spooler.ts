@@ -108,7 +108,7 @@ export class ReceiptSpooler implements Spooler {
     const page = toPage(printout, (outcome) =>
       this.setPageState(
         name,
-        outcome === 'lost' ? { state: 'unknown' } : { state: 'done', ...(outcome === 'printed' && { isProven: true }) },
+        outcome === 'unknown' ? { state: 'unknown' } : { state: 'done', ...(outcome === 'printed' && { isProven: true }) },
       ),
     );
     this.pages.set(name, { page, state: { state: 'submitted' } });
@@ -234,7 +234,7 @@ export class ReceiptSpooler implements Spooler {
     let page!: Page;
     let onChange!: () => void;
     const result = new Promise<AckKind>((resolve, reject) => {
-      page = { ...toPage(printout, (outcome, proof) => (outcome === 'lost' ? reject(notReady()) : resolve(proof))), isTest: true };
+      page = { ...toPage(printout, (outcome, proof) => (outcome === 'unknown' ? reject(notReady()) : resolve(proof))), isTest: true };
       onChange = () => isPrinterUsable(printer.lastState) || reject(notReady());
     });
     this.events.on('change', onChange);

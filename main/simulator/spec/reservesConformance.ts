@@ -33,7 +33,7 @@ export class ReservesConformance {
         const { reserve } = record;
         this.take(this.reserves.get(reserve)?.tickets ?? [], { action: 'close', reserve }, { action: 'sync', reserve });
       }
-      if (record.t === 'lost')
+      if (record.t === 'gap')
         for (const [reserve, { holder, tickets }] of this.reserves) if (holder === incarnation) this.take(tickets, giveUp(reserve));
     }
   }
