@@ -31,7 +31,7 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await expect(dialog).toContainText('on this kiosk’s own disk');
   await expect(page.getByTestId('backup')).toHaveCount(0);
 
-  await press(dialog, 'Recovery sheet');
+  await press(dialog, 'Emergency sheet');
   await enterManagerPin(page, '4711');
   await expect(page.getByTestId('sheet-backupCode')).toHaveText(/^(\w{5}-){3}\w{5}$/);
   await expect(dialog).toContainText('Copy the sheet by hand');

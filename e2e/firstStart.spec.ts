@@ -178,12 +178,12 @@ test('a site is created by touch and sells, and its backup is restored by touch 
         await expect(page.getByLabel('Starts')).toHaveValue('2099-12-26T19:30');
         await page.getByLabel('Starts').clear();
       }
-      if (heading === 'Recovery sheet') await tapButtons(page, 'Save as PDF');
-      if (heading === 'Recovery sheet') await expect(page.getByRole('status')).toContainText('The sheet was saved');
+      if (heading === 'Emergency sheet') await tapButtons(page, 'Save as PDF');
+      if (heading === 'Emergency sheet') await expect(page.getByRole('status')).toContainText('The sheet was saved');
       await auditScreen(page, heading);
     },
   });
-  const [pdf] = (await readdir(machine.home, { recursive: true })).filter((name) => name.endsWith('recovery-sheet-hall.pdf'));
+  const [pdf] = (await readdir(machine.home, { recursive: true })).filter((name) => name.endsWith('emergency-sheet-hall.pdf'));
   const sheetText = await readFlowingText(path.join(machine.home, pdf!));
   for (const text of ['Hall', sheet.fingerprint, sheet.backupCode, sheet.resetCode!, 'choose Restore']) expect(sheetText).toContain(text);
   const kioskPage = await waitForKiosk(app);
@@ -200,7 +200,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     await expect(kioskPage.locator('[data-check=managers]')).toContainText('Only Mia can manage clerks, and there is no reset code');
     await tapButtons(kioskPage, 'Back to the kiosks');
     await tapButtons(kioskPage.getByRole('region', { name: 'This site' }), 'Backups');
-    await tapButtons(kioskPage, 'Recovery sheet');
+    await tapButtons(kioskPage, 'Emergency sheet');
     await enterManagerPin(kioskPage, '8316');
     // The dialog grows when the sheet arrives, which moves its buttons.
     await expect(kioskPage.getByTestId('sheet-backupCode')).toHaveText(sheet.backupCode);
@@ -300,7 +300,7 @@ test('the test page and the sheet are printed completely, and the kiosk then use
       ...SMALL_SITE,
       async onStep(heading) {
         if (heading === 'Printer and counter') await testPrinters();
-        if (heading !== 'Recovery sheet') return;
+        if (heading !== 'Emergency sheet') return;
         await expect(page.locator('[type=submit]')).toHaveText('Print the sheet');
         await tapButtons(page, 'Print the sheet');
         await expect.poll(() => cups.printedPages()).toHaveLength(2);

@@ -143,7 +143,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await finishFlow(page, 'Saved for all kiosks');
       const events = [{ starts: '2090-01-20T19:00:00+09:00' }];
       expect(await call(page, 'view')).toMatchObject({ site: { place: 'Arena', timeZone: 'Asia/Tokyo' }, events, warnings: [] });
-      expect(await call(page, 'recoverySheet', { approval: { clerk: 'maria', pin: PIN } })).toMatchObject({ site: 'Arena' });
+      expect(await call(page, 'emergencySheet', { approval: { clerk: 'maria', pin: PIN } })).toMatchObject({ site: 'Arena' });
     });
 
     await test.step('the second kiosk joins and dies, and the first recovers and sells', async () => {

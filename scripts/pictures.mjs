@@ -28,7 +28,7 @@ const PICTURES_BY_TEST = {
     'keyboard',
   ],
   'the guide leads': ['demo.gif'],
-  'from the first start': ['first-screen', 'create', 'recovery-sheet', 'add-kiosk', 'join', 'backups', 'ready', 'stolen', 'restore'].map(
+  'from the first start': ['first-screen', 'create', 'emergency-sheet', 'add-kiosk', 'join', 'backups', 'ready', 'stolen', 'restore'].map(
     (name) => `install-${name}`,
   ),
 };

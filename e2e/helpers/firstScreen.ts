@@ -79,7 +79,7 @@ export interface RestoreOptions extends FlowOptions {
   readonly backup: RegExp;
   /** Whether the backup is in a folder that has to be chosen. The caller must answer the system's dialog. */
   readonly browse?: boolean;
-  /** The values from the old site's recovery sheet. Omit them when restoring a data folder. */
+  /** The values from the old site's emergency sheet. Omit them when restoring a data folder. */
   readonly sheet: Partial<SheetCodes>;
   /** For each event's name, how many tickets may have been sold since the backup. The default is the screen's suggestion. */
   readonly unseen?: Readonly<Record<string, number>>;
@@ -133,7 +133,7 @@ async function confirmSheet(page: Page, { onStep }: FlowOptions): Promise<SheetC
     (await page.getByTestId('sheet-backupCode').textContent())!,
   ];
   const [resetCode] = await page.getByTestId('sheet-resetCode').allTextContents();
-  await onStep?.('Recovery sheet');
+  await onStep?.('Emergency sheet');
   expect(await finish(page, /^(Later|Start selling)$/)).toBeNull();
   return { fingerprint, backupCode, resetCode };
 }

@@ -37,12 +37,12 @@ export async function enterManagerPin(page: Page, pin: Pin): Promise<void> {
   if (pin !== null) await tapButtons(page.getByRole('dialog'), ...pin, 'Continue');
 }
 
-/** Confirms that the recovery sheet is kept, as a manager must before choosing a kiosk's first place for backups. */
+/** Confirms that the emergency sheet is kept, as a manager must before choosing a kiosk's first place for backups. */
 export async function confirmSheetKept(page: Page): Promise<void> {
-  const dialog = page.getByRole('dialog', { name: 'Recovery sheet' });
+  const dialog = page.getByRole('dialog', { name: 'Emergency sheet' });
   await expect(dialog.getByTestId('sheet-backupCode')).toBeVisible();
   await expect(dialog.getByRole('button', { name: 'Continue', disabled: false })).toHaveCount(0);
-  await expectCleanLayout(page, 'the recovery sheet');
+  await expectCleanLayout(page, 'the emergency sheet');
   await tap(dialog.getByRole('checkbox'));
   await tapButtons(dialog, 'Continue');
 }

@@ -108,7 +108,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
       name: 'Arena',
       manager: MANAGER,
       event: { name: 'Gala', capacity: 500, price: '12' },
-      ...withPictures(page, { 'Your site': 'create', 'Recovery sheet': 'recovery-sheet' }),
+      ...withPictures(page, { 'Your site': 'create', 'Emergency sheet': 'emergency-sheet' }),
     });
     await openCounter(await kiosk(1));
     return codes;
@@ -182,13 +182,13 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await tapButtons(page, ...'24', 'Close the shift');
     await expect(page.getByTestId('shift-report')).toContainText('Z report');
     await expect.poll(listBackups).toHaveLength(backupCount + 1);
-    await tapButtons(office, 'Backups', 'Recovery sheet');
+    await tapButtons(office, 'Backups', 'Emergency sheet');
     await enterManagerPin(office, MANAGER.pin);
     // The dialog grows when the sheet arrives, which moves its buttons.
     await expect(office.getByTestId('sheet-backupCode')).toHaveText(sheet.backupCode);
     await tapButtons(office, 'New reset code', 'Continue');
     await expect(office.getByTestId('sheet-resetCode')).toBeVisible();
-    await tapButtons(office.getByRole('dialog', { name: 'Recovery sheet' }), 'Close');
+    await tapButtons(office.getByRole('dialog', { name: 'Emergency sheet' }), 'Close');
     await tapButtons(office.getByRole('dialog', { name: 'Backups' }), 'Close');
     await expectReady(4);
   });

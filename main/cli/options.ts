@@ -41,7 +41,7 @@ export function createDataOption(): Option {
 }
 
 export function createFingerprintOption(): Option {
-  return new Option('--fingerprint <text>', "the fingerprint on the site's recovery sheet, against which a backup's signer is checked");
+  return new Option('--fingerprint <text>', "the fingerprint on the site's emergency sheet, against which a backup's signer is checked");
 }
 
 /** The values of `createSiteOption` and `createDataOption`, as absolute paths. */

@@ -24,11 +24,11 @@ import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
 import { hashResetCode } from '../site/backupCode';
+import { buildEmergencySheet } from '../site/emergencySheet';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
 import { keysFolder } from '../site/keyFiles';
 import { type Failure, toFailure } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
-import { buildRecoverySheet } from '../site/recoverySheet';
 import { isInstalled } from '../site/remedies';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
 import { type IncidentFile, Incidents, openIncidentFile } from '../status/incidents';
@@ -234,11 +234,11 @@ class Kiosk implements DriverListener {
     return { kiosk: this.options.kiosk, pid: process.pid, port: this.links.port };
   }
 
-  /** Builds the recovery sheet. @throws AppError if a `resetCode` is given that is not the site's, because it must not be printed */
-  buildRecoverySheet(resetCode: string | null) {
+  /** Builds the emergency sheet. @throws AppError if a `resetCode` is given that is not the site's, because it must not be printed */
+  buildEmergencySheet(resetCode: string | null) {
     if (resetCode !== null && hashResetCode(resetCode) !== this.engine.tickets.resetCodeHash) throw appError('reset_code_wrong');
     const { site, keyring, keys } = this.files;
-    return buildRecoverySheet({ site: { ...site, ...this.site }, keyring, keys }, this.options.kiosk, resetCode);
+    return buildEmergencySheet({ site: { ...site, ...this.site }, keyring, keys }, this.options.kiosk, resetCode);
   }
 
   get site() {

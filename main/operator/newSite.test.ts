@@ -28,7 +28,7 @@ beforeEach(async () => {
   await mkdir(tempPath('media/STICK'), { recursive: true });
 });
 
-/** Backs up a kiosk of the site in `folder` to the stick, and returns what its recovery sheet says. */
+/** Backs up a kiosk of the site in `folder` to the stick, and returns what its emergency sheet says. */
 async function backUp(folder: string, kiosk: number, name: string) {
   const location = unwrap(await locateKiosk(kiosk, { site: siteFilePath(folder), data: path.join(folder, `kiosk-${kiosk}`) }));
   const file = tempPath('media/STICK', name);

@@ -43,7 +43,7 @@ export interface InspectedBackup {
 
 /**
  * Verifies a backup or a data folder, and returns a summary from which the user decides whether to restore it. Without an anchor the
- * signer can't be authenticated, so the user must compare the summary's fingerprint with the one on the printed recovery sheet.
+ * signer can't be authenticated, so the user must compare the summary's fingerprint with the one on the printed emergency sheet.
  * @param code the backup code, or null if the backup is not encrypted
  * @param localAnchor what this machine knows. If that is about another site, only its fingerprint is used
  */

@@ -23,7 +23,7 @@ export interface TrustAnchor {
   readonly dataFolders: readonly string[];
   /** Why this machine's keyrings can't be trusted, or null. No backup is verified then. */
   readonly problem: string | null;
-  /** The site's fingerprint as printed on its recovery sheet, or null if the operator has not entered it. */
+  /** The site's fingerprint as printed on its emergency sheet, or null if the operator has not entered it. */
   readonly fingerprint: string | null;
   /** The code that decrypts the site's automatic backups, or null if no kiosk's key file could be read. */
   readonly backupCode: string | null;
@@ -93,7 +93,7 @@ export interface SignatureCheck {
 const FORGED_MESSAGE = 'it is not signed by this site: it was changed, or made elsewhere';
 /** The problem of a backup that may be genuine, but whose signature can't be checked because there is no anchor. */
 export const NO_TRUST_ANCHOR_MESSAGE =
-  "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's recovery sheet";
+  "nothing shows that its signer belongs to your site: add --site FILE, or --fingerprint with the one on the site's emergency sheet";
 
 /** Checks a backup's signature against the keys that the anchor trusts. If that fails, `problem` in the result says why. */
 export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anchor: TrustAnchor): SignatureCheck {
@@ -114,7 +114,7 @@ export function checkSignature(header: BackupHeader, trailer: BackupTrailer, anc
   if (stolenKiosk !== undefined)
     return fail(`kiosk ${stolenKiosk} was STOLEN, so the thief may have made this backup: use one of another kiosk`, signer);
   if (anchor.fingerprint !== null && normalize(anchor.fingerprint) !== normalize(signer.fingerprint ?? 'none'))
-    return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the recovery sheet is another one`, signer);
+    return fail(`its fingerprint is not ${anchor.fingerprint}: it was made elsewhere, or the emergency sheet is another one`, signer);
   if (anchor.fingerprint === null && pinIndex < 0) return fail(pins.length === 0 ? NO_TRUST_ANCHOR_MESSAGE : FORGED_MESSAGE, signer);
   return { signature: 'checked', signer, problem: null };
 }

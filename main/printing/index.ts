@@ -4,7 +4,7 @@ export { listForeignPrinters, ReceiptSpooler } from './escpos/spooler';
 export { type DocumentRenderer, type PageDeps, renderJob, renderSlips, renderTicketPreviews } from './pages';
 export { PrintQueue } from './queue';
 export { layOutShiftReport } from './shiftReport';
-export { layOutRecoverySheet, layOutTestPage } from './singlePages';
+export { layOutEmergencySheet, layOutTestPage } from './singlePages';
 export type { Slip } from './slip';
 export type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
 export type { SavedQueue } from './store';

@@ -5,7 +5,7 @@ import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../s
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { formatAmount } from './format';
-import { layOutRecoverySheet, layOutTestPage, type PageDeps, renderSlips, renderTicketPreviews } from './index';
+import { layOutEmergencySheet, layOutTestPage, type PageDeps, renderSlips, renderTicketPreviews } from './index';
 import { type DocumentRenderer, type PageFormat, renderJob } from './pages';
 import { layOutReceipt } from './receipt';
 import { drawSlip, type Slip } from './slip';
@@ -299,9 +299,9 @@ describe('a receipt', () => {
   });
 });
 
-it.each(LANGUAGES)('the test page and the recovery sheet fit the paper, with whole codes: %s', (language) => {
+it.each(LANGUAGES)('the test page and the emergency sheet fit the paper, with whole codes: %s', (language) => {
   const codes = { fingerprint: 'WWWW-'.repeat(6).slice(0, -1), backupCode: 'WWWWW-'.repeat(4).slice(0, -1) };
-  const sheet = layOutRecoverySheet({ ...codes, resetCode: codes.backupCode, site: NAMES[3]!, date: '2026-11-20' }, language);
+  const sheet = layOutEmergencySheet({ ...codes, resetCode: codes.backupCode, site: NAMES[3]!, date: '2026-11-20' }, language);
   expect([sheet, layOutTestPage(language)].flatMap(findFaults)).toEqual([]);
   for (const code of Object.values(codes)) expect(readSlip(sheet).replaceAll('- ', '-')).toContain(code);
 });

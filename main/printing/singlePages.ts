@@ -1,12 +1,12 @@
-import type { RecoverySheet } from '../../shared/api/backups';
+import type { EmergencySheet } from '../../shared/api/backups';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { BOLD, FRAMED_TEXT, frame, gap, paragraph, rule, SLIP_WIDTH, type Slip } from './slip';
 import { createQrCode } from './svg';
 
 /** Lays out the sheet with the site's fingerprint, the code that decrypts its backups, and the code that sets a manager's PIN. */
-export function layOutRecoverySheet({ site, fingerprint, backupCode, resetCode, date }: RecoverySheet, language: Language): Slip {
-  const texts = CATALOGUES[language].recoverySheet;
+export function layOutEmergencySheet({ site, fingerprint, backupCode, resetCode, date }: EmergencySheet, language: Language): Slip {
+  const texts = CATALOGUES[language].emergencySheet;
   const field = (label: string, ...lines: readonly string[]) => [
     paragraph(label),
     ...lines.map((line) => paragraph(line, { ...BOLD, size: 42 })),

@@ -18,7 +18,7 @@ interface PinResetDeps {
 }
 
 /**
- * Sets a manager's PIN with the reset code from the recovery sheet. One entry in the log sets the PIN and uses the code up.
+ * Sets a manager's PIN with the reset code from the emergency sheet. One entry in the log sets the PIN and uses the code up.
  *
  * A site that has lost its majority can't write that entry, and needs a manager's PIN to recover. So until the log has answered, the new
  * PIN is valid at this kiosk, in memory only.

@@ -373,8 +373,8 @@ describe('the guided flows', () => {
     ).map((request) => ['approve', { request }] as const),
     ['startOver', { language: 'en' }],
     ['chooseBackupTarget', { target: '/media/stick' }],
-    ['recoverySheet', {}],
-    ['printRecoverySheet', { resetCode: null }],
+    ['emergencySheet', {}],
+    ['printEmergencySheet', { resetCode: null }],
   ];
 
   /** Calls the real route of each flow, and returns how many of them have taken effect. */
@@ -388,7 +388,7 @@ describe('the guided flows', () => {
       session,
       service: { handle },
       backups: { chooseTarget: takeEffect },
-      buildRecoverySheet: takeEffect,
+      buildEmergencySheet: takeEffect,
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
     const getPrintDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });

@@ -34,7 +34,7 @@ import type { RunningKiosk } from '../kiosk';
 import { findCalendars } from '../operator/findCalendars';
 import {
   type Drivers,
-  layOutRecoverySheet,
+  layOutEmergencySheet,
   layOutShiftReport,
   type PageDeps,
   type PrintQueue,
@@ -287,7 +287,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     /** Signing in also unlocks a locked screen. */
     signIn: route('anyone', signInSchema, (credentials) => session.signIn(credentials.clerk, credentials.pin)),
     checkResetCode: route('anyone', pinResetSchema.omit({ pin: true }), (request) => service.pinReset.check(request)),
-    /** Sets a manager's PIN with the recovery sheet's reset code. */
+    /** Sets a manager's PIN with the emergency sheet's reset code. */
     resetPin: route('anyone', pinResetSchema, (request) => service.pinReset.run(request)),
     signOut: route('clerk', noArgument, () => session.signOut()),
     lock: route('anyone', noArgument, () => session.lock()),
@@ -476,17 +476,17 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     /** Starts a backup. Its outcome appears in the view. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
-    recoverySheet: managerRoute(['clerks'], approvalArgumentSchema, () => kiosk.buildRecoverySheet(null)),
+    emergencySheet: managerRoute(['clerks'], approvalArgumentSchema, () => kiosk.buildEmergencySheet(null)),
     /** Returns a random code. It means nothing until the `reset-code` command has put its hash into the log. */
     drawResetCode: route(['clerks'], noArgument, generateResetCode),
-    printRecoverySheet: managerRoute(
+    printEmergencySheet: managerRoute(
       ['clerks'],
       approvalArgumentSchema.extend({ resetCode: resetCodeSchema.nullable() }),
       ({ resetCode }) => {
         const { printer, paper } = queue.view().choice;
         if (printer === null) throw appError('sheet_needs_printer');
         const { site, language } = getPrintDeps();
-        return printPage(drivers, printer, layOutRecoverySheet(kiosk.buildRecoverySheet(resetCode), language), {
+        return printPage(drivers, printer, layOutEmergencySheet(kiosk.buildEmergencySheet(resetCode), language), {
           paper,
           sheet: chooseSheetSize(site),
           language,

@@ -17,7 +17,7 @@ export function generateBackupCode(): string {
   return formatGroupedCode(toBase32(randomBytes(CODE_LENGTH)).slice(0, CODE_LENGTH), CODE_GROUP_LENGTH);
 }
 
-/** Generates the code that sets a manager's PIN once. It looks like a backup code, but is never saved: only the recovery sheet has it. */
+/** Generates the code that sets a manager's PIN once. It looks like a backup code, but is never saved: only the emergency sheet has it. */
 export const generateResetCode = generateBackupCode;
 
 /** Returns what the log keeps of a reset code, however it was typed. */

@@ -27,7 +27,7 @@ const keysFileSchema = z.strictObject({
 export interface KioskKeys extends PrivateKeys {
   /** The self-signed certificate of the link key, in PEM. */
   readonly certificate: string;
-  /** The code that encrypts the site's backups. It is the same at every kiosk, and is printed on the recovery sheet. */
+  /** The code that encrypts the site's backups. It is the same at every kiosk, and is printed on the emergency sheet. */
   readonly backupCode: string;
 }
 

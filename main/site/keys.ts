@@ -79,7 +79,7 @@ export function enrolRoot(uid: string, kiosk: KioskId, keys: PrivateKeys): Enrol
   return signEnrolment(uid, { kiosk, ...derivePublicKeys(keys), by: null }, keys.signing);
 }
 
-/** Returns the site's fingerprint as it is printed on the recovery sheet, for example `MZXW-6YTB-OI4D-K3TF-ON2A-7QRS`. */
+/** Returns the site's fingerprint as it is printed on the emergency sheet, for example `MZXW-6YTB-OI4D-K3TF-ON2A-7QRS`. */
 export function formatFingerprint(uid: string, root: Enrolment): string {
   const hash = createHash('sha256').update(buildSignedMessage(uid, root)).digest();
   return formatGroupedCode(toBase32(hash.subarray(0, FINGERPRINT_BYTES)), 4);

@@ -9,8 +9,8 @@ import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl } from '../ui/fields';
 import { CreateSite } from './CreateSite';
+import { EmergencySheetStep } from './EmergencySheetStep';
 import { JoinSite } from './JoinSite';
-import { RecoverySheetStep } from './RecoverySheetStep';
 import { RestoreSite } from './RestoreSite';
 import { StartOver } from './StartOver';
 
@@ -37,7 +37,7 @@ export function Assistant() {
   const texts = messages.assistant;
   if (state === undefined) return <ErrorLine error={error} />;
   const { template, finished, startOver } = state;
-  if (finished !== null) return <RecoverySheetStep {...finished} />;
+  if (finished !== null) return <EmergencySheetStep {...finished} />;
   if (flow !== null) {
     const { Flow } = FLOWS[flow];
     const onJoin = () => setFlow(startOver === null ? 'join' : 'startOver');

@@ -73,7 +73,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
         onNext={() => inspect.mutate({ file: encrypted.path, code }, { onSuccess: onOpened })}
       >
         <p className="hint">{texts.backupCodeHint(encrypted.name)}</p>
-        <CodeField label={messages.recoverySheet.backupCode} groupLength={5} value={code} onValue={setCode} />
+        <CodeField label={messages.emergencySheet.backupCode} groupLength={5} value={code} onValue={setCode} />
       </Step>
     );
   const backups = new Map([...(browse.data ?? []), ...(found ?? [])].map((backup) => [backup.path, backup]));
@@ -108,7 +108,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
 
 /**
  * Shows which site and kiosk a backup comes from, and asks the user to confirm that it is genuine. The program can't verify this by itself.
- * The user must compare the fingerprint with the one on the recovery sheet, and check that none of the listed kiosks was stolen.
+ * The user must compare the fingerprint with the one on the emergency sheet, and check that none of the listed kiosks was stolen.
  */
 function VerifyBackupStep({ summary, ...navigation }: Navigation & { summary: BackupSummary; onNext: () => void }) {
   const { site, place, at, timeZone, sales, fingerprint, chain } = summary;
@@ -124,7 +124,7 @@ function VerifyBackupStep({ summary, ...navigation }: Navigation & { summary: Ba
       ) : (
         <>
           <p>
-            <span className="label">{messages.recoverySheet.fingerprint}</span>
+            <span className="label">{messages.emergencySheet.fingerprint}</span>
             <strong className="assistant-fingerprint">{fingerprint}</strong>
           </p>
           <p>

@@ -13,7 +13,7 @@ export interface FlowProps {
   readonly onBack: () => void;
   /** Switches to the flow for joining a site. */
   readonly onJoin: () => void;
-  /** Called once the site has been created or restored, to show its recovery sheet. */
+  /** Called once the site has been created or restored, to show its emergency sheet. */
   readonly onDone: () => void;
 }
 

@@ -6,7 +6,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import { routeQuery, useCall } from '../api/queries';
 import { ManagerPinGuard } from '../features/ApprovalDialog';
-import { RecoverySheetCard } from '../features/RecoverySheetCard';
+import { EmergencySheetCard } from '../features/EmergencySheetCard';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -26,16 +26,16 @@ interface ApprovedDialogProps {
   readonly onClose: () => void;
 }
 
-/** The dialogs for this kiosk's automatic backups and for the recovery sheet. */
+/** The dialogs for this kiosk's automatic backups and for the emergency sheet. */
 export function BackupsDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const [step, setStep] = useState<Step>('state');
   const [isSheetKept, setSheetKept] = useState(false);
   const back = () => setStep('state');
-  // A backup can't be opened without the recovery sheet, so ask the manager to keep a copy of the sheet before first setting up backups.
+  // A backup can't be opened without the emergency sheet, so ask the manager to keep a copy of the sheet before first setting up backups.
   const needsSheet = view.backup.target === null && !isSheetKept;
   if (step === 'state') return <BackupStatusDialog view={view} onStep={setStep} onClose={onClose} />;
   return (
-    <ManagerPinGuard title={step === 'sheet' ? messages.recoverySheet.title : messages.backups.choose} onClose={back}>
+    <ManagerPinGuard title={step === 'sheet' ? messages.emergencySheet.title : messages.backups.choose} onClose={back}>
       {(approval) => {
         const props = { approval: approval ?? null, onClose: back };
         if (step === 'sheet') return <SheetDialog {...props} view={view} />;
@@ -80,7 +80,7 @@ function BackupStatusDialog({ view, onStep, onClose }: { view: KioskView; onStep
         disabled={isRunning}
         onConfirm={() => (target === null ? onStep('target') : backUp.mutate())}
       >
-        {hasAccess(view.session, ['clerks']) && <Button onClick={() => onStep('sheet')}>{messages.recoverySheet.title}</Button>}
+        {hasAccess(view.session, ['clerks']) && <Button onClick={() => onStep('sheet')}>{messages.emergencySheet.title}</Button>}
         {target !== null && <Button onClick={() => onStep('target')}>{texts.change}</Button>}
       </DialogActions>
     </Dialog>
@@ -128,13 +128,13 @@ interface SheetDialogProps extends ApprovedDialogProps {
 }
 
 function SheetDialog({ view, approval, onCopyConfirmed, onClose }: SheetDialogProps) {
-  const texts = messages.recoverySheet;
+  const texts = messages.emergencySheet;
   const [isKept, setKept] = useState(false);
   const maySee = hasAccess(view.session, ['clerks']);
   // Fetch the sheet only once, so that the PIN is not checked again. `gcTime: 0` removes the sheet and the PIN from the query cache when
   // the dialog closes.
-  const sheet = useQuery({ ...routeQuery('recoverySheet', { approval }), enabled: maySee, staleTime: 'static', gcTime: 0 });
-  const print = useCall('printRecoverySheet');
+  const sheet = useQuery({ ...routeQuery('emergencySheet', { approval }), enabled: maySee, staleTime: 'static', gcTime: 0 });
+  const print = useCall('printEmergencySheet');
   const lacksPrinter = view.kiosks.find(({ isSelf }) => isSelf)?.report?.printer?.label === null;
   const [resetCode, setResetCode] = useState<string | null>(null);
   const [isRenewing, setRenewing] = useState(false);
@@ -158,7 +158,7 @@ function SheetDialog({ view, approval, onCopyConfirmed, onClose }: SheetDialogPr
   return (
     <Dialog title={texts.title} onClose={onClose}>
       {sheet.data !== undefined && (
-        <RecoverySheetCard
+        <EmergencySheetCard
           sheet={{ ...sheet.data, resetCode }}
           missingCode={view.session.hasResetCode ? texts.resetCodeElsewhere : texts.noResetCode}
         />
@@ -183,7 +183,7 @@ function SheetDialog({ view, approval, onCopyConfirmed, onClose }: SheetDialogPr
 
 /** Replaces the site's reset code. `onEnd` receives the new code once the log has its hash, or null if the dialog was closed. */
 function NewResetCodeDialog({ approval, onEnd }: { approval: Approval | null; onEnd: (code: string | null) => void }) {
-  const texts = messages.recoverySheet;
+  const texts = messages.emergencySheet;
   const close = () => onEnd(null);
   const action = useAction(close);
   const draw = useCall('drawResetCode');

@@ -20,7 +20,7 @@ interface PinResetDialogProps {
   readonly onClose: () => void;
 }
 
-/** Asks for the recovery sheet's reset code, and then for a manager's new PIN. */
+/** Asks for the emergency sheet's reset code, and then for a manager's new PIN. */
 export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogProps) {
   const texts = messages.pinReset;
   const managers = session.clerks.filter(managesClerks);

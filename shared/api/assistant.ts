@@ -5,7 +5,7 @@ import { PAPER_TYPES } from '../domain/paper';
 import { eventSchema, siteIdSchema, venueSettingsSchema } from '../domain/site';
 import { isTrivialPin } from '../domain/trivialPin';
 import type { Language } from '../i18n/languages';
-import type { RecoverySheet } from './backups';
+import type { EmergencySheet } from './backups';
 import { settingsSchema } from './settings';
 
 const counterSettingsSchema = z.strictObject({
@@ -57,6 +57,6 @@ export interface AssistantState {
   readonly template: SiteTemplate | null;
   /** Set if this machine is a kiosk that was stopped to start over. `language` is the one that its window had. */
   readonly startOver: { readonly language: Language | null } | null;
-  /** Set once the site is created or restored, so that the page shows the recovery sheet again after a reload. */
-  readonly finished: { readonly sheet: RecoverySheet; readonly choices: MachineChoices } | null;
+  /** Set once the site is created or restored, so that the page shows the emergency sheet again after a reload. */
+  readonly finished: { readonly sheet: EmergencySheet; readonly choices: MachineChoices } | null;
 }

@@ -36,7 +36,7 @@ export interface BackupSummary {
   /** When the backup was written, in ms since 1970. For a data folder, this is the time of its last log entry. */
   readonly at: number;
   /**
-   * The site's fingerprint, which the user compares with the recovery sheet. It is null for a data folder, which is not signed.
+   * The site's fingerprint, which the user compares with the emergency sheet. It is null for a data folder, which is not signed.
    */
   readonly fingerprint: string | null;
   /**
@@ -72,7 +72,7 @@ export interface Drive {
 export const BACKUP_STALE_MS = 36 * 60 * 60 * 1_000;
 
 /** The details needed to restore a site from a backup. The sheet is secret, and is kept on paper, away from the kiosks and the backups. */
-export interface RecoverySheet {
+export interface EmergencySheet {
   /** The site's name. */
   readonly site: string;
   readonly fingerprint: string;

@@ -47,7 +47,7 @@ const commandSchema = z.strictObject({
   op: opSchema,
   ...commandFields,
   action: buildActionSchema(pinHashSchema),
-  /** Set if the recovery sheet's reset code allows this change of a manager's PIN. No request can set it; see `PinReset`. */
+  /** Set if the emergency sheet's reset code allows this change of a manager's PIN. No request can set it; see `PinReset`. */
   resetCodeHash: resetCodeHashSchema.optional(),
 });
 

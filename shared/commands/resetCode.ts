@@ -14,7 +14,7 @@ const commandSchema = z.strictObject({ op: opSchema, ...commandFields, hash: res
 export type ResetCodeCommand = z.infer<typeof commandSchema>;
 type ResetCodeResult = AppliedResult<'reset-code'>;
 
-/** Replaces the code on the recovery sheet that sets a manager's PIN once. It can't be typed, so that no shell's history has the code. */
+/** Replaces the code on the emergency sheet that sets a manager's PIN once. It can't be typed, so that no shell's history has the code. */
 export const resetCode = {
   op: 'reset-code',
   permission: 'clerks',

@@ -11,5 +11,5 @@ export const pinHashSchema = z.strictObject({
   isTrivial: z.literal(true).optional(),
 });
 
-/** The SHA-256 hash of the recovery sheet's reset code, in hexadecimal. The code has 100 random bits, so it needs no salt or slow hash. */
+/** The SHA-256 hash of the emergency sheet's reset code, in hexadecimal. The code has 100 random bits, so it needs no salt or slow hash. */
 export const resetCodeHashSchema = z.string().regex(/^[0-9a-f]{64}$/);

@@ -96,7 +96,7 @@ export const firstManagerSchema = z.strictObject({
   id: nameIdSchema,
   name: z.string().trim().min(1).max(60),
   pin: pinHashSchema,
-  /** The hash of the reset code on the site's first recovery sheet. */
+  /** The hash of the reset code on the site's first emergency sheet. */
   resetCodeHash: resetCodeHashSchema.optional(),
 });
 export type FirstManager = z.infer<typeof firstManagerSchema>;

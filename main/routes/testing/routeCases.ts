@@ -87,9 +87,9 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   openSaleDetails: { roles: PRINT_ROLES, validArgument: undefined },
   drives: { roles: 'sell reports kiosks', validArgument: undefined },
   chooseBackupTarget: { roles: 'kiosks', validArgument: { target: '/media/stick', approval } },
-  recoverySheet: { roles: 'clerks', validArgument: { approval } },
+  emergencySheet: { roles: 'clerks', validArgument: { approval } },
   drawResetCode: { roles: 'clerks', validArgument: undefined },
-  printRecoverySheet: { roles: 'clerks', validArgument: { approval, resetCode: '7QK2M-0DX9T-ZB41H-RW6NE' } },
+  printEmergencySheet: { roles: 'clerks', validArgument: { approval, resetCode: '7QK2M-0DX9T-ZB41H-RW6NE' } },
   backUpNow: { roles: 'kiosks', validArgument: undefined },
   setCable: { roles: 'kiosks', validArgument: 'out' },
   setSlowMotion: { roles: 'kiosks', validArgument: 'on' },
@@ -130,8 +130,8 @@ export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase
   browseBackups: { validArgument: undefined },
   inspectBackup: { validArgument: { file: '/none', code: null } },
   restoreSite: { validArgument: { unseen: [{ event: 'match', n: 3 }], choices } },
-  printInitialRecoverySheet: { validArgument: undefined },
-  saveInitialRecoverySheet: { validArgument: undefined },
+  printInitialEmergencySheet: { validArgument: undefined },
+  saveInitialEmergencySheet: { validArgument: undefined },
   startSelling: { validArgument: undefined },
 };
 

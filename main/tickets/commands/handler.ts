@@ -37,7 +37,7 @@ export interface State {
    * everywhere, and so that at least one manager always remains.
    */
   readonly clerks: Map<string, Clerk>;
-  /** The hash of the recovery sheet's reset code, or null if the code was used or the site never had one. */
+  /** The hash of the emergency sheet's reset code, or null if the code was used or the site never had one. */
   resetCodeHash: string | null;
   /** Undefined until the site's first update. */
   updates: Updates | undefined;

@@ -10,23 +10,23 @@ import { findBackups, findBackupsIn } from '../../operator/findBackups';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
 import { joinSite } from '../../pairing/joiner';
 import { startInstalledKioskOver } from '../../pairing/startOver';
-import { type Drivers, layOutRecoverySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
+import { type Drivers, layOutEmergencySheet, layOutTestPage, printPage, renderSlips } from '../../printing';
 import { getPrintFolder, PrintQueueStore } from '../../printing/store';
 import { writeToFolder } from '../../reports/exportFiles';
 import { createReceiptPrinterRoutes, route } from '../../routes/routes';
 import { generateResetCode } from '../../site/backupCode';
+import { buildEmergencySheet } from '../../site/emergencySheet';
 import { appHomeFolder, dataFolder, restoredDataFolder } from '../../site/folders';
 import { cancelStartOver, type Installation, install } from '../../site/installation';
 import type { KioskFiles } from '../../site/keyFiles';
 import { Keyring } from '../../site/keyring';
 import type { Result } from '../../site/load';
-import { buildRecoverySheet } from '../../site/recoverySheet';
 import { findExpectedSite, loadPackagedTemplate } from '../../site/template';
 import { findOwnAddress, generateSiteFiles } from './newSite';
 
 export interface AssistantDeps {
   readonly drivers: Drivers;
-  /** Returns the folder in which the recovery sheet is saved. */
+  /** Returns the folder in which the emergency sheet is saved. */
   readonly documentsFolder: () => string;
   /** Asks the user for a folder. Resolves with undefined if none is chosen. */
   readonly chooseFolder: () => Promise<string | undefined>;
@@ -62,7 +62,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
     return finished;
   };
   /**
-   * Installs the files that `makeFiles` returns, and builds the site's recovery sheet. Throws if setup is already in progress or complete.
+   * Installs the files that `makeFiles` returns, and builds the site's emergency sheet. Throws if setup is already in progress or complete.
    */
   const setUp = async (
     machineChoices: MachineChoices,
@@ -75,7 +75,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       const files = await makeFiles();
       const { site, kiosk, keys } = files;
       const keyring = new Keyring(site.uid, listPinnedEnrolments(site), files.keyring);
-      const sheet = buildRecoverySheet({ site, keys, keyring }, kiosk, resetCode ?? null);
+      const sheet = buildEmergencySheet({ site, keys, keyring }, kiosk, resetCode ?? null);
       const { printer, paper, ...installationChoices } = machineChoices;
       const installation = await install(files, installationChoices, { data }).catch((error: NodeJS.ErrnoException) => {
         throw appError('setup_unwritable', appHomeFolder(), error.code ?? error.message);
@@ -130,7 +130,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         finished = await setUp(choices, create, { resetCode });
       },
     ),
-    /** Joins a site and starts the kiosk. The recovery sheet is not shown, because the user may not be a manager. */
+    /** Joins a site and starts the kiosk. The emergency sheet is not shown, because the user may not be a manager. */
     joinSite: route(
       'anyone',
       z.strictObject({ code: typedTextSchema, name: typedTextSchema, address: typedTextSchema.nullable(), choices }),
@@ -194,18 +194,18 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       finished = await setUp(choices, restore, { data });
     }),
 
-    printInitialRecoverySheet: route('anyone', noArgumentSchema, async () => {
+    printInitialEmergencySheet: route('anyone', noArgumentSchema, async () => {
       const { sheet, sheetSize, choices } = requireFinished();
       const { printer, paper, language } = choices;
-      if (printer !== null) await printPage(drivers, printer, layOutRecoverySheet(sheet, language), { paper, sheet: sheetSize, language });
+      if (printer !== null) await printPage(drivers, printer, layOutEmergencySheet(sheet, language), { paper, sheet: sheetSize, language });
     }),
-    /** Saves the recovery sheet as a PDF, and returns its path. */
-    saveInitialRecoverySheet: route('anyone', noArgumentSchema, async () => {
+    /** Saves the emergency sheet as a PDF, and returns its path. */
+    saveInitialEmergencySheet: route('anyone', noArgumentSchema, async () => {
       const { sheet, sheetSize, installation, choices } = requireFinished();
       const { language } = choices;
-      const slip = layOutRecoverySheet(sheet, language);
+      const slip = layOutEmergencySheet(sheet, language);
       const { document } = await renderSlips([slip], { paper: 'sheet', sheet: sheetSize, language }, drivers.renderPdf);
-      return writeToFolder(documentsFolder(), `recovery-sheet-${installation.site}.pdf`, document);
+      return writeToFolder(documentsFolder(), `emergency-sheet-${installation.site}.pdf`, document);
     }),
     startSelling: route('anyone', noArgumentSchema, () => {
       requireFinished();

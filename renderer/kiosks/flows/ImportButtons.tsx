@@ -26,7 +26,7 @@ export function ImportButtons({ onImported }: { onImported: (text: string) => vo
   };
   return (
     <>
-      {code !== null && <CodeField label={messages.recoverySheet.backupCode} groupLength={5} value={code} onValue={setCode} />}
+      {code !== null && <CodeField label={messages.emergencySheet.backupCode} groupLength={5} value={code} onValue={setCode} />}
       {sources.map((source) => (
         <Button key={source.path} disabled={action.busy} onClick={() => run(source)}>
           {writeOff.import(source.path)}

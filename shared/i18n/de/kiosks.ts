@@ -134,7 +134,7 @@ export const backups: Catalogue['backups'] = {
   seeWhy: 'Den Grund sehen Sie unter Kioske, Sicherungen.',
 };
 
-export const recoverySheet: Catalogue['recoverySheet'] = {
+export const emergencySheet: Catalogue['emergencySheet'] = {
   title: 'Notfallblatt',
   site: 'Standort',
   date: 'Datum',

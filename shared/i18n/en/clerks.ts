@@ -26,12 +26,12 @@ export const signIn = {
 export const pinReset = {
   open: 'Forgot the PIN?',
   askManager: 'A manager can give you a new PIN under Clerks.',
-  text: 'If no manager can sign in, type the reset code from your recovery sheet. It works once.',
+  text: 'If no manager can sign in, type the reset code from your emergency sheet. It works once.',
   noCode: 'If no manager can sign in, only a reset code helps, but this kiosk knows of none that is unused.',
   code: 'Reset code',
   manager: 'Manager',
   done: (name: string) => `${name} can sign in with the new PIN.`,
-  everywhere: 'The reset code is used up. Make a new one under Kiosks, Backups, Recovery sheet.',
+  everywhere: 'The reset code is used up. Make a new one under Kiosks, Backups, Emergency sheet.',
   here: 'The kiosks have no majority. Until they have, the PIN works only at this kiosk, and a restart forgets it. Make a new reset code afterwards.',
 };
 

@@ -479,7 +479,7 @@ export const errors = {
   // Messages about backups.
   backup_unreadable: () => "this is not a backup, or it can't be read: check that the drive is plugged in, or choose another one",
   backup_code_wrong: () =>
-    'this code does not open the backup: enter the backup code from the recovery sheet that was current when the backup was made',
+    'this code does not open the backup: enter the backup code from the emergency sheet that was current when the backup was made',
   backup_folder_unknown: (folder: string) => `there is no folder or drive ${folder}: plug the drive in, or enter a folder's full path`,
   backup_target_missing: () => 'the drive or folder for the backups is not there: plug the drive in, or choose another place',
   backup_target_full: () => 'the drive for the backups is full: delete other files from it, or choose a larger one',

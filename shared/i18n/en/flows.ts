@@ -154,7 +154,7 @@ export const flows = {
     done: (kiosk: string) => `${kiosk} is locked out.`,
     onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
     backups: (id: number) =>
-      `The thief has the backup code, and could read any backup that he gets hold of, even a later one. Keep the backups locked away, and write “kiosk ${id} stolen” on the recovery sheet, so that nobody restores a backup that it has signed.`,
+      `The thief has the backup code, and could read any backup that he gets hold of, even a later one. Keep the backups locked away, and write “kiosk ${id} stolen” on the emergency sheet, so that nobody restores a backup that it has signed.`,
     changePins: 'Change the PINs',
     showShifts: 'Show the shifts',
     pins: 'A thief can work out the PINs from its disk, so give everybody a new PIN under Clerks. Then make a new reset code under Backups.',

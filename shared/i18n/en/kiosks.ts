@@ -52,7 +52,7 @@ export const assistant = {
   ownData: (name: string) => `Earlier data on this machine · ${name}`,
   browse: 'Choose another folder …',
   backupCodeTitle: 'Open the backup',
-  backupCodeHint: (name: string) => `To open ${name}, type the backup code from your recovery sheet.`,
+  backupCodeHint: (name: string) => `To open ${name}, type the backup code from your emergency sheet.`,
   checkTitle: 'Is this your backup?',
   backupSummary: (site: string, time: string, sales: string) => `Site ${site}, as of ${time}. Sales: ${sales}.`,
   kiosk: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `${name} (no. ${id})`),
@@ -62,7 +62,7 @@ export const assistant = {
   signerStolen:
     'A kiosk named here was stolen, so a thief could have written this backup. Choose another, unless it was always in your hands.',
   noFingerprint: 'These data have no fingerprint, because they are a kiosk’s data folder. Only you can tell where they come from.',
-  fingerprintMatches: 'The fingerprint is the same as on my recovery sheet',
+  fingerprintMatches: 'The fingerprint is the same as on my emergency sheet',
   trusted: 'These data come from my own kiosk',
   unseenTitle: 'Tickets sold since the backup',
   unseenHint:
@@ -101,7 +101,7 @@ export const backups = {
   lastGood: (when: string) => `Last good backup: ${when}`,
   running: 'A backup is being made. You can close this and go on selling.',
   explanation:
-    'A backup is made after each closed shift or change of the kiosks, and once a day. It is encrypted and checked, and fewer are kept as they get older. To restore it you need the recovery sheet.',
+    'A backup is made after each closed shift or change of the kiosks, and once a day. It is encrypted and checked, and fewer are kept as they get older. To restore it you need the emergency sheet.',
   now: 'Back up now',
   choose: 'Choose a place',
   change: 'Change the place',
@@ -122,8 +122,8 @@ export const backups = {
   seeWhy: 'See why under Kiosks, Backups.',
 };
 
-export const recoverySheet = {
-  title: 'Recovery sheet',
+export const emergencySheet = {
+  title: 'Emergency sheet',
   site: 'Site',
   date: 'Date',
   fingerprint: 'Fingerprint (your site’s ID)',
@@ -137,7 +137,7 @@ export const recoverySheet = {
   newResetCodeText: 'The reset code on earlier sheets stops working. Print or copy the new one at once, because no kiosk keeps it.',
   keepResetCode: 'Print or copy the sheet now. The reset code can’t be shown again.',
   purpose: 'If all kiosks are lost, choose Restore on a new machine. Type the backup code there, and compare the fingerprint.',
-  askManager: 'Ask a manager for the recovery sheet.',
+  askManager: 'Ask a manager for the emergency sheet.',
   kept: 'We have printed, saved or copied the sheet with this backup code',
   keep: 'Lock this sheet away, apart from the kiosks and the backups. Without it, no backup can be opened.',
   thermalPaperWarning: 'Thermal paper fades. If this is thermal paper, keep a photocopy too.',

@@ -36,7 +36,7 @@ export const ready = {
     single: (name: string) => `Only ${name} can manage clerks`,
     singleRemedy: 'Give a second person all permissions under Clerks, in case one forgets the PIN or leaves.',
     noResetCode: (managers: string) => `${managers}, and there is no reset code for a forgotten PIN`,
-    resetCodeRemedy: 'Make a reset code under Kiosks, Backups, Recovery sheet.',
+    resetCodeRemedy: 'Make a reset code under Kiosks, Backups, Emergency sheet.',
   },
   links: {
     good: (kiosks: string) => `Linked with ${/,/.test(kiosks) ? 'kiosks' : 'kiosk'} ${kiosks}`,

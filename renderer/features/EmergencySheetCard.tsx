@@ -1,17 +1,17 @@
-import type { RecoverySheet } from '../../shared/api/backups';
+import type { EmergencySheet } from '../../shared/api/backups';
 import { messages } from '../messages';
-import './recoverySheet.css';
+import './emergencySheet.css';
 
 const FIELDS = ['site', 'date', 'fingerprint', 'backupCode', 'resetCode'] as const;
 
 /**
- * Shows what is printed on the recovery sheet, so that it can also be copied by hand.
+ * Shows what is printed on the emergency sheet, so that it can also be copied by hand.
  * @param missingCode is shown if the sheet has no reset code
  */
-export function RecoverySheetCard({ sheet, missingCode }: { sheet: RecoverySheet; missingCode: string }) {
-  const texts = messages.recoverySheet;
+export function EmergencySheetCard({ sheet, missingCode }: { sheet: EmergencySheet; missingCode: string }) {
+  const texts = messages.emergencySheet;
   return (
-    <dl className="card recovery-sheet">
+    <dl className="card emergency-sheet">
       {FIELDS.map((field) => (
         <div key={field}>
           <dt className="label">{texts[field]}</dt>

@@ -1,17 +1,17 @@
 import type { AssistantState } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
-import { RecoverySheetCard } from '../features/RecoverySheetCard';
+import { EmergencySheetCard } from '../features/EmergencySheetCard';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Step } from './Step';
 
 /**
- * Shows the recovery sheet, as the last step of creating or restoring a site. There is no Back button, because the site already exists.
+ * Shows the emergency sheet, as the last step of creating or restoring a site. There is no Back button, because the site already exists.
  * The main button prints the sheet, or saves it if there is no printer. Once either is done, it starts the kiosk.
  */
-export function RecoverySheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
-  const [print, save, start] = [useCall('printInitialRecoverySheet'), useCall('saveInitialRecoverySheet'), useCall('startSelling')];
-  const texts = messages.recoverySheet;
+export function EmergencySheetStep({ sheet, choices }: NonNullable<AssistantState['finished']>) {
+  const [print, save, start] = [useCall('printInitialEmergencySheet'), useCall('saveInitialEmergencySheet'), useCall('startSelling')];
+  const texts = messages.emergencySheet;
   const isKept = print.isSuccess || save.isSuccess;
   const waysToKeep = [...(choices.printer === null ? [] : [{ label: texts.print, call: print }]), { label: texts.save, call: save }];
   const leave = { label: isKept ? messages.assistant.finish : messages.common.later, call: start };
@@ -34,7 +34,7 @@ export function RecoverySheetStep({ sheet, choices }: NonNullable<AssistantState
         ))}
     >
       <p>{messages.assistant.sheetHint}</p>
-      <RecoverySheetCard sheet={sheet} missingCode={texts.resetCodeElsewhere} />
+      <EmergencySheetCard sheet={sheet} missingCode={texts.resetCodeElsewhere} />
       <p role="status">{[print.isSuccess ? texts.printed : '', save.isSuccess ? texts.saved(save.data) : ''].join(' ').trim()}</p>
     </Step>
   );
