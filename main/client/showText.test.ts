@@ -53,6 +53,7 @@ const SHOW: ShowResponse = {
     leader: 2,
     applied: 9,
     hash: 'abc',
+    timeZone: 'America/New_York',
   },
   log: [
     entry(1, [], { kind: 'founding', ballot: '0.0.1', members: [1, 2, 3], events: [{ id: 'match', capacity: 100 }] }),
@@ -100,10 +101,10 @@ it('has everything with --all', () => {
     'slot  ballot  kiosk  entry',
     '1     0.0.1          site opened by kiosks 1 2 3',
     '1     0.0.1          event match: 100 tickets',
-    '2     1.0.2   1      lend -> reserve 2-1, 2 of gala (1-2) [r]',
+    '2     1.0.2   1      Take a reserve -> reserve 2-1: Gala 1-2 [r]',
     '3     1.0.2          no-op',
     '4     1.0.2   1      buy 3 match -> tickets 1-3 (sale 4-1) [r]',
-    '4     1.0.2   1      lend -> reserve 2-1, 2 of gala (1-2) [r]',
+    '4     1.0.2   1      Take a reserve -> reserve 2-1: Gala 1-2 [r]',
     '4     1.0.2   2      buy 3 gala -> tickets 1-3 (sale 4-3) [r]',
     '5     1.0.2   1      buy 3 match -> refused: sold out [r]',
     '6     1.0.2   3      add_kiosk 4 -> members 1 2 3 4 from slot 22 [r]',
@@ -128,6 +129,14 @@ it.each<[string, Partial<ShowResponse['state']>, Partial<ShowResponse>]>([
   ['A: 97 of 100 left, 2 inside, postponed | ', { events: [event('a', 'A', { open: false, postponed: true, inside: 2 })] }, {}],
 ])('begins with: %s', (text, state, fields) => {
   expect(format({ ...SHOW, ...fields, state: { ...SHOW.state, ...state } })[0]!.slice(0, text.length)).toBe(text);
+});
+
+it("describes other commands as the window does, in the site's time zone", () => {
+  const action = { op: 'hold', action: { kind: 'make', event: 'gala', n: 2, for: 'Smith', until: '2027-01-06T00:30:00Z' } };
+  const hold = { ...BASE, op: 'hold', action, result: { ok: true, hold: '2.1' } } as LoggedCommand;
+  expect(format({ ...SHOW, log: [entry(2, [hold])] }).at(-1)).toMatch(
+    /Hold for Smith: 2 tickets, Gala, until Jan 5, 7:30\sPM -> hold 2-1$/,
+  );
 });
 
 it('hides no alarm, and says if the event does not exist', () => {
@@ -171,7 +180,7 @@ it('puts an entry on one line for the audit, and names the events of a sale that
     { event: 'gala', category: 'adult', n: 1, tickets: [1] },
   ];
   const mixed = buy('2.1', 'match', { items, result: { ...makeBuyResult('2.1', [3, 4, 1]), items, duplicate: true } });
-  expect(formatLogEntry(entry(2, [mixed, ADD]), 'USD')).toBe(
+  expect(formatLogEntry(entry(2, [mixed, ADD]), { ...SHOW.state, currency: 'USD' })).toBe(
     '2  1.0.2  kiosk 1: buy 2 match + 1 gala -> match tickets 3-4, gala ticket 1 (sale 2-1), a repeat without effect [r]; kiosk 3: add_kiosk 4 -> members unchanged [r]',
   );
 });

@@ -1,14 +1,16 @@
+import { describeCommand, describeOutcome, type SiteContext } from '../../shared/api/commandText';
 import { isHousekeeping } from '../../shared/api/housekeeping';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import { groupByEvent } from '../../shared/api/orderText';
 import type { ShowResponse } from '../../shared/api/responses';
 import { findBallotLeader, type Slot } from '../../shared/ballot';
-import { findLoggedDefinition } from '../../shared/commands';
 import { findShownEvent, formatStock, type ShowRequest, show } from '../../shared/commands/show';
 import { breakLine, quote } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
 import { formatMoney } from '../../shared/domain/money';
+import * as messages from '../../shared/i18n/en';
 import { formatHeldBack, formatReserve } from '../../shared/i18n/reserveText';
-import { formatId } from '../../shared/i18n/ticketText';
+import { formatId, formatTickets } from '../../shared/i18n/ticketText';
 import { breakLines } from './format';
 
 /** Consecutive slots of one ballot that share a row. */
@@ -20,6 +22,8 @@ interface Fold {
 
 /** What a row of the log says: which kiosk sent a command, if any, and the entry. */
 type Cells = readonly [kiosk: string, entry: string];
+
+type Site = Pick<SiteContext, 'currency' | 'timeZone' | 'events'>;
 
 /**
  * The text of `show`: the state, and then a table that accounts for every slot of the log. Call `formatState`, then `formatEntries` for
@@ -96,24 +100,25 @@ export class ShowText {
   /** Returns one row for each command of an entry. It returns none if the entry is folded. */
   private listCells(entry: LogEntryView): readonly Cells[] {
     const { request, currency, shownEvent } = this;
+    const site = { ...this.response.state, currency };
     if (entry.kind === 'no-op') return [];
-    if (request.all) return describeEntry(entry, currency, null);
+    if (request.all) return describeEntry(entry, site, null);
     if (entry.kind === 'version') return [];
-    if (entry.kind !== 'batch') return describeEntry(entry, currency, { event: shownEvent?.id });
+    if (entry.kind !== 'batch') return describeEntry(entry, site, { event: shownEvent?.id });
     const commands = entry.commands.filter((command) => !isHousekeeping(command) && !isSideStep(command));
-    return commands.length === 0 ? [] : describeEntry({ ...entry, commands }, currency, { event: shownEvent?.id });
+    return commands.length === 0 ? [] : describeEntry({ ...entry, commands }, site, { event: shownEvent?.id });
   }
 
   private formatRow(slots: string, ballot: string, [kiosk, entry]: Cells): string {
     const slotWidth = Math.max('slot'.length, 2 * String(this.response.state.applied).length + 1);
     const columns = `${slots.padEnd(slotWidth)}  ${ballot.padEnd('ballot'.length)}  ${kiosk.padEnd('kiosk'.length)}  `;
-    return breakLine(`${columns}${entry}`, /(?<=[,+]) | (?=->|\[|until )/, ' '.repeat(columns.length + 2));
+    return breakLine(`${columns}${entry}`, /(?<=[,;+]) | (?=->|\[|until )/, ' '.repeat(columns.length + 2));
   }
 }
 
 /** Formats a single log entry as one line, with the details of `show --all`. */
-export function formatLogEntry(entry: LogEntryView, currency: string): string {
-  const texts = describeEntry(entry, currency, null).map(([kiosk, text]) => (kiosk === '' ? text : `kiosk ${kiosk}: ${text}`));
+export function formatLogEntry(entry: LogEntryView, site: Site): string {
+  const texts = describeEntry(entry, site, null).map(([kiosk, text]) => (kiosk === '' ? text : `kiosk ${kiosk}: ${text}`));
   return `${entry.slot}  ${entry.ballot}  ${texts.join('; ')}`;
 }
 
@@ -135,7 +140,7 @@ function formatLostHolds({ name, lostHolds = [] }: EventState): readonly string[
 /** Asks for the short form of an entry, which has no request ids and does not name `event`. Null asks for all details. */
 type Brevity = { readonly event: string | undefined } | null;
 
-function describeEntry(entry: LogEntryView, currency: string, brevity: Brevity): readonly Cells[] {
+function describeEntry(entry: LogEntryView, site: Site, brevity: Brevity): readonly Cells[] {
   const members = (entry.members ?? []).join(' ');
   switch (entry.kind) {
     case 'founding': {
@@ -146,29 +151,38 @@ function describeEntry(entry: LogEntryView, currency: string, brevity: Brevity):
     case 'no-op':
       return [['', 'no-op']];
     case 'version':
-      return [['', `commands of version ${entry.version ?? '?'} may follow`]];
+      return [['', messages.log.version(entry.version ?? 0)]];
     case 'recovery': {
       const unseenText = (entry.unseen ?? []).map(({ event, n }) => `, ${n} of ${event} may have been sold unseen`).join('');
       const goneText = (['retired', 'stolen'] as const).map((list) => (entry[list] ? `, ${list} ${entry[list].join(' ')}` : '')).join('');
       return [['', `recovery: generation ${entry.generation ?? '?'} begins, members ${members}${goneText}${unseenText}`]];
     }
     case 'configuration':
-    case 'batch': {
-      if (entry.commands.length === 0) return [['', 'time: sales or a hold ended, or a wrong time was corrected']];
-      const newMembers = entry.inForce === undefined ? 'members unchanged' : `members ${members} from slot ${entry.inForce}`;
+    case 'batch':
+      if (entry.commands.length === 0) return [['', messages.log.time]];
       return entry.commands.map((command) => {
-        const success = command.op === 'change' && !command.change.startsWith('leader') ? newMembers : 'ok';
-        return [String(command.kiosk), describeCommand(command, success, currency, brevity)];
+        const context = { ...site, clerks: [], messages };
+        const [text = describeCommand(command, context), success] = describeAsTyped(command, entry, brevity);
+        const notes = `${command.result.duplicate ? ', a repeat without effect' : ''}${brevity === null ? ` [${command.requestId}]` : ''}`;
+        return [String(command.kiosk), `${text} -> ${(command.result.ok && success) || describeOutcome(command, context)}${notes}`];
       });
-    }
   }
 }
 
-/** `success` is the outcome of a command that has no text of its own for it. */
-function describeCommand(command: LoggedCommand, success: string, currency: string, brevity: Brevity): string {
-  const { requestId, result } = command;
-  const { logView } = findLoggedDefinition(command.op);
-  const outcome = result.ok ? (logView.formatResult?.(result, currency) ?? success) : `refused: ${result.reason.replaceAll('_', ' ')}`;
-  const notes = [command.offline && ', offline', result.duplicate && ', a repeat without effect', brevity === null && ` [${requestId}]`];
-  return `${logView.formatCommand(command, currency, brevity?.event)} -> ${outcome}${notes.filter(Boolean).join('')}`;
+/** Describes a sale or a change of members as briefly as it is typed at the prompt. All other commands read as in the window's log. */
+function describeAsTyped(command: LoggedCommand, entry: LogEntryView, brevity: Brevity): readonly [text?: string, success?: string] {
+  if (command.op === 'change') {
+    const text = `change ${command.change}`.replace('change add', 'add_kiosk').replace('change retire', 'retire');
+    if (command.change.startsWith('leader')) return [text, 'ok'];
+    return [text, entry.inForce === undefined ? 'members unchanged' : `members ${entry.members?.join(' ')} from slot ${entry.inForce}`];
+  }
+  if (command.op !== 'buy') return [];
+  const { n, items, result } = command;
+  const text = `buy ${items.every(({ event }) => event === brevity?.event) ? n : items.map((item) => `${item.n} ${item.event}`).join(' + ')}`;
+  if (!result.ok) return [text];
+  // Ticket numbers are unique only within an event.
+  const sold = groupByEvent(result.items).map(
+    (group, _, { length }) => `${length > 1 ? `${group[0]!.event} ` : ''}${formatTickets(group.flatMap(({ tickets }) => tickets))}`,
+  );
+  return [text, `${sold.join(', ')} (sale ${formatId(result.sale)})`];
 }

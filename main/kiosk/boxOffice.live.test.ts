@@ -56,8 +56,8 @@ describe('with the command-line client', () => {
     });
     expect(await run('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
     const stdout = await site.runTextCommand(1, 'show');
-    expect(stdout).toContain('event change opera: 1 tickets, adult $45.00');
-    expect(stdout).toContain('clerk add mia: name Mia');
+    expect(stdout).toMatch(/Event opera changed: 1 ticket; adult \$45\.00/i);
+    expect(stdout).toContain('Clerk mia added: name Mia');
     expect(stdout).not.toMatch(/4711|salt/);
   });
 

@@ -53,8 +53,8 @@ describe('a sale', () => {
     expect(await site.runJsonCommand(1, 'void 999.9')).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect(await site.firstEvent(1)).toMatchObject({ sold: 3 });
     const text = await site.runTextCommand(3, 'show');
-    expect(text).toMatch(/cancel three -> sale \d+-1 undone, tickets \d+-\d+ back/);
-    expect(text).toMatch(/void \d+-1 \(wrong day\) -> ok, tickets/);
+    expect(text).toMatch(/Cancel three -> sale \d+-1 undone, tickets \d+-\d+ back/);
+    expect(text).toMatch(/Refund sale \d+-1 \(wrong day\)\s+-> .* refunded: tickets/);
   });
 
   it('can only be voided once a ticket was claimed for printing, and a second claim is a copy', async () => {

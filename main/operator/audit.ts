@@ -120,7 +120,7 @@ class HistoryReader {
 
   /** Records that this history differs from `other` at `slot`. The rest is still read, to compute the totals and check the signature. */
   markDivergence(other: HistoryReader, slot: number): void {
-    const [entry, otherEntry] = [this, other].map(({ currentEntry, verifier }) => formatEntry(currentEntry, verifier.currency));
+    const [entry, otherEntry] = [this, other].map(({ currentEntry, verifier }) => formatEntry(currentEntry, verifier.venue));
     const what = `it differs here from ${other.source.name}, which has: ${otherEntry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
     this.finding = { slot, what, entry: entry! };
   }

@@ -135,8 +135,8 @@ export class HistoryVerifier {
     return this.tickets.inventory.describeOverbooking();
   }
 
-  get currency(): string {
-    return this.tickets.venueSettings?.currency ?? NO_CURRENCY;
+  get venue(): Pick<VenueSettings, 'currency' | 'timeZone'> {
+    return this.tickets.venueSettings ?? { currency: NO_CURRENCY, timeZone: 'UTC' };
   }
 
   /** What the verified entries record about the site, or null until the first entry has been verified. */
@@ -167,7 +167,7 @@ export class HistoryVerifier {
       returned: this.refundedTickets,
       taken: this.revenueCents,
       givenBack: this.refundedCents,
-      currency: this.currency,
+      currency: this.venue.currency,
     };
   }
 
@@ -189,14 +189,14 @@ export class HistoryVerifier {
   }
 
   private createFinding(entry: unknown, what: string): InvalidEntry {
-    return { slot: this.nextSlot, what, entry: formatEntry(entry, this.currency) };
+    return { slot: this.nextSlot, what, entry: formatEntry(entry, this.venue) };
   }
 }
 
 /** Formats an entry as one line, or as JSON if it is invalid. */
-export function formatEntry(entry: unknown, currency: string): string {
+export function formatEntry(entry: unknown, venue: HistoryVerifier['venue']): string {
   try {
-    return formatLogEntry(toLogEntryView(entry as AppliedEntry), currency);
+    return formatLogEntry(toLogEntryView(entry as AppliedEntry), { ...venue, events: [] });
   } catch {
     return JSON.stringify(entry)?.slice(0, 1_000) ?? String(entry);
   }

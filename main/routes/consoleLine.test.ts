@@ -18,7 +18,7 @@ function showResponse(request: Extract<Request, { op: 'show' }>, applied = LAST_
     { length: to - from + 1 },
     (_, index): LogEntryView => ({ slot: from + index, ballot: '1.0.1', kind: 'recovery', commands: [] }),
   );
-  const state = { events: [], members: [1], leader: 1, applied, hash: '' };
+  const state = { events: [], members: [1], leader: 1, applied, hash: '', timeZone: 'UTC' };
   return { ok: true, op: 'show', confirmed: true, state, log, firstSlot, ...(to < applied ? { nextSlot: to + 1 } : {}) };
 }
 

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
+import { findLineNames, findName } from '../../shared/api/orderText';
 import type { PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
@@ -14,7 +15,6 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
-import { findLineNames, findName } from './orderText';
 
 interface PinDialogProps {
   /** The permission that the approver must have. */

@@ -1,5 +1,6 @@
 import { CircleCheck, CircleHelp, CircleX, FileText, Hourglass, Send } from 'lucide-react';
 import { useState } from 'react';
+import { spansSeveralEvents } from '../../shared/api/orderText';
 import {
   isAwaitingDecision,
   isInProgress,
@@ -10,6 +11,7 @@ import {
 } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import type { KioskView } from '../../shared/api/service';
+import { groupBy } from '../../shared/domain/groupBy';
 import { isReplacementPrint } from '../../shared/domain/sales';
 import { formatReportTitle } from '../../shared/i18n/shiftText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
@@ -19,8 +21,6 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTime } from '../ui/format';
-import { groupBy } from './groupBy';
-import { spansSeveralEvents } from './orderText';
 import { describeRemedy, findBlockingPrinter, findPrintOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
 import { OpenButton } from './Toast';
 import { VoidDialog } from './VoidDialog';

@@ -1,9 +1,9 @@
+import { groupByEvent } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
 import { findReplacements, type ReplacementView } from '../../shared/domain/sales';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
-import { groupByEvent } from './orderText';
 
 /** A ticket that has not been refunded. */
 export interface ValidTicket {

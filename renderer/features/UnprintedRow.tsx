@@ -1,10 +1,10 @@
 import { Printer } from 'lucide-react';
+import { findName, formatSale, formatSoldItems } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { findName, formatSale, formatSoldItems } from './orderText';
 import { listValidItems } from './TicketChoice';
 
 interface UnprintedRowProps {
@@ -27,9 +27,9 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
   return (
     <li className="open-row" data-testid="unprinted-sale">
       <div className="open-text">
-        <strong>{formatSoldItems(items)}</strong>
+        <strong>{formatSoldItems(items, messages)}</strong>
         <span>
-          {formatSale(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
+          {formatSale(sale.sale, items, tickets, messages)} · {formatMoney(total, view.site.currency)}
         </span>
         {isKioskUnreachable && <span className="text-warn semibold">{messages.print.kioskUnreachable}</span>}
         {hasPrintClaims && <span className="text-warn semibold">{warning}</span>}

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { DoorOpen, Hash, ScanLine, TriangleAlert, Undo2, Users, X } from 'lucide-react';
 import { type SyntheticEvent, useRef, useState } from 'react';
+import { findName } from '../../shared/api/orderText';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
@@ -12,7 +13,6 @@ import { routeQuery } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { ALL, listEventOptions, Picker } from '../features/filters';
 import { isGateConflict } from '../features/offline';
-import { findName } from '../features/orderText';
 import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { useResumedChoice } from '../features/useResumedChoice';

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
+import { findName } from '../../shared/api/orderText';
 import type { GateTicket, KioskView } from '../../shared/api/service';
 import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery } from '../api/queries';
 import { isOffline } from '../features/offline';
-import { findName } from '../features/orderText';
 import { Keypad } from '../input/Keypad';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';

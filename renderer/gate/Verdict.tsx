@@ -1,9 +1,9 @@
 import { CircleCheckBig, CircleX, IdCard, ScanLine, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { findName } from '../../shared/api/orderText';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { getSiteTime } from '../api/clock';
-import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { ErrorText, refusalError } from '../ui/errors';
 import { formatShortDateTime } from '../ui/format';

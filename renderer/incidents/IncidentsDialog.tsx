@@ -1,8 +1,8 @@
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { IncidentView } from '../../shared/domain/incidents';
 import { describeIncident } from '../../shared/i18n/incidentText';
 import { useCall } from '../api/queries';
-import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';

@@ -1,4 +1,5 @@
 import { ClipboardCheck, DatabaseBackup, Pencil, Plus } from 'lucide-react';
+import { findName } from '../../shared/api/orderText';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
@@ -7,7 +8,6 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { isMember, isNonVoter } from '../../shared/readiness/members';
 import { useRoute } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
-import { findName } from '../features/orderText';
 import { useStoppedKiosks } from '../features/useStoppedKiosks';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

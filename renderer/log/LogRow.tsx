@@ -1,9 +1,5 @@
 import { ArrowRightLeft, Ban, Crown, List, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import { findBallotLeader } from '../../shared/ballot';
-import { SYSTEM_CLERK } from '../../shared/constants';
-import { useSaleView } from '../api/queries';
 import {
   describeLoggedCommand,
   describeOutcome,
@@ -12,9 +8,13 @@ import {
   listNewSales,
   listSupersededSales,
   type SiteContext,
-} from '../features/commandText';
+} from '../../shared/api/commandText';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import { findName, formatSoldItems } from '../../shared/api/orderText';
+import { findBallotLeader } from '../../shared/ballot';
+import { SYSTEM_CLERK } from '../../shared/constants';
+import { useSaleView } from '../api/queries';
 import { isConflictNote } from '../features/notes';
-import { findName, formatSoldItems } from '../features/orderText';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -339,7 +339,7 @@ function SaleRow({ id, site, onPrint }: { id: string } & Pick<LogRowProps, 'site
             status === 'live' && reversals.length > 0 && messages.sales.partlyRefunded,
           )}
         </strong>
-        {joinFacts(formatSoldItems(items), comp?.guest ?? heldFor)}
+        {joinFacts(formatSoldItems(items, messages), comp?.guest ?? heldFor)}
         <span className="quiet">
           {joinFacts(formatTimestamp(at, site.timeZone), describeActors({ kiosk, clerk, approver: comp?.approver ?? undefined }, site))}
         </span>

@@ -69,7 +69,7 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   const [details, setDetails] = useState<readonly LogEntryView[] | null>(null);
   const [logLayout, setLogLayout] = useState<LogLayout>({ firstSlot: 1, folds: [], ballots: [] });
   const section = findLogSection(logLayout.firstSlot, view.applied, anchor);
-  const site = { ...view.site, events: view.events, clerks: view.session.clerks };
+  const site = { ...view.site, events: view.events, clerks: view.session.clerks, messages };
   const search = useLogFilter(filter, site, view.applied, logLayout.firstSlot, matchLimit, targetSlot ?? view.applied);
   const matches = filter === null ? null : (search.scan?.matches ?? []);
   // A candidate has a ballot too, but the kiosk sells only once it has won.

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import { messages } from '../messages';
 import {
   advanceScan,
   findNextRange,
@@ -12,7 +13,7 @@ import {
   toKindFilter,
 } from './useLogFilter';
 
-const SITE = { currency: 'USD', timeZone: 'UTC', clerks: [{ id: 'zoe', name: 'Zoë Müller' }], events: [] };
+const SITE = { currency: 'USD', timeZone: 'UTC', clerks: [{ id: 'zoe', name: 'Zoë Müller' }], events: [], messages };
 
 const within = (scope: string | null, search = ''): LogFilter => ({ scope, search, guestSales: [] });
 

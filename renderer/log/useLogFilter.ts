@@ -1,6 +1,8 @@
 import { hashKey, skipToken, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
+import { describeLoggedCommand, describeOutcome, listNewSales, listSupersededSales, type SiteContext } from '../../shared/api/commandText';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import { findName } from '../../shared/api/orderText';
 import { SEARCH_SALES_MAX } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
@@ -8,8 +10,6 @@ import { matchesWordStarts } from '../../shared/domain/search';
 import { formatId, LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { routeQuery } from '../api/queries';
-import { describeLoggedCommand, describeOutcome, listNewSales, listSupersededSales, type SiteContext } from '../features/commandText';
-import { findName } from '../features/orderText';
 import { parseTypedAmount } from '../input/amount';
 import { messages } from '../messages';
 import { formatMoney, formatTime } from '../ui/format';

@@ -1,12 +1,12 @@
 import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ActionView } from '../../shared/api/actions';
+import { describeCommand, describeCount } from '../../shared/api/commandText';
+import { findName, formatSale } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
-import { describeCommand, describeCount } from '../features/commandText';
 import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
-import { findName, formatSale } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, getCheckingText, useAction } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
@@ -79,7 +79,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
     <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
       <div className="open-text">
         <strong>
-          {messages.actions.states[state]} · {describeCommand(command, { ...view.site, events: view.events, clerks })}
+          {messages.actions.states[state]} · {describeCommand(command, { ...view.site, events: view.events, clerks, messages })}
         </strong>
         <span>
           {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : describeOutcome(action, view.site.currency)}
@@ -126,7 +126,7 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
     case 'buy': {
       const { sale, items, tickets, total, payment } = response;
       const changeText = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
-      return `${formatSale(sale, items, tickets)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
+      return `${formatSale(sale, items, tickets, messages)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
     }
     case 'void':
       return (
@@ -142,7 +142,7 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
         (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`)
       );
     case 'shift':
-      return response.closed ? describeCount(response.closed, currency) : messages.actions.doneText;
+      return response.closed ? describeCount(response.closed, { currency, messages }) : messages.actions.doneText;
     default:
       return messages.actions.doneText;
   }

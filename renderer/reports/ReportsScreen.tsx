@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import { findName } from '../../shared/api/orderText';
 import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
@@ -8,7 +9,6 @@ import { getSiteTime, useNow } from '../api/clock';
 import { queryClient, routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../features/filters';
-import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';

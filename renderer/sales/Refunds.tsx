@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { DueRefund, RefundsResponse } from '../../shared/commands/refunds';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useSaleView } from '../api/queries';
-import { findName } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

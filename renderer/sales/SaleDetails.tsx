@@ -1,5 +1,6 @@
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
+import { findName, formatCount, groupByEvent } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
@@ -10,7 +11,6 @@ import { getSiteTime } from '../api/clock';
 import { useCall, useRoute } from '../api/queries';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
-import { findName, formatCount, groupByEvent } from '../features/orderText';
 import { PrintJobRow } from '../features/PrintJobRow';
 import { findSupersedingReplacement } from '../features/TicketChoice';
 import { toast } from '../features/Toast';

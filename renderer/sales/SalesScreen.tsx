@@ -1,6 +1,7 @@
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { hasAccess } from '../../shared/api/access';
+import { formatSoldCategories, formatSoldEvents, groupByEvent, spansSeveralEvents } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
@@ -19,7 +20,6 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
-import { formatSoldCategories, formatSoldEvents, groupByEvent, spansSeveralEvents } from '../features/orderText';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -254,13 +254,13 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
         <span className="sale-line strip semibold">
           <span className="sale-key">{formatShortDateTime(sale.at, view.site.timeZone, getSiteTime())}</span>
           <span className="sale-what fill clamp">
-            {[sale.heldFor ?? sale.comp?.guest, formatSoldCategories(items)].filter(Boolean).join(': ')}
+            {[sale.heldFor ?? sale.comp?.guest, formatSoldCategories(items, messages)].filter(Boolean).join(': ')}
           </span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
         {groupByEvent(items).map((group) => (
           <span key={group[0]!.event} className="sale-event clamp">
-            {spansSeveralEvents(items) ? formatSoldEvents(group) : group[0]!.eventName}
+            {spansSeveralEvents(items) ? formatSoldEvents(group, messages) : group[0]!.eventName}
           </span>
         ))}
         <span className="sale-line strip note">

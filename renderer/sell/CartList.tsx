@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
 import { Fragment, useRef, useState } from 'react';
+import { findLineNames, findName, formatOrderLine, groupByEvent, spansSeveralEvents } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { getSiteTime } from '../api/clock';
-import { findLineNames, findName, formatOrderLine, groupByEvent, spansSeveralEvents } from '../features/orderText';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -75,7 +75,7 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
         <IconButton
           icon={X}
           kind="quiet"
-          label={messages.cart.remove(formatOrderLine(n, eventName, categoryName))}
+          label={messages.cart.remove(formatOrderLine(n, eventName, categoryName, messages))}
           onClick={ignoreDoubleTap(() => onRemove(line))}
         />
       </li>

@@ -1,5 +1,6 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { PendingSale } from '../../shared/api/checkout';
+import { findLineNames, findName, formatCount, formatOrder, groupByEvent } from '../../shared/api/orderText';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
@@ -9,7 +10,6 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots, showsProtocol } from '../features/AgreementDots';
 import { LargeAmount, RefundDue } from '../features/LargeAmount';
 import { countLocalStock, isOffline } from '../features/offline';
-import { findLineNames, findName, formatCount, formatOrder, groupByEvent } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
 import { addHoldToStock } from '../features/stock';
 import { toast } from '../features/Toast';
@@ -63,7 +63,7 @@ function ResultContent(props: ResultPanelProps) {
   const offline = isOffline(view);
   const renderOrder = ({ order }: PendingSale) => (
     <p className="semibold">
-      {formatOrder(order.items, view.events)} · {formatMoney(order.expects, currency)}
+      {formatOrder(order.items, view.events, messages)} · {formatMoney(order.expects, currency)}
     </p>
   );
   switch (state.kind) {

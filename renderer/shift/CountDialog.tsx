@@ -1,8 +1,8 @@
 import { type FormEvent, useState } from 'react';
+import { describeCount } from '../../shared/api/commandText';
 import type { KioskView } from '../../shared/api/service';
 import type { BlindShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { notify } from '../api/call';
-import { describeCount } from '../features/commandText';
 import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline, mightBeOffline } from '../features/offline';
 import { toast } from '../features/Toast';
@@ -51,7 +51,7 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
     onClose();
     if (!isTakeover || response.op !== 'shift' || response.closed === undefined) return;
     const isOff = response.closed.difference !== 0;
-    toast(<span className={isOff ? 'text-warn' : ''}>{describeCount(response.closed, currency)}</span>, { stays: isOff });
+    toast(<span className={isOff ? 'text-warn' : ''}>{describeCount(response.closed, { currency, messages })}</span>, { stays: isOff });
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();

@@ -1,11 +1,11 @@
 import { hasAccess } from '../../shared/api/access';
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { ShiftHeader, ShiftView } from '../../shared/domain/shifts';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { CsvButton } from '../features/ExportButton';
 import { Picker } from '../features/filters';
-import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { formatMoney, formatTimeRange } from '../ui/format';
 

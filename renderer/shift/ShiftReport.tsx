@@ -2,6 +2,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import { EyeOff, Pencil, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
+import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { BlindShiftReport, CashMovement, ShiftReport as Report, ShiftView } from '../../shared/domain/shifts';
@@ -19,7 +20,6 @@ import {
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { routeQuery, useCall } from '../api/queries';
 import { PdfButton } from '../features/ExportButton';
-import { findName } from '../features/orderText';
 import { PrintJobRow } from '../features/PrintJobRow';
 import { toast } from '../features/Toast';
 import { messages } from '../messages';

@@ -1,10 +1,10 @@
 import { CircleCheckBig } from 'lucide-react';
 import { useState } from 'react';
 import { managesClerks } from '../../shared/api/access';
+import { findName } from '../../shared/api/orderText';
 import type { SessionView } from '../../shared/api/session';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { useCall } from '../api/queries';
-import { findName } from '../features/orderText';
 import { CodeField } from '../input/CodeField';
 import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';

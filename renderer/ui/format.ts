@@ -1,7 +1,7 @@
 import { HOUR_MS } from '../../shared/constants';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { formatPlainAmount, getCentsPerCurrencyUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
-import { getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
+import { formatLongDate, getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
 
 const numberFormat = (options: Intl.NumberFormatOptions) => getNumberFormat(messages.locale, options);
@@ -89,10 +89,9 @@ export function formatEventDate(starts: string, timeZone: string, now: Date, all
   };
 }
 
-/** Formats an ISO 8601 time with weekday, date and time of day. If `allDay` is set, the time of day is shown as "to be announced". */
+/** `formatLongDate` in the current language. */
 export function formatFullDate(isoTime: string, timeZone: string, allDay?: true): string {
-  if (allDay) return messages.events.withoutTime(dateFormat({ timeZone, dateStyle: 'full' }).format(new Date(isoTime)));
-  return dateFormat({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(isoTime));
+  return formatLongDate(isoTime, timeZone, messages, allDay);
 }
 
 /** Formats an event's start date and time in the short form used in lists. */

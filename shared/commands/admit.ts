@@ -143,8 +143,6 @@ export const admit = {
       ...(manual && { manual }),
     }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
-    formatCommand: ({ change, number, event, sale, manual }) =>
-      `admit ${number} of ${event}, sale ${formatId(sale)}${change === 'in' ? '' : ` --${change}`}${manual ? ' (manual)' : ''}`,
   }),
 } as const satisfies LoggedDefinition;
 

@@ -154,14 +154,6 @@ export const buy = {
       ...(guest !== undefined && { guest }),
     }),
     result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTicketNumbers(items), total, payment, shift }),
-    formatCommand: ({ n, items }, _, shownEvent) =>
-      `buy ${items.every(({ event }) => event === shownEvent) ? n : items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
-    formatResult({ sale, items }) {
-      const groups = groupByEvent(items);
-      // Ticket numbers are unique only within an event.
-      const sold = groups.map(({ event, tickets }) => `${groups.length > 1 ? `${event} ` : ''}${formatTickets(tickets)}`);
-      return `${sold.join(', ')} (sale ${formatId(sale)})`;
-    },
   }),
 } as const satisfies LoggedDefinition;
 

@@ -62,8 +62,5 @@ export const cancel = {
   logView: defineLogView({
     command: ({ target }: CancelCommand) => ({ target }),
     result: ({ sale, items }: CancelResult) => ({ ...(sale !== null && { sale }), ...withTicketNumbers(items) }),
-    formatCommand: ({ target }) => `cancel ${target}`,
-    formatResult: ({ sale, tickets }) =>
-      `${sale === undefined ? 'never sold' : `sale ${formatId(sale)} undone`}${tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -89,7 +89,6 @@ export const change = {
       change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,
     }),
     result: (_: AppliedResult<'change'>) => ({}),
-    formatCommand: ({ change }) => `change ${change}`.replace('change add', 'add_kiosk').replace('change retire', 'retire'),
   }),
 } as const satisfies LoggedDefinition;
 

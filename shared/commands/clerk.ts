@@ -118,7 +118,6 @@ export const clerk = {
       ...(resetCodeHash === undefined ? {} : { byResetCode: true }),
     }),
     result: (_: ClerkResult) => ({}),
-    formatCommand: ({ change, byResetCode }) => `clerk ${change}${byResetCode ? ', by the reset code' : ''}`,
   }),
 } as const satisfies LoggedDefinition;
 

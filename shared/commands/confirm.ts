@@ -46,7 +46,5 @@ export const confirm = {
       ...(missing && { missing: true }),
     }),
     result: ({ sale }: ConfirmResult) => ({ sale }),
-    formatCommand: ({ sale, n, receipt, missing }) =>
-      `${missing ? 'not printed' : 'issued'} ${receipt ? 'receipt' : n} of ${formatId(sale)}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -68,10 +68,6 @@ export interface EntryDefinition {
 interface LogView<Command, Result, PublicCommand, PublicResult> {
   command(command: Command): PublicCommand;
   result(result: Result): PublicResult;
-  /** Formats the command for a line of `show`. `shownEvent` is the event in its first line, which need not be named again. */
-  formatCommand(command: PublicCommand, currency: string, shownEvent?: string): string;
-  /** Formats the result for a line of `show`. The default is "ok". */
-  formatResult?(result: PublicResult, currency: string): string;
 }
 
 /** Returns its argument unchanged. It exists so that the compiler infers the public types from `command` and `result`. */

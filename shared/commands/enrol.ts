@@ -28,6 +28,5 @@ export const enrol = {
   logView: defineLogView({
     command: ({ enrolment, name, host, port }: EnrolCommand) => ({ enrolled: enrolment.kiosk, name, address: `${host}:${port}` }),
     result: (_: AppliedResult<'enrol'>) => ({}),
-    formatCommand: ({ enrolled, name, address }) => `enrol ${enrolled} ${JSON.stringify(name)} ${address}`,
   }),
 } as const satisfies EntryDefinition;

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT } from '../constants';
-import { formatMoney } from '../domain/money';
-import { type CategorySpec, categorySchema, eventSchema, nameIdSchema } from '../domain/site';
+import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
@@ -132,7 +131,6 @@ export const event = {
       action: { op, action },
     }),
     result: (_: EventResult) => ({}),
-    formatCommand: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${formatEventDetails(action, currency)}`,
   }),
 } as const satisfies LoggedDefinition;
 
@@ -209,43 +207,7 @@ function parseEventTime(text: string, option: string): string {
   return text;
 }
 
-function formatEventDetails(action: EventAction, currency: string): string {
-  if (action.kind === 'create') {
-    const { capacity, categories, keep } = action.event;
-    return `: ${capacity} tickets, ${formatPriceList(categories, currency)}${keep ? `, keep ${keep} at each kiosk` : ''}`;
-  }
-  if (action.kind !== 'change') return '';
-  const parts = [
-    action.name === undefined ? '' : `name ${action.name}`,
-    action.starts === undefined ? '' : `starts ${action.starts === null ? 'at no time' : formatStart(action)}`,
-    action.uid === undefined ? '' : 'linked to a calendar',
-    action.ends === undefined ? '' : `ends ${action.ends ?? 'three hours after its start'}`,
-    action.salesEnd === undefined ? '' : `sales end ${action.salesEnd ?? 'when it is over'}`,
-    action.capacity === undefined ? '' : `${action.capacity} tickets`,
-    action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
-    action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
-    formatPriceList(action.categories ?? [], currency),
-    (action.prices ?? []).map(({ category, price }) => `${category} ${formatMoney(price, currency)}`).join(', '),
-    (action.quotas ?? []).map(({ category, quota }) => `${category} ${formatQuota(quota)}`).join(', '),
-    action.idChecks === undefined ? '' : `check ID for ${action.idChecks.join(' and ') || 'nobody'}`,
-  ];
-  return `: ${parts.filter((part) => part !== '').join(', ')}`;
-}
-
 /** Formats the start of an event for the command line. */
 export function formatStart({ starts, allDay }: Pick<Extract<EventAction, { kind: 'change' }>, 'starts' | 'allDay'>): string {
   return allDay ? `${starts?.split('T')[0]} (time TBA)` : (starts ?? 'no date');
-}
-
-function formatQuota(quota: number | null): string {
-  return quota === null ? 'without a quota' : `at most ${quota}`;
-}
-
-function formatPriceList(categories: readonly CategorySpec[], currency: string): string {
-  return categories
-    .map(
-      ({ id, price, quota, checkId }) =>
-        `${id} ${formatMoney(price, currency)}${quota === undefined ? '' : ` (${formatQuota(quota)})`}${checkId ? ' (check ID)' : ''}`,
-    )
-    .join(', ');
 }

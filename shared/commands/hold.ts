@@ -116,10 +116,5 @@ export const hold = {
   logView: defineLogView({
     command: ({ op, action }: HoldCommand) => ({ action: { op, action } }),
     result: ({ hold }: HoldResult) => ({ hold }),
-    formatCommand: ({ action: { action } }) =>
-      action.kind === 'release'
-        ? `hold release ${formatId(action.hold)}`
-        : `hold ${action.n} ${action.event}${action.replaces ? ` replaces ${formatId(action.replaces)}` : ''} until ${action.until} for ${action.for}`,
-    formatResult: ({ hold }) => `hold ${formatId(hold)}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -80,7 +80,5 @@ export const importLedger = {
   logView: defineLogView({
     command: ({ sale }: ImportCommand) => ({ sellers: [sale.clerk] }),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
-    formatCommand: () => 'import',
-    formatResult: formatSalesReport,
   }),
 } as const satisfies LoggedDefinition;

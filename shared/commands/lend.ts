@@ -3,8 +3,6 @@ import { MAX_RESERVE_PER_EVENT, MAX_RESERVE_TOTAL } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
 import { reserveSchema, type TicketNumbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
-import { formatTicketNumbers } from '../i18n/reserveText';
-import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
 
@@ -38,7 +36,5 @@ export const lend = {
   logView: defineLogView({
     command: (_: LendCommand) => ({}),
     result: ({ reserve, lent }: LendResult) => ({ ...(reserve !== null && { reserve }), lent }),
-    formatCommand: () => 'lend',
-    formatResult: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${formatId(reserve)}, ${formatTicketNumbers(lent)}`),
   }),
 } as const satisfies EntryDefinition;

@@ -40,7 +40,5 @@ export const payment = {
   logView: defineLogView({
     command: ({ sale }: PaymentCommand) => ({ sale }),
     result: ({ sale, total, payment }: PaymentResult) => ({ sale, total, payment }),
-    formatCommand: ({ sale }) => `payment of ${formatId(sale)}`,
-    formatResult: ({ payment }) => `ok, ${payment.kind}`,
   }),
 } as const satisfies LoggedDefinition;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { formatId, formatPrintKinds } from '../i18n/ticketText';
+import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceiptRefinement } from './fields';
 
@@ -49,7 +49,5 @@ export const print = {
   logView: defineLogView({
     command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
     result: ({ sale, copies, replacements }: PrintResult) => ({ sale, copies, ...(replacements && { replacements }) }),
-    formatCommand: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${formatId(sale)}`,
-    formatResult: (result) => formatPrintKinds(result),
   }),
 } as const satisfies LoggedDefinition;

@@ -53,7 +53,5 @@ export const replace = {
   logView: defineLogView({
     command: ({ sale, tickets }: ReplaceCommand) => ({ sale, ...(tickets && { n: tickets.length }) }),
     result: ({ sale, items }: ReplaceResult) => ({ sale, ...withTicketNumbers(items) }),
-    formatCommand: ({ n, sale }) => `replace ${n === undefined ? '' : `${n} of `}${formatId(sale)}`,
-    formatResult: ({ tickets }) => `ok, ${formatTickets(tickets)} replaced`,
   }),
 } as const satisfies LoggedDefinition;

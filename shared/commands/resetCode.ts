@@ -25,6 +25,5 @@ export const resetCode = {
   logView: defineLogView({
     command: (_: ResetCodeCommand) => ({}),
     result: (_: ResetCodeResult) => ({}),
-    formatCommand: () => 'new reset code',
   }),
 } as const satisfies LoggedDefinition;

@@ -4,7 +4,7 @@ import { type RequestId, reserveIdSchema } from '../domain/ids';
 import { MAX_SALES_PER_SETTLE, type ReconciliationNote, reserveSaleSchema, type TicketNumbers } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
 import { toEnglish } from '../i18n/messages';
-import { describeReconciliationNote, formatTicketNumbers } from '../i18n/reserveText';
+import { describeReconciliationNote } from '../i18n/reserveText';
 import { formatId, formatTicketRanges } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields } from './fields';
@@ -55,8 +55,6 @@ export const settle = {
   logView: defineLogView({
     command: ({ reserve, sales }: SettleCommand) => ({ reserve, sellers: [...new Set(sales.map(({ clerk }) => clerk))] }),
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
-    formatCommand: ({ reserve }) => `settle ${formatId(reserve)}`,
-    formatResult: (result) => `${formatTicketNumbers(result.freed)} back, ${formatSalesReport(result)}`,
   }),
 } as const satisfies EntryDefinition;
 

@@ -108,13 +108,6 @@ export const shift = {
   logView: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
-    formatCommand({ action: { action } }, currency) {
-      if (action.kind === 'open') return `shift open with ${formatMoney(action.float, currency)}`;
-      if (action.kind === 'float') return `shift float ${formatMoney(action.float, currency)}`;
-      if (action.kind === 'close') return `shift close ${action.shift}`;
-      return `shift ${action.kind} ${formatMoney(action.cents, currency)} (${action.reason})`;
-    },
-    formatResult: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : formatDrawerCount(closed, currency)),
   }),
 } as const satisfies LoggedDefinition;
 

@@ -37,6 +37,7 @@ export interface ShowSummary {
     readonly leader: KioskId | null;
     readonly applied: Slot;
     readonly hash: string;
+    readonly timeZone: string;
     /** The reserves that are lent to kiosks. Omitted if there are none. */
     readonly reserves?: readonly ReserveView[];
     /** What recoveries have held back. Omitted if there is nothing. */

@@ -41,6 +41,5 @@ export const site = {
   logView: defineLogView({
     command: ({ place, timeZone }: SiteCommand) => ({ ...(place && { place }), ...(timeZone && { timeZone }) }),
     result: (_: SiteResult) => ({}),
-    formatCommand: ({ place, timeZone }) => ['site', timeZone, place && JSON.stringify(place)].filter(Boolean).join(' '),
   }),
 } as const satisfies LoggedDefinition;

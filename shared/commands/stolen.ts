@@ -47,8 +47,6 @@ export const stolen = {
   logView: defineLogView({
     command: ({ kiosks }: StolenCommand) => ({ kiosks }),
     result: ({ reserves }: StolenResult) => ({ reserves }),
-    formatCommand: ({ kiosks }) => `stolen ${kiosks.join(' ')}`,
-    formatResult: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;
 

@@ -42,6 +42,5 @@ export const update = {
   logView: defineLogView({
     command: ({ action }: UpdateCommand) => ({ step: action.kind, ...(action.kind === 'take-turn' && { package: action.package }) }),
     result: (_: UpdateResult) => ({}),
-    formatCommand: (command) => ['update', command.step, command.package].filter(Boolean).join(' '),
   }),
 } as const satisfies LoggedDefinition;

@@ -92,9 +92,6 @@ export const voidSale = {
       ...(reason !== undefined && { reason }),
     }),
     result: ({ sale, items, total, refund }: VoidResult) => ({ sale, ...withTicketNumbers(items), total, refund }),
-    formatCommand: ({ n, sale, reason }) =>
-      `void ${n === undefined ? '' : `${n} of `}${formatId(sale)}${reason === undefined ? '' : ` (${reason})`}`,
-    formatResult: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
   }),
 } as const satisfies LoggedDefinition;
 

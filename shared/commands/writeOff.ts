@@ -68,8 +68,6 @@ export const writeOff = {
       change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
     }),
     result: ({ freed, heldBack, counts }: WriteOffResult) => ({ freed, heldBack, ...(counts && { counts }) }),
-    formatCommand: ({ reserve, change }) => `write-off ${formatId(reserve)} ${change}`.trim(),
-    formatResult: formatOutcome,
   }),
 } as const satisfies LoggedDefinition;
 

@@ -78,6 +78,7 @@ export function showResponse(request: ShowRequest, applied: number): ShowRespons
       leader: 2,
       applied,
       hash: 'abc',
+      timeZone: 'UTC',
     },
     log,
     firstSlot: 1,

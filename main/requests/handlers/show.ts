@@ -33,6 +33,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
     leader: replica.leader,
     applied: tickets.applied,
     hash: tickets.hash,
+    timeZone: tickets.venueSettings?.timeZone ?? 'UTC',
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(heldBack.length === 0 ? {} : { heldBack }),
     ...(alarms.length === 0 ? {} : { alarms }),

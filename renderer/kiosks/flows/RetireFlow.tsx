@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { findName } from '../../../shared/api/orderText';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { StartedOver } from '../../../shared/commands/invite';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
@@ -7,7 +8,6 @@ import { formatSpan } from '../../../shared/i18n/reserveText';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { LeftOpenShifts } from '../../features/LeftOpenShifts';
-import { findName } from '../../features/orderText';
 import { useEventFields } from '../../features/useEventFields';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';

@@ -112,7 +112,7 @@ export const log = {
   retry: 'Try again',
 };
 
-/** The phrases that describe a command and its result. They are used by renderer/features/commandText.ts. */
+/** The phrases that describe a command and its result. They are used by shared/api/commandText.ts. */
 export const commands = {
   done: 'recorded',
   sale: (sale: string) => `sale ${formatId(sale)}`,

@@ -1,9 +1,9 @@
-import { afterEach, describe, expect, it } from 'vitest';
-import type { CommandView, LoggedCommand, ResultView } from '../../shared/api/log';
-import { setLanguage } from '../messages';
+import { describe, expect, it } from 'vitest';
+import { CATALOGUES } from '../i18n';
 import { COMMAND_TEXTS, describeCommand, describePrintRun, describeResult } from './commandText';
+import type { CommandView, LoggedCommand, ResultView } from './log';
 
-const SITE = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
+const SITE = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [], messages: CATALOGUES.en };
 const COMMON_FIELDS = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0 };
 type LoggedAction = Extract<CommandView, { action: unknown }>['action'];
 const CREATE_EVENT: LoggedAction = {
@@ -67,8 +67,6 @@ function extractNumbers(text: string): readonly string[] {
 }
 
 describe('the words for a command in the log', () => {
-  afterEach(() => setLanguage('en'));
-
   it.each([
     ['en', CREATE_EVENT, 'Event gala created: 1 ticket; Adult €12.50, Child Free'],
     ['de', CREATE_EVENT, 'Veranstaltung gala angelegt: 1 Ticket; Adult 12,50 €, Child Gratis'],
@@ -96,9 +94,11 @@ describe('the words for a command in the log', () => {
     ['de', { op: 'shift', action: { kind: 'open', float: 10_000 } }, 'Schicht mit 100,00 € geöffnet'],
     ['de', { op: 'shift', action: { kind: 'out', shift: 1, cents: 5_000, reason: 'Tresor' } }, '50,00 € entnommen (Tresor)'],
   ] as const)('in %s', (language, action, expected) => {
-    setLanguage(language);
     // Intl puts a no-break space between the currency and the amount.
-    const description = describeCommand({ ...COMMON_FIELDS, op: action.op, action } as CommandView, SITE);
+    const description = describeCommand({ ...COMMON_FIELDS, op: action.op, action } as CommandView, {
+      ...SITE,
+      messages: CATALOGUES[language],
+    });
     expect(description.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(expected);
   });
 
@@ -166,8 +166,8 @@ describe('the words for a command in the log', () => {
     const action = ACTIONS.find((other) => other.op === op);
     const command = { ...FULL_COMMAND, op, action, ...(op === 'admit' && { change: 'in' }) } as CommandView;
     const [english, german] = (['en', 'de'] as const).map((language) => {
-      setLanguage(language);
-      return [describeCommand(command, SITE), describeResult(command, FULL_RESULT as ResultView<typeof op>, SITE)];
+      const site = { ...SITE, messages: CATALOGUES[language] };
+      return [describeCommand(command, site), describeResult(command, FULL_RESULT as ResultView<typeof op>, site)];
     });
     for (const [index, text] of english!.entries()) {
       expect(german![index]).not.toBe(text);

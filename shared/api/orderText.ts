@@ -1,9 +1,9 @@
-import type { CartLine } from '../../shared/api/checkout';
-import type { SaleView } from '../../shared/api/service';
-import type { EventState } from '../../shared/domain/events';
-import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { messages } from '../messages';
-import { groupBy } from './groupBy';
+import type { EventState } from '../domain/events';
+import { groupBy } from '../domain/groupBy';
+import type { Catalogue } from '../i18n/catalogue';
+import { formatTicketRanges } from '../i18n/ticketText';
+import type { CartLine } from './checkout';
+import type { SaleView } from './service';
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
@@ -13,7 +13,7 @@ function isolateBidi(name: string): string {
 }
 
 /** Formats one order line, for example "2 × Match, Adult". */
-export function formatOrderLine(n: number, event: string, category: string): string {
+export function formatOrderLine(n: number, event: string, category: string, messages: Catalogue): string {
   return messages.openSales.line(n, isolateBidi(event), isolateBidi(category));
 }
 
@@ -26,10 +26,10 @@ export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events:
 }
 
 /** Formats an order, for example "2 × Match, Adult + 1 × Match, Child". */
-export function formatOrder(items: readonly OrderLine[], events: readonly EventState[]): string {
+export function formatOrder(items: readonly OrderLine[], events: readonly EventState[], messages: Catalogue): string {
   const lines = items.map((item) => {
     const { eventName, categoryName } = findLineNames(item, events);
-    return formatOrderLine(item.n, eventName, categoryName);
+    return formatOrderLine(item.n, eventName, categoryName, messages);
   });
   return messages.openSales.what(lines);
 }
@@ -42,24 +42,24 @@ export function groupByEvent<T extends { readonly event: string }>(list: readonl
 }
 
 /** Formats a sale's ticket count per event, for example "3 × Match + 1 × Final". */
-export function formatSoldEvents(items: readonly NamedItem[]): string {
+export function formatSoldEvents(items: readonly NamedItem[], messages: Catalogue): string {
   const lines = groupByEvent(items).map((group) => formatCount(group, group[0]!.eventName));
   return messages.openSales.what(lines);
 }
 
 /** Formats a sale's ticket count per category, for example "2 × Adult + 1 × Child". */
-export function formatSoldCategories(items: readonly NamedItem[]): string {
+export function formatSoldCategories(items: readonly NamedItem[], messages: Catalogue): string {
   const lines = groupBy(items, ({ categoryName }) => categoryName).map((group) => formatCount(group, group[0]!.categoryName));
   return messages.openSales.what(lines);
 }
 
 /** Describes the items of a sale in one line, for example "2 × Match, Adult" or "3 × Match (2 × Adult + 1 × Child)". */
-export function formatSoldItems(items: readonly NamedItem[]): string {
+export function formatSoldItems(items: readonly NamedItem[], messages: Catalogue): string {
   const lines = groupByEvent(items).map((group) => {
     const { tickets, eventName, categoryName } = group[0]!;
     return group.length === 1
-      ? formatOrderLine(tickets.length, eventName, categoryName)
-      : `${formatSoldEvents(group)} (${formatSoldCategories(group)})`;
+      ? formatOrderLine(tickets.length, eventName, categoryName, messages)
+      : `${formatSoldEvents(group, messages)} (${formatSoldCategories(group, messages)})`;
   });
   return messages.openSales.what(lines);
 }
@@ -73,7 +73,12 @@ export function formatCount(items: readonly Pick<NamedItem, 'tickets'>[], name: 
  * Formats a sale's id and its ticket numbers. If the sale spans several events, only the ticket count is given, because each event numbers
  * its tickets separately.
  */
-export function formatSale(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
+export function formatSale(
+  sale: string,
+  items: readonly { readonly event: string }[],
+  tickets: readonly number[],
+  messages: Catalogue,
+): string {
   return spansSeveralEvents(items)
     ? messages.print.sale(sale, tickets.length)
     : messages.openSales.sale(sale, formatTicketRanges(tickets), tickets.length);

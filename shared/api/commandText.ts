@@ -1,0 +1,363 @@
+import type { ClerkActionView } from '../commands/clerk';
+import type { EventAction } from '../commands/event';
+import type { HoldAction } from '../commands/hold';
+import type { OfflineSalesReport } from '../commands/settle';
+import type { ShiftAction } from '../commands/shift';
+import type { EventState } from '../domain/events';
+import { formatMoney } from '../domain/money';
+import type { TicketNumbers } from '../domain/reserves';
+import type { DrawerCount } from '../domain/shifts';
+import type { CategorySpec } from '../domain/site';
+import { computeTakings, type Takings } from '../domain/takings';
+import type { Catalogue } from '../i18n/catalogue';
+import { formatLongDate, getDateFormat } from '../i18n/formatters';
+import { describeReconciliationNote } from '../i18n/reserveText';
+import { formatLineAmount } from '../i18n/shiftText';
+import { formatId, formatPrintKinds, formatTicketRanges, formatZNumber } from '../i18n/ticketText';
+import type { CommandView, LoggedCommand, ResultView } from './log';
+import { findLineNames, findName, formatSoldItems, groupByEvent, spansSeveralEvents } from './orderText';
+
+/** The site data and the texts that are needed to describe a command. */
+export interface SiteContext {
+  readonly currency: string;
+  readonly timeZone: string;
+  readonly messages: Catalogue;
+  readonly clerks: readonly { readonly id: string; readonly name: string }[];
+  readonly events: readonly EventState[];
+}
+
+type Op = CommandView['op'];
+type Texts = Catalogue['commands'];
+
+/** Formats one kind of logged command for display. `formatResult` is used only if the command succeeded; the default is "recorded". */
+interface CommandText<O extends Op> {
+  readonly formatCommand: (command: CommandView<O>, texts: Texts, site: SiteContext) => string;
+  readonly formatResult?: (result: ResultView<O>, texts: Texts, site: SiteContext, command: CommandView<O>) => string;
+}
+
+const money = (cents: number, site: Pick<SiteContext, 'currency' | 'messages'>) => formatMoney(cents, site.currency, site.messages.locale);
+
+/** The formatters for all commands. To add a command, add an entry here and add its texts to each language's `log.ts` in shared/i18n. */
+export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
+  buy: {
+    formatCommand: ({ items, guest }, texts, site) =>
+      joinParts(guest !== undefined && site.messages.comps.for(guest), texts.buy(describeItems(items, site))),
+    formatResult: (result, texts, site) =>
+      `${texts.sale(result.sale)}, ${describePayment(result, site)}, ${formatItemNumbers(result.items, texts)}`,
+  },
+  cancel: {
+    formatCommand: ({ target }, texts) => texts.cancel(target),
+    formatResult: ({ sale, items }, texts) =>
+      sale === undefined
+        ? texts.neverSold
+        : texts.undone(sale) + (items.length === 0 ? '' : `, ${texts.freed(formatItemNumbers(items, texts))}`),
+  },
+  void: {
+    formatCommand: ({ sale, n, reason }, texts) =>
+      (n === undefined ? texts.refund(sale) : texts.refundPart(n, sale)) + (reason === undefined ? '' : ` (${reason})`),
+    formatResult: ({ items, refund }, texts, site) =>
+      `${texts.refunded(describeTakings(refund, site))}: ${groupByEvent(items)
+        .map((group) => `${formatItemNumbers(group, texts)} (${eventName(group[0]!.event, site)})`)
+        .join(', ')}`,
+  },
+  replace: {
+    formatCommand: ({ sale }, texts) => texts.replace(sale),
+    formatResult: ({ items }, texts) => texts.replaced(formatItemNumbers(items, texts)),
+  },
+  payment: {
+    formatCommand: ({ sale }, texts) => texts.correctPayment(sale),
+    formatResult: (result, texts, site) => texts.nowPaid(describePayment(result, site)),
+  },
+  print: {
+    formatCommand: ({ n, sale, receipt }, texts, { messages }) =>
+      receipt ? texts.printReceipt(sale) : texts.printTickets(messages.common.tickets(n), sale),
+    formatResult: (result, texts, site, command) => texts.cleared(describePrintResult(result, command, site)),
+  },
+  confirm: {
+    formatCommand: ({ n, sale, receipt, missing }, texts, { messages }) =>
+      (missing ? texts.notPrinted : texts.printed)(receipt ? messages.print.receipt : messages.common.tickets(n), sale),
+  },
+  admit: {
+    formatCommand: ({ change, number, event, sale, manual }, texts, site) =>
+      texts.scan(site.messages.gate.markManual(texts.scanKinds[change], manual), number, eventName(event, site), sale),
+    formatResult: (_result, texts, _site, { change }) => (change === 'in' ? texts.admitted : texts.done),
+  },
+  event: { formatCommand: ({ action }, texts, site) => describeEventAction(action.action, texts, site) },
+  clerk: {
+    formatCommand: ({ action: { action }, byResetCode }, texts, site) =>
+      byResetCode ? texts.pinReset(action.target) : describeClerkAction(action, texts, site),
+  },
+  'reset-code': { formatCommand: (_command, texts) => texts.resetCode },
+  update: { formatCommand: (command, texts) => joinParts(texts.update[command.step], command.package ?? false) },
+  site: {
+    formatCommand: ({ place, timeZone }, texts) =>
+      texts.siteChanged(joinParts(place !== undefined && texts.name(place), timeZone ?? false)),
+  },
+  shift: {
+    formatCommand: ({ action }, texts, site) => describeShiftAction(action.action, texts, site),
+    formatResult: ({ shift, closed }, _texts, site) =>
+      closed === undefined ? site.messages.shift.numbered(shift) : describeCount(closed, site),
+  },
+  hold: {
+    formatCommand: ({ action }, texts, site) => describeHoldAction(action.action, texts, site),
+    formatResult: ({ hold }, texts) => texts.held(hold),
+  },
+  change: { formatCommand: ({ change }, _texts, { messages }) => messages.log.change(change) },
+  enrol: { formatCommand: ({ enrolled, name, address }, texts) => texts.enrol(enrolled, name, address) },
+  stolen: {
+    formatCommand: ({ kiosks }, texts) => texts.stolen(kiosks.join(', ')),
+    formatResult: ({ reserves }, texts) => joinParts(texts.lockedOut, ...reserves.map(texts.writtenOff)),
+  },
+  lend: {
+    formatCommand: (_command, texts) => texts.lend,
+    formatResult: ({ reserve, lent }, texts, site) =>
+      reserve === undefined ? texts.nothingLent : texts.lent(reserve, formatReserve(lent, site)),
+  },
+  settle: { formatCommand: ({ reserve }, texts) => texts.settle(reserve), formatResult: describeOfflineSalesReport },
+  import: { formatCommand: (_command, texts) => texts.import, formatResult: describeOfflineSalesReport },
+  'write-off': {
+    formatCommand: ({ reserve, change }, texts) => (change === 'stolen' ? texts.writeOffStolen(reserve) : texts.writeOff(reserve)),
+    formatResult: ({ freed, heldBack, counts }, texts, site) =>
+      counts ? texts.writeOffCounts(counts.freed, counts.heldBack) : describeUnsoldNumbers(freed, heldBack, texts, site) || texts.done,
+  },
+};
+
+export function describeCommand<O extends Op>(command: CommandView<O>, site: SiteContext): string {
+  const text = COMMAND_TEXTS[command.op].formatCommand(command, site.messages.commands, site);
+  return command.offline === undefined ? text : `${text} (${site.messages.reserve.offline})`;
+}
+
+export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, site: SiteContext): string {
+  const texts = site.messages.commands;
+  return COMMAND_TEXTS[command.op].formatResult?.(result, texts, site, command) ?? texts.done;
+}
+
+/** Returns the ids of the sales that a command has added to the log: its own, or the offline sales that it has reported. */
+export function listNewSales({ op, result }: LoggedCommand): readonly string[] {
+  if (op === 'buy' && result.ok) return [result.sale];
+  return 'sales' in result ? result.sales.map(({ sale }) => sale) : [];
+}
+
+/** Returns the ids of the sales that a report has cancelled, because the kiosk had given up on them and sold offline instead. */
+export function listSupersededSales({ result }: LoggedCommand): readonly string[] {
+  return 'notes' in result ? result.notes.flatMap((note) => (note.kind === 'replaced' ? [note.other] : [])) : [];
+}
+
+/** Like `describeCommand`, but names a report of offline sales by those sales. */
+export function describeLoggedCommand(command: LoggedCommand, site: SiteContext): string {
+  const sales = listNewSales(command);
+  if (command.op === 'buy' || sales.length === 0) return describeCommand(command, site);
+  return joinParts(
+    site.messages.commands.soldOffline(sales.map(formatId).join(', ')),
+    ...listSupersededSales(command).map(site.messages.commands.superseded),
+    'sales' in command.result &&
+      describeItems(
+        command.result.sales.flatMap(({ items }) => items),
+        site,
+      ),
+  );
+}
+
+/** Describes the result of a logged command, or why it was refused. */
+export function describeOutcome(command: LoggedCommand, site: SiteContext): string {
+  const { op, result } = command;
+  if (result.ok) return describeResult(command, result, site);
+  const reason = site.messages.log.reasons[result.reason];
+  if (result.reason === 'lent') return reason;
+  // A refused offline admission is a conflict, because the gate had already let the guest in.
+  const isConflict = op === 'admit' && command.change === 'in' && command.offline !== undefined;
+  return isConflict ? site.messages.log.conflict(reason) : site.messages.log.refused(reason);
+}
+
+/** Describes a sale's total and its payment, for example "$45.00 by card". */
+export function describePayment({ total, payment }: Pick<ResultView<'payment'>, 'total' | 'payment'>, site: SiteContext): string {
+  return total === 0 ? site.messages.payment.kinds.free : describeTakings(computeTakings(payment, total, site.currency), site);
+}
+
+function describeTakings({ cash, card }: Takings, site: SiteContext): string {
+  const { commands, payment } = site.messages;
+  const parts = [cash > 0 && commands.inCash(money(cash, site)), card > 0 && payment.charge(money(card, site))];
+  return parts.filter(Boolean).join(' + ') || money(0, site);
+}
+
+/** Summarizes the first printing of a sale's tickets (its `print` and `confirm` commands) as one log row. `commands` must not be empty. */
+export function describePrintRun(commands: readonly LoggedCommand[], site: SiteContext): { text: string; outcome: string } {
+  const texts = site.messages.commands;
+  const claims = commands.filter((command) => command.op === 'print');
+  const confirmations = commands.filter((command) => command.op === 'confirm');
+  const countTickets = (list: readonly { readonly n: number }[]) => list.reduce((sum, { n }) => sum + n, 0);
+  const [claim] = claims;
+  if (claim === undefined)
+    return { text: describeCommand({ ...confirmations[0]!, n: countTickets(confirmations) }, site), outcome: texts.done };
+  const n = countTickets(claims);
+  const originals = texts.prints.original[n === 1 ? 0 : 1];
+  return {
+    text: texts.printTickets(site.messages.common.tickets(n), claim.sale),
+    outcome: countTickets(confirmations) >= n ? texts.issued(originals) : texts.cleared(originals),
+  };
+}
+
+/** Describes the outcome of counting a drawer, for example "Z report 3 · Difference $5.00 short". */
+export function describeCount(count: DrawerCount, site: Pick<SiteContext, 'currency' | 'messages'>): string {
+  const { messages } = site;
+  const amount = formatLineAmount({ cents: count.difference, isDifference: true }, messages, (cents) => money(cents, site));
+  return `${messages.shift.z(formatZNumber(count))} · ${messages.shift.difference} ${amount}`;
+}
+
+export function eventName(id: string, { events }: SiteContext): string {
+  return findName(events, id);
+}
+
+/** Describes the items of a `buy` command, in the same format that the Sales screen uses for a sale. */
+function describeItems(items: CommandView<'buy'>['items'], { events, messages }: SiteContext): string {
+  // The tickets have no numbers yet. Placeholders will do, because `formatSoldItems` only counts them.
+  const named = items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) }));
+  if (!spansSeveralEvents(items)) return formatSoldItems(named, messages);
+  // A row may have room for only the first event, so it begins with the whole.
+  const count = items.reduce((sum, { n }) => sum + n, 0);
+  return `${messages.commands.forEvents(count, groupByEvent(items).length)}: ${formatSoldItems(named, messages)}`;
+}
+
+/** Formats the ticket numbers of each event in turn, for example "tickets 4-5 + 1-3". */
+function formatItemNumbers(items: readonly TicketNumbers[], texts: Texts): string {
+  const numbers = groupByEvent(items).map((group) => group.flatMap(({ tickets }) => tickets));
+  return texts.numbers(numbers.map((tickets) => formatTicketRanges(tickets)).join(' + '), numbers.flat().length);
+}
+
+/** Formats a reserve's ticket numbers by event, for example "Match 11-20, Final 1-5". */
+function formatReserve(items: readonly TicketNumbers[], site: SiteContext): string {
+  return items.map(({ event, tickets }) => `${eventName(event, site)} ${formatTicketRanges(tickets)}`).join(', ');
+}
+
+/** Describes a reserve's unsold ticket numbers: which were freed and which were held back. */
+function describeUnsoldNumbers(
+  freed: readonly TicketNumbers[],
+  heldBack: readonly TicketNumbers[],
+  texts: Texts,
+  site: SiteContext,
+): string {
+  return joinParts(
+    freed.length > 0 && texts.freed(formatReserve(freed, site)),
+    heldBack.length > 0 && texts.heldBack(formatReserve(heldBack, site)),
+  );
+}
+
+function describeOfflineSalesReport(
+  { sales, notes, freed = [] }: OfflineSalesReport & { readonly freed?: readonly TicketNumbers[] },
+  texts: Texts,
+  site: SiteContext,
+): string {
+  const reported = sales.length === 1 ? texts.saleReported(sales[0]!.sale) : texts.salesReported(sales.length);
+  const total = sales.reduce((sum, sale) => sum + sale.total, 0);
+  const events = groupByEvent(sales.flatMap(({ items }) => items));
+  const sold = events.map((items) => ({ event: items[0]!.event, tickets: items.flatMap(({ tickets }) => tickets) }));
+  const numbers = sold.length === 1 ? formatItemNumbers(sold, texts) : formatReserve(sold, site);
+  return joinParts(
+    sales.length === 0 ? reported : `${reported}, ${numbers}, ${money(total, site)}`,
+    ...notes.map((note) => site.messages.formatMessage(describeReconciliationNote(note, site.timeZone))),
+    describeUnsoldNumbers(freed, [], texts, site),
+  );
+}
+
+function describePrintResult(result: ResultView<'print'>, { receipt }: CommandView<'print'>, { messages }: SiteContext): string {
+  if (!receipt && (result.copies.length > 1 || result.replacements)) return formatPrintKinds(result, messages.commands.prints);
+  const [copy = 0] = result.copies;
+  return copy === 0 ? messages.commands.original : messages.print.copy(copy);
+}
+
+function describeEventAction(action: EventAction, texts: Texts, site: SiteContext): string {
+  const event = eventName(action.kind === 'create' ? action.event.id : action.event, site);
+  const dateText = (time: string | null, allDay?: true) =>
+    time === null ? null : formatLongDate(time, site.timeZone, site.messages, allDay);
+  const priceText = (name: string, price: number) => `${name} ${price === 0 ? site.messages.sell.free : money(price, site)}`;
+  const categoriesText = (categories: readonly CategorySpec[] = []) =>
+    categories
+      .map(({ name, price, quota, checkId, comp }) => {
+        const rules = joinParts(
+          quota !== undefined && texts.quota(quota),
+          checkId === true && texts.checkId,
+          comp === true && site.messages.reports.comps,
+        );
+        return priceText(name, price) + (rules === '' ? '' : ` (${rules})`);
+      })
+      .join(', ');
+  switch (action.kind) {
+    case 'open':
+      return texts.eventOpened(event);
+    case 'close':
+      return texts.eventClosed(event);
+    case 'postpone':
+      return texts.eventPostponed(event);
+    case 'revalidate':
+      return texts.eventRevalidated(event);
+    case 'cancel':
+      return texts.eventCancelled(event);
+    case 'create': {
+      const { capacity, categories, keep = 0 } = action.event;
+      return texts.eventCreated(
+        event,
+        joinParts(site.messages.common.tickets(capacity), categoriesText(categories), keep > 0 && texts.keep(keep)),
+      );
+    }
+    case 'change': {
+      const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [], idChecks } = action;
+      const details = joinParts(
+        name !== undefined && texts.name(name),
+        starts !== undefined && texts.starts(dateText(starts, action.allDay)),
+        action.uid !== undefined && texts.linked,
+        ends !== undefined && texts.ends(dateText(ends)),
+        salesEnd !== undefined && texts.salesEnd(dateText(salesEnd)),
+        capacity !== undefined && site.messages.common.tickets(capacity),
+        reentry !== undefined && texts.reentry(reentry),
+        keep !== undefined && texts.keep(keep),
+        categoriesText(categories),
+        prices.map(({ category, price }) => priceText(category, price)).join(', '),
+        quotas.map(({ category, quota }) => `${category} ${texts.quota(quota)}`).join(', '),
+        idChecks !== undefined && texts.idChecks(idChecks.join(', ')),
+      );
+      return texts.eventChanged(event, details);
+    }
+  }
+}
+
+function describeClerkAction(
+  { kind, target, name, permissions, active, newPin }: ClerkActionView,
+  texts: Texts,
+  site: SiteContext,
+): string {
+  const details = joinParts(
+    name !== undefined && texts.name(name),
+    permissions !== undefined &&
+      texts.permissions(permissions.map((permission) => site.messages.clerks.permissions[permission]).join(', ')),
+    newPin && texts.newPin,
+    active !== undefined && texts.active(active),
+  );
+  return kind === 'add' ? texts.clerkAdded(target, details) : texts.clerkChanged(target, details);
+}
+
+function describeShiftAction(action: ShiftAction, texts: Texts, site: SiteContext): string {
+  switch (action.kind) {
+    case 'open':
+      return texts.shiftOpened(money(action.float, site));
+    case 'float':
+      return texts.floatCorrected(money(action.float, site));
+    case 'close':
+      return texts.shiftClosed(action.shift, money(action.counted, site));
+    case 'in':
+      return texts.paidIn(money(action.cents, site), action.reason);
+    case 'out':
+      return texts.paidOut(money(action.cents, site), action.reason);
+  }
+}
+
+function describeHoldAction(action: HoldAction, texts: Texts, site: SiteContext): string {
+  if (action.kind === 'release') return texts.release(action.hold);
+  const subject = `${site.messages.common.tickets(action.n)}, ${eventName(action.event, site)}`;
+  const describe = action.replaces === undefined ? texts.hold : texts.holdChanged;
+  const options = { timeZone: site.timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' } as const;
+  return describe(subject, action.for, getDateFormat(site.messages.locale, options).format(Date.parse(action.until)));
+}
+
+function joinParts(...parts: readonly (string | false)[]): string {
+  return parts.filter(Boolean).join('; ');
+}
