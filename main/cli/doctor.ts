@@ -11,10 +11,8 @@ const LABELS = { good: ' ok ', warning: 'WARN', bad: 'BAD ' } as const;
 export function defineSubcommand(command: Command, installedSite?: string): void {
   command
     .description(
-      'Checks everything that a kiosk needs on this machine, and says how to fix what is wrong: site file, keys, ' +
-        'data folder, disk space and speed, port, address, the kiosk itself, the address, key and clock of every other kiosk, ' +
-        "the printer, and fonts for the site's names. If the kiosk runs, also its links, version, reserve and backups, and whether it " +
-        'can be switched off. It changes nothing.',
+      "Finds out why a kiosk can't start or be reached, and says how to fix it. It checks the site file, keys, data folder, port, address " +
+        'and every other kiosk. If the kiosk runs, it adds the checks of "Ready for tonight?". It changes nothing.',
     )
     .argument('<kiosk_id>', "the kiosk's number", parseKioskId)
     .addOption(createSiteOption(installedSite))

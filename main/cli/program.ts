@@ -10,7 +10,7 @@ export interface Subcommand {
 /** The subcommands that are available both in a source checkout and in an installed app. */
 export const OPERATOR_COMMANDS: Readonly<Record<string, Subcommand>> = {
   client: { summary: 'send commands to a running kiosk: show, status, buy ...', load: () => import('./client') },
-  doctor: { summary: 'check ports, clocks, keys, disk, printer and peers', load: () => import('./doctor') },
+  doctor: { summary: "find out why a kiosk can't start or be reached", load: () => import('./doctor') },
   backup: { summary: 'save everything that was sold in one signed file', load: () => import('./backup') },
   restore: { summary: 'restore a lost site from a backup', load: () => import('./restore') },
   audit: { summary: 'check a backup or a data folder, entry by entry', load: () => import('./audit') },

@@ -67,7 +67,7 @@ export class Listener {
     this.secureContext = tls.createSecureContext({ ...tlsOptions(options.keys), sessionIdContext: PAIRING_PROTOCOL });
     this.http = http.createServer(
       { maxHeaderSize: REQUEST_HEADER_BYTES_MAX },
-      // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
+      // Nothing is served over HTTP, but the response tells `doctor` on another kiosk that its key is accepted.
       (_request, response) => response.writeHead(404, { connection: 'close' }).end(),
     );
     this.socketIoServer = new Server(this.http, {

@@ -128,7 +128,7 @@ describe('a server with a key of the site', () => {
       const { port } = await serve(response);
       const peer = { id: 2, name: 'Kiosk 2', host: HOST, port };
       const files = { keys: keys[0], keyring: new Keyring(UID, keys[0].pins) };
-      const [check] = await checkPeer({ kiosks: [peer] } as never, peer as never, files as never);
+      const check = await checkPeer({ kiosks: [peer] } as never, peer as never, files as never);
       expect(check.name).toBe('kiosk 2');
       const options = { code: formatCode(generateCode()), address: `${HOST}:${port}`, name: null, expectedSite: null };
       expect(await joinSite(options)).toMatchObject({ ok: false });

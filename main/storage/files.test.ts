@@ -63,7 +63,6 @@ const READ_ONLY_IMPORTS =
 const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
   'operator/backupJobs.ts': ['utimes'], // corrects the dates of backups
-  'operator/doctor/checks.ts': ['open'], // measures the disk
   'pairing/oldKiosk.ts': ['rename'], // moves
   'printing/escpos/link.ts': ['open'], // talks to a USB printer
   'site/installation.ts': ['rename'], // moves

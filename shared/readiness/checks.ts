@@ -1,4 +1,4 @@
-// The checks that the "Ready for tonight?" screen and the `doctor` command share. They measure nothing themselves, and only evaluate the
+// The checks of the "Ready for tonight?" screen, which `doctor` prints too. They measure nothing themselves, and only evaluate the
 // facts that they are given.
 
 import { managesClerks } from '../api/access';
@@ -56,14 +56,14 @@ export const KIOSK_CHECKS = {
 export type CheckName = keyof typeof KIOSK_CHECKS;
 
 /** Checks a kiosk's clock. `offsetMs` is how far it is ahead of the other kiosks' clocks, and is negative if it is behind. */
-export function checkClock(offsetMs: number, { ready: { clock } }: ReadinessTexts): Finding {
+function checkClock(offsetMs: number, { ready: { clock } }: ReadinessTexts): Finding {
   if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return goodFinding(clock.good);
   const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatDuration(offsetMs));
   return (Math.abs(offsetMs) > SKEW_CRITICAL_MS ? badFinding : warningFinding)(what, clock.remedy);
 }
 
 /** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
-export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: ReadinessTexts): Finding {
+function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: ReadinessTexts): Finding {
   if (freeMb === 'silent') return badFinding(disk.unresponsive, disk.unresponsiveRemedy);
   const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);
   if (freeMb >= FREE_SPACE_WARNING_MB) return goodFinding(what);
@@ -71,7 +71,7 @@ export function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }
 }
 
 /** Checks a kiosk's printer. `printer` is null if the kiosk has no window. */
-export function checkPrinter(printer: PrinterSummary | null, { ready, print }: ReadinessTexts): Finding {
+function checkPrinter(printer: PrinterSummary | null, { ready, print }: ReadinessTexts): Finding {
   if (printer === null) return notApplicableFinding(ready.printer.noWindow);
   const { label, state } = printer;
   if (label === null) return warningFinding(ready.printer.folder, ready.printer.folderRemedy);

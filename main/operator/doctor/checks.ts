@@ -1,14 +1,11 @@
 import { constants } from 'node:fs';
-import { access, lstat, open, rm, stat } from 'node:fs/promises';
+import { access, lstat, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Check } from '../../../shared/domain/findings';
-import * as texts from '../../../shared/i18n/en';
-import { checkDisk } from '../../../shared/readiness/checks';
 import { keysFile } from '../../site/keyFiles';
 import type { Keyring } from '../../site/keyring';
 import { formatFingerprint } from '../../site/keys';
-import { readFreeSpace } from '../../storage/diskSpace';
-import { isAccessibleToOthers } from '../../storage/files';
+import { isAccessibleToOthers, writeDurably } from '../../storage/files';
 import { readOwner } from '../../storage/format';
 import { readOfflineSales } from '../offlineSales';
 import { checkFolderFormat } from '../source';
@@ -27,11 +24,6 @@ export function badCheck(name: string, what: string, remedy: string | null = nul
 }
 
 const NODE_MINIMUM = [20, 18] as const;
-const PROBE_COUNT = 30;
-const PROBE_BYTES = 4_096;
-/** Thresholds for fsync latency. Every sale waits for an fsync on a majority of the kiosks. */
-const SYNC_WARNING_MS = 30;
-const SYNC_BAD_MS = 300;
 
 export function checkRuntime(version: string): Check {
   const [major = 0, minor = 0] = version.split('.').map(Number);
@@ -95,44 +87,22 @@ export async function checkLedger(data: string, uid: string): Promise<Check | nu
   return sales.value.length === 0 ? null : goodCheck('ledger', `it has ${sales.value.length} offline sales, reported or not`);
 }
 
-export async function checkDiskSpace(data: string): Promise<Check> {
-  return { name: 'disk space', ...checkDisk(await readFreeSpace(await findExistingFolder(data)), texts) };
-}
-
-/** Measures the latency of small synced writes on the data folder's disk. A Paxos vote is stored with such a write. */
-export async function checkDiskSpeed(data: string): Promise<Check> {
+/** Checks that a durable write succeeds on the data folder's disk. */
+export async function checkWriting(data: string): Promise<Check> {
   const folder = await findExistingFolder(data);
   const probeFile = path.join(folder, `.doctor-${process.pid}`);
-  const durationsMs: number[] = [];
   try {
-    const handle = await open(probeFile, 'wx', 0o600);
-    try {
-      const bytes = Buffer.alloc(PROBE_BYTES, 1);
-      for (let count = 0; count < PROBE_COUNT; count += 1) {
-        const startedAt = performance.now();
-        await handle.write(bytes);
-        await handle.datasync();
-        durationsMs.push(performance.now() - startedAt);
-      }
-    } finally {
-      await handle.close();
-    }
+    await writeDurably(probeFile, 'probe');
+    return goodCheck('writing', `a durable write succeeds in ${folder}`);
   } catch (error) {
     return badCheck(
-      'disk speed',
+      'writing',
       `nothing can be written in ${folder} (${(error as NodeJS.ErrnoException).code})`,
       'check the disk: is it full, read-only or failing? Its errors are in the system log',
     );
   } finally {
-    await rm(probeFile, { force: true });
+    await rm(probeFile, { force: true }).catch(() => undefined);
   }
-  durationsMs.sort((a, b) => a - b);
-  const medianMs = durationsMs[PROBE_COUNT >> 1]!;
-  const what = `a durable write takes ${medianMs.toFixed(1)} ms, at worst ${durationsMs.at(-1)!.toFixed(0)} ms`;
-  const remedy =
-    'use an SSD for the data folder, and nothing else that writes a lot; a disk that has become slow may be failing: look at its SMART figures';
-  if (medianMs > SYNC_BAD_MS) return badCheck('disk speed', what, remedy);
-  return medianMs > SYNC_WARNING_MS ? warningCheck('disk speed', what, remedy) : goodCheck('disk speed', what);
 }
 
 async function findExistingFolder(folder: string): Promise<string> {

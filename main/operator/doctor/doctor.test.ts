@@ -8,7 +8,6 @@ import { createServer as createTlsServer } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Namespace } from '../../../e2e/harness/namespace';
 import { findFreePorts } from '../../../scripts/ports.mjs';
-import type { PrinterState, PrinterView } from '../../../shared/api/printing';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
 import { DATA_FORMAT } from '../../../shared/constants';
@@ -25,10 +24,8 @@ import { keysFile, loadKeys, readKeys } from '../../site/keyFiles';
 import { siteFilePath } from '../../site/load';
 import { saveKeyStates } from '../testing/sold';
 import { checkRuntime } from './checks';
-import { checkClocks } from './clocks';
 import { runChecks } from './doctor';
-import { checkFonts, hasGlyph } from './fonts';
-import { checkAddress, checkPeer, checkPrinters } from './network';
+import { checkAddress, checkPeer } from './network';
 
 let folder: string;
 let data: string;
@@ -43,20 +40,15 @@ beforeEach(async () => {
   site = JSON.parse(await readFile(siteFilePath(folder), 'utf8')) as SiteFile;
   site = { ...site, kiosks: site.kiosks.map((kiosk, index) => ({ ...kiosk, port: ports[index]! })) };
   await writeFile(siteFilePath(folder), JSON.stringify(site));
-  // Don't ask the real printers of this machine.
-  vi.stubEnv('CUPS_SERVER', tempPath('no-cups'));
 });
 afterEach(async () => {
   for (const close of closers.splice(0)) await close();
 });
 
-/** Starts a server that looks like a kiosk to the doctor. It uses the keys of kiosk `keysOf`, and reports `date` as its time. */
-async function startPeer(kiosk: number, keysOf = kiosk, date: string | null = null, siteFolder = folder) {
+/** Starts a server that looks like a kiosk to the doctor. It uses the keys of kiosk `keysOf`. */
+async function startPeer(kiosk: number, keysOf = kiosk, siteFolder = folder) {
   const keys = unwrap(readKeys(siteFolder, keysOf));
-  const server = https.createServer({ ...tlsOptions(keys), requestCert: true }, (_request, response) => {
-    if (date !== null) response.setHeader('date', date);
-    response.writeHead(404).end();
-  });
+  const server = https.createServer({ ...tlsOptions(keys), requestCert: true }, (_request, response) => response.writeHead(404).end());
   await once(server.listen(site.kiosks[kiosk - 1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => {
     server.closeAllConnections();
@@ -81,19 +73,15 @@ describe('the doctor', () => {
     await Promise.all([startPeer(2), startPeer(3)]);
     const checks = await runChecks(1, siteFilePath(folder), data);
     expect(checks.filter(({ state }) => state === 'bad')).toEqual([]);
-    const names = ['runtime', 'site file', 'keys', 'data folder', 'disk space', 'disk speed', 'kiosk', 'port', 'kiosk 2', 'printer'];
-    expect(checks.map(({ name }) => name)).toEqual(expect.arrayContaining([...names, 'clock of kiosk 3']));
-    expect(checks.find(({ name }) => name === 'clock of kiosk 2')).toMatchObject({ state: 'good', what: 'Agrees with the others' });
+    const names = ['runtime', 'site file', 'keys', 'data folder', 'writing', 'kiosk', 'port', 'address', 'kiosk 2', 'kiosk 3'];
+    expect(checks.map(({ name }) => name)).toEqual(names);
     expect(await readdir(data)).toEqual([]);
     for (const { state, remedy } of checks) expect(remedy === null).toBe(state === 'good');
   });
 
-  it('finds a wrong clock, the wrong kiosk at an address, and one that is away', async () => {
-    await Promise.all([startPeer(2, 2, new Date(Date.now() - 3_600_000).toUTCString()), startPeer(3, 2)]);
-    expect(await examine()).toMatchObject({
-      clocks: check('bad', 'they disagree: kiosk 1 says', 'automatic date and time'),
-      'kiosk 3': check('bad', 'kiosk 2 answers', 'change address 3'),
-    });
+  it('finds the wrong kiosk at an address, and one that is away', async () => {
+    await startPeer(3, 2);
+    expect(await examine()).toMatchObject({ 'kiosk 3': check('bad', 'kiosk 2 answers', 'change address 3') });
     for (const close of closers.splice(0)) close();
     expect(await examine()).toMatchObject({ 'kiosk 2': check('warning', 'nothing listens', 'start kiosk 2') });
   });
@@ -103,7 +91,7 @@ describe('the doctor', () => {
     await cli('site', 'create', otherFolder, '--site', 'test', '--kiosks', '3');
     await saveKeyStates(folder, 1, { 3: 'stolen' });
     const onRequest = vi.fn();
-    for (const server of [await startPeer(2, 2, null, otherFolder), await startPeer(3)]) server.on('request', onRequest);
+    for (const server of [await startPeer(2, 2, otherFolder), await startPeer(3)]) server.on('request', onRequest);
     expect(await examine()).toMatchObject({ 'kiosk 2': check('bad', 'its key is not known here'), 'kiosk 3': check('bad', 'stolen') });
     expect(onRequest).not.toHaveBeenCalled();
   });
@@ -135,12 +123,9 @@ describe('the doctor', () => {
       ok: true,
       op: 'status',
       role: 'candidate',
-      majority: false,
       connected: [],
-      members: [1, 2, 3],
-      problem: null,
       notSelling: 'kiosk 2 continued the site as generation 2; start over on each',
-      version: '0',
+      checks: [{ name: 'clock', state: 'bad', what: 'It is ahead', remedy: 'Set it' }],
     };
     const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Response) } as unknown as KioskService);
     closers.push(() => endpoint.close());
@@ -150,7 +135,8 @@ describe('the doctor', () => {
     await startPeer(1);
     expect(await examine()).toMatchObject({
       port: check('good', "is this kiosk's"),
-      kiosk: check('bad', 'linked with nobody of the members 1, 2, 3', 'start over on each'),
+      kiosk: check('bad', 'is not selling', 'start over on each'),
+      clock: check('bad', 'It is ahead', 'Set it'),
     });
   });
 
@@ -191,50 +177,10 @@ describe('the doctor', () => {
     await mkdir(data);
     await mounts.run('mount -t tmpfs -o ro,mode=0700 none $1', data);
     data = mounts.toHostPath(data);
-    expect(await examine()).toMatchObject({ 'data folder': check('bad', 'read-only disk', 'check the disk') });
-  });
-
-  it('lists characters of the site file that no font on this machine has', async () => {
-    const multilingualSite = { ...site, place: 'Malmö', events: [{ ...site.events[0]!, name: '漢字 Ночь かな' }] };
-    const queriedLetters: string[] = [];
-    const fontsWithout = (missing: string) => async (letter: string) => {
-      queriedLetters.push(letter);
-      return !missing.includes(letter);
-    };
-    expect(await checkFonts(multilingualSite, fontsWithout('漢かな'), 'linux')).toEqual([
-      { name: 'fonts', ...check('warning', 'has 漢 か な: they are boxes', 'fonts-noto-cjk') },
-    ]);
-    expect(queriedLetters).toEqual(['漢', '字', 'か', 'な']);
-    expect(await checkFonts(multilingualSite, fontsWithout(''), 'linux')).toMatchObject([{ name: 'fonts', state: 'good' }]);
-    // If the system's fonts can't be queried, the check is left out.
-    expect(await checkFonts(multilingualSite, async () => null, 'linux')).toEqual([]);
-    expect(await checkFonts(multilingualSite, fontsWithout('漢'), 'win32')).toEqual([]);
-  });
-
-  it('asks the system for a character', async (context) => {
-    if ((await hasGlyph('A')) === null) return skipBecause(context, 'this machine has no fc-list');
-    expect(await hasGlyph('A')).toBe(true);
-    // A private-use character, which no font has.
-    expect(await hasGlyph('\u{10fffd}')).toBe(false);
-  });
-
-  it('checks the printers like the kiosk does: one that is ready is enough', async (context) => {
-    skipOnWindows(context, 'Windows has no CUPS');
-    const printer = (name: string, state: PrinterState) => ({ name, label: `The ${name}`, isDefault: false, state, detail: null });
-    const checkWith = (...printers: readonly PrinterView[]) => checkPrinters({ printers: async () => printers });
-    expect(await checkWith(printer('box', 'ready'))).toEqual([{ name: 'printer', state: 'good', what: 'The box: Ready', remedy: null }]);
-    expect(await checkWith(printer('box', 'stopped'))).toMatchObject([
-      { state: 'bad', what: 'The box: Stopped', remedy: expect.stringContaining('cupsenable box') },
-    ]);
-    expect(await checkWith(printer('box', 'out_of_paper'), printer('office', 'ready'))).toMatchObject([
-      { state: 'warning', what: 'The box: Out of paper', remedy: expect.stringContaining('Add paper') },
-      { state: 'good' },
-    ]);
-    expect(await checkWith(printer('box', 'unreachable'))).toMatchObject([check('bad', '', 'on and connected')]);
-    expect(await checkWith()).toMatchObject([{ state: 'warning', what: expect.stringContaining('no system printer is set up') }]);
-    expect(await checkPrinters({ printers: async () => null })).toMatchObject([
-      check('warning', 'no printing system', 'systemctl start cups'),
-    ]);
+    expect(await examine()).toMatchObject({
+      'data folder': check('bad', 'read-only disk', 'check the disk'),
+      writing: check('bad', 'EROFS'),
+    });
   });
 
   it('is a program with text, JSON and an exit status', async () => {
@@ -268,30 +214,5 @@ it('gives up on a peer that trickles its response', async () => {
   });
   await once(server.listen(site.kiosks[1]!.port, '127.0.0.1'), 'listening');
   closers.push(() => server.close());
-  expect(await checkPeer(site, site.kiosks[1]!, unwrap(loadKeys(folder, site, 1)))).toMatchObject([
-    { what: expect.stringContaining('(no answer)') },
-  ]);
-});
-
-it.each<[readonly number[], readonly string[]]>([
-  [[2027], []],
-  [[2016], ['clock of kiosk 1']],
-  [[2027, 2016], ['clock of kiosk 2']],
-  [[2027, 2028], ['clocks']],
-  [[2028, 2027, 2027], ['clock of kiosk 1']],
-  [[2027, 2026, 2027], ['clock of kiosk 2']],
-  [
-    [2016, 2016, 2027],
-    ['clock of kiosk 1', 'clock of kiosk 2'],
-  ],
-  [[2026, 2027, 2028], ['clocks']],
-])('complains about clocks in the years %j as %j, and shows what they say', (years, names) => {
-  const clocks = years.map((year, index) => ({ kiosk: index + 1, time: Date.UTC(year, 0) }));
-  const complaints = checkClocks(clocks, 'UTC').filter(({ state }) => state !== 'good');
-  expect(complaints).toMatchObject(names.map((name) => ({ name, what: expect.stringMatching(/says 20..-01-01 00:00/) })));
-});
-
-it('blames no clock while the running kiosk doubts the majority', () => {
-  const clocks = [2027, 2028, 2028].map((year, index) => ({ kiosk: index + 1, time: Date.UTC(year, 0) }));
-  expect(checkClocks(clocks, 'UTC', true)).toMatchObject([{ name: 'clocks', state: 'bad' }]);
+  expect(await checkPeer(site, site.kiosks[1]!, unwrap(loadKeys(folder, site, 1)))).toMatchObject(check('bad', '(no answer)'));
 });

@@ -1,16 +1,17 @@
 import path from 'node:path';
 import type { Check } from '../../../shared/domain/findings';
-import * as texts from '../../../shared/i18n/en';
+import type { KioskSpec } from '../../../shared/domain/site';
 import { dataFolder } from '../../site/folders';
 import { loadKeys } from '../../site/keyFiles';
 import { findKiosk, loadSite } from '../../site/load';
 import { TimeoutError, withTimeout } from '../../timeout';
-import { badCheck, checkDataFolder, checkDiskSpace, checkDiskSpeed, checkKeys, checkLedger, checkRuntime, goodCheck } from './checks';
-import { checkClocks } from './clocks';
-import { checkFonts } from './fonts';
-import { checkAddress, checkPeer, checkPort, checkPrinters, checkStatus, fetchStatus } from './network';
+import { badCheck, checkDataFolder, checkKeys, checkLedger, checkRuntime, checkWriting, goodCheck } from './checks';
+import { checkAddress, checkPeer, checkPort, checkStatus, fetchStatus } from './network';
 
-/** Runs every applicable check without changing anything. If `dataPath` is null, the default data folder is checked. */
+/**
+ * Finds out why a kiosk can't start or be reached, and changes nothing. A running kiosk adds its checks of "Ready for tonight?".
+ * @param dataPath the data folder, or null for the default one
+ */
 export async function runChecks(kiosk: number, siteFile: string, dataPath: string | null): Promise<readonly Check[]> {
   const checks: Check[] = [checkRuntime(process.versions.node)];
   const site = await loadSite(siteFile);
@@ -30,36 +31,24 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   const addressCheck = await checkAddress(site.value, self.value);
   // A wrong address is downgraded to a warning if the kiosk is nevertheless connected to other kiosks.
   checks.push(addressCheck.state === 'bad' && linkedKiosks.length > 0 ? { ...addressCheck, state: 'warning' } : addressCheck);
-  const clockOffsets = new Map([[kiosk, 0]]);
   if (keys.ok) {
-    const peers = site.value.kiosks.filter(({ id }) => id !== kiosk);
-    const peerChecks = await Promise.all(peers.map((peer) => checkPeer(site.value, peer, keys.value)));
-    for (const [index, { id }] of peers.entries()) {
-      const [linkCheck, clockOffsetMs] = peerChecks[index]!;
-      if (clockOffsetMs !== undefined) clockOffsets.set(id, clockOffsetMs);
+    const checkLink = async (peer: KioskSpec) => {
+      const check = await checkPeer(site.value, peer, keys.value);
       // A failed connection attempt is harmless if the peer is linked anyway, because a link needs only one of the two kiosks to dial.
-      const isLinked = linkCheck.state !== 'good' && linkedKiosks.includes(id);
-      checks.push(isLinked ? goodCheck(linkCheck.name, 'linked, though it cannot be called from here') : linkCheck);
-    }
+      const isLinked = check.state !== 'good' && linkedKiosks.includes(peer.id);
+      return isLinked ? goodCheck(check.name, 'linked, though it cannot be called from here') : check;
+    };
+    checks.push(...(await Promise.all(site.value.kiosks.filter(({ id }) => id !== kiosk).map(checkLink))));
   }
-  const clocks = [...clockOffsets].map(([id, offsetMs]) => ({ kiosk: id, time: Date.now() + offsetMs }));
-  const isInDoubt = status?.checks?.some(({ what }) => what === texts.ready.clock.inDoubt);
-  checks.push(...checkClocks(clocks, site.value.timeZone, isInDoubt));
-  checks.push(...(await checkPrinters()), ...(await checkFonts(site.value)));
-  // Add the checks that the running kiosk reports about itself. Skip clock, disk and sales, which were checked more precisely above.
-  for (const check of status?.checks ?? [])
-    if (!['clock', 'disk', 'sales'].includes(check.name))
-      checks.push(check.name === 'printer' ? { ...check, name: 'chosen printer' } : check);
-  return checks;
+  // `checkStatus` has already said whether the kiosk sells, and why not.
+  return [...checks, ...(status?.checks ?? []).filter(({ name }) => name !== 'sales')];
 }
 
 const DISK_TIMEOUT_MS = 20_000;
 
 function checkStorage(data: string, uid: string, kiosk: number): Promise<readonly Check[]> {
   const check = async () =>
-    [await checkDataFolder(data, uid, kiosk), await checkDiskSpace(data), await checkDiskSpeed(data), await checkLedger(data, uid)].filter(
-      (result) => result !== null,
-    );
+    [await checkDataFolder(data, uid, kiosk), await checkWriting(data), await checkLedger(data, uid)].filter((result) => result !== null);
   return withTimeout(check(), DISK_TIMEOUT_MS, `checking ${data}`).catch((error: unknown) => {
     if (!(error instanceof TimeoutError)) throw error;
     return [badCheck('disk', error.message, 'check the disk, or replace it')];

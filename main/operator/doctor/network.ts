@@ -4,17 +4,13 @@ import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import os from 'node:os';
 import type { StatusResponse } from '../../../shared/commands/status';
-import { SECOND_MS } from '../../../shared/constants';
 import type { Check } from '../../../shared/domain/findings';
 import type { KioskSpec, SiteFile } from '../../../shared/domain/site';
-import * as texts from '../../../shared/i18n/en';
-import { checkPrinter } from '../../../shared/readiness/checks';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
 import { chooseListenHost, isLoopback, probePort } from '../../mesh/addresses';
 import { checkKey } from '../../mesh/admission';
 import { connectTls, createAgent } from '../../mesh/tls';
-import { CupsSpooler, type Spooler } from '../../printing';
 import { isInstalled, toolCommand } from '../../site/remedies';
 import type { LoadedSiteFiles } from '../../site/siteFiles';
 import { withTimeout } from '../../timeout';
@@ -37,7 +33,7 @@ export async function fetchStatus(data: string): Promise<StatusResponse | null> 
   }
 }
 
-/** Checks that the kiosk is running, can sell and has a vote. `status` is the result of `fetchStatus`. */
+/** Checks that the kiosk is running and can sell. `status` is the result of `fetchStatus`. */
 export function checkStatus(status: StatusResponse | null, kiosk: number, siteFile: string): Check {
   if (status === null)
     return warningCheck(
@@ -45,20 +41,7 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
       'it does not run, or was started by another user',
       isInstalled() ? 'start Quorum Kiosk from the menu' : `start it: ${toolCommand('kiosk')} ${kiosk} --site ${siteFile}`,
     );
-  if (status.problem !== null) return badCheck('kiosk', `it sells nothing: ${status.problem}`);
-  if (status.role === 'removed') return badCheck('kiosk', 'it was removed from the site', status.notSelling);
-  if (!status.majority)
-    return badCheck(
-      'kiosk',
-      `it runs and reaches no majority: linked with ${status.connected.join(', ') || 'nobody'} of the members ${status.members.join(', ')}`,
-      status.notSelling ?? 'start the others, or repair the network: see the peers below',
-    );
-  if (status.lost.includes(kiosk))
-    return warningCheck(
-      'kiosk',
-      'it sells, but has no vote, as it lost its data',
-      'wait: it gets its vote back once it has loaded the log',
-    );
+  if (status.notSelling !== null) return badCheck('kiosk', 'it runs, but is not selling with the others', status.notSelling);
   return goodCheck('kiosk', `it runs (${status.role}, version ${status.version}) and reaches a majority`);
 }
 
@@ -120,24 +103,24 @@ async function resolveHost(host: string): Promise<readonly string[]> {
   return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
-/** Checks that another kiosk is reachable. If it responds, this also returns how far its clock is ahead of the local one. */
-export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Promise<readonly [link: Check, clockOffsetMs?: number]> {
+/** Checks that another kiosk is reachable. */
+export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Promise<Check> {
   const name = `kiosk ${peer.id}`;
   const address = `${peer.host}:${peer.port}`;
   const resolvedAddresses = await resolveHost(peer.host);
   if (chooseListenHost(site, peer) === undefined && resolvedAddresses.length > 0 && resolvedAddresses.every(isLoopback))
-    return [
-      badCheck(name, `${peer.host} leads to this machine itself`, 'correct its host in the site file, or the hosts file of this machine'),
-    ];
+    return badCheck(
+      name,
+      `${peer.host} leads to this machine itself`,
+      'correct its host in the site file, or the hosts file of this machine',
+    );
   const startedAt = Date.now();
   const result = await probe(peer, keys);
   const elapsedMs = Date.now() - startedAt;
-  if (result.kind === 'error') return [explainProbeError(peer, result.code)];
+  if (result.kind === 'error') return explainProbeError(peer, result.code);
   if (result.kind === 'wrong-peer')
-    return [badCheck(name, `at ${address}: ${result.why}`, `if the address is wrong, correct it: change address ${peer.id} HOST:PORT`)];
-  const check = goodCheck(name, `answers at ${address} in ${elapsedMs} ms`);
-  // The Date header is truncated to whole seconds, so add half a second.
-  return Number.isNaN(result.date) ? [check] : [check, result.date + SECOND_MS / 2 - (startedAt + elapsedMs / 2)];
+    return badCheck(name, `at ${address}: ${result.why}`, `if the address is wrong, correct it: change address ${peer.id} HOST:PORT`);
+  return goodCheck(name, `answers at ${address} in ${elapsedMs} ms`);
 }
 
 function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
@@ -160,12 +143,10 @@ function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {
 }
 
 type ProbeResult =
-  | { readonly kind: 'response'; readonly date: number }
-  | { readonly kind: 'wrong-peer'; readonly why: string }
-  | { readonly kind: 'error'; readonly code: string };
+  { readonly kind: 'response' } | { readonly kind: 'wrong-peer'; readonly why: string } | { readonly kind: 'error'; readonly code: string };
 
 /**
- * Connects to a kiosk in the same way as the mesh, and reads its clock from the HTTP Date header, in ms since 1970. The request is sent
+ * Connects to a kiosk in the same way as the mesh, and sends a request, which it answers only if it accepts our key. The request is sent
  * only if the peer presents the expected kiosk's key.
  */
 async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Promise<ProbeResult> {
@@ -180,7 +161,7 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
     const request = https.get({ host, port, agent: createAgent(socket) }).on('error', () => undefined);
     const [response] = (await once(request, 'response', { signal })) as [IncomingMessage];
     response.destroy();
-    return { kind: 'response', date: Date.parse(response.headers.date ?? '') };
+    return { kind: 'response' };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     return { kind: 'error', code: signal.aborted ? 'no answer' : (code ?? message) };
@@ -188,29 +169,4 @@ async function probe({ id, host, port }: KioskSpec, { keys, keyring }: Keys): Pr
     clearTimeout(timer);
     controller.abort();
   }
-}
-
-/** Returns one check per system printer. If there are no printers or they can't be listed, it returns a single check that says so. */
-export async function checkPrinters(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
-  if (process.platform === 'win32') return [goodCheck('printer', "on Windows, printers are shown only in the kiosk's window")];
-  const pdfAdvice = 'a receipt printer and the PDF folder work without it';
-  const printers = await spooler.printers();
-  if (printers === null)
-    return [
-      warningCheck(
-        'printer',
-        'no printing system answers here',
-        `on Debian: apt install cups; if it is installed, systemctl start cups; ${pdfAdvice}`,
-      ),
-    ];
-  if (printers.length === 0)
-    return [warningCheck('printer', 'no system printer is set up', `set one up at http://localhost:631; ${pdfAdvice}`)];
-  const checks = printers.map(({ label, name, state, detail }): Check => {
-    const { what, remedy, ...finding } = checkPrinter({ label, state }, texts);
-    const command = state === 'stopped' ? ` To resume it: cupsenable ${name ?? label}` : '';
-    return { name: 'printer', ...finding, what: detail ? `${what} (${detail})` : what, remedy: remedy && remedy + command };
-  });
-  // One ready printer is enough, so if there is one, problems with the others are only warnings.
-  const hasReadyPrinter = checks.some(({ state }) => state === 'good');
-  return checks.map((check) => (hasReadyPrinter && check.state === 'bad' ? { ...check, state: 'warning' } : check));
 }
