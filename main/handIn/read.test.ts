@@ -3,9 +3,10 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
-import { openStore, writeOfflineFolder } from '../operator/testing/sold';
+import { openStore, writeDataFolder, writeOfflineFolder } from '../operator/testing/sold';
 import { ballot } from '../paxos/fixtures';
 import { encodeLines } from '../storage/line';
+import { recovery } from '../tickets/fixtures';
 import { type HandIn, readHandIn } from '.';
 import { TestLog } from './testing/log';
 
@@ -69,7 +70,25 @@ it('reads the ledgers without what the log has, also those that are set aside, a
   const archive = path.join(folder, 'archive');
   for (const name of await readdir(archive)) await writeFile(path.join(archive, name), 'damage\n'.repeat(3));
   const damaged = await readHandIn(folder);
-  expect([damaged.log, listInLedgers(damaged), damaged.unread]).toEqual([null, all, [folder]]);
+  expect([listLogged(damaged), listInLedgers(damaged), damaged.unread]).toEqual([[], all, [folder]]);
+});
+
+it('reads a log that is set aside, unless the kiosk has since loaded more of it, or an epoch that it lacks', async () => {
+  const folder = tempPath('data');
+  const log = new TestLog();
+  const other = log.fork();
+  const sales = [log.sell(1), log.sell(1), log.sell(1)];
+  const heal = async (entries: TestLog['entries']) => {
+    await (await openStore(folder, true)).close();
+    await writeDataFolder(folder, entries);
+    return listLogged(await readHandIn(folder));
+  };
+  await writeDataFolder(folder, log.entries.slice(0, 3));
+  expect(await heal([])).toEqual(sales.slice(0, 2));
+  expect(await heal(log.entries.slice(0, 2))).toEqual(sales.slice(0, 2));
+  expect(await heal(log.entries)).toEqual(sales);
+  other.apply(recovery());
+  expect(await heal(other.entries)).toEqual([]);
 });
 
 it('has nothing to hand in from a missing folder', async () => {

@@ -4,12 +4,14 @@ import { type KeyRecord, mergeKeys } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { InvariantError } from '../../shared/invariant';
+import { countCommonEpochs } from '../log/epochs';
 import type { LedgerRecord } from '../log/ledger';
 import { readArchive, SnapshotFolder, StorageError } from '../storage';
 import { exists, nullIfNoSuchPath } from '../storage/files';
 import { readOwner, requireFolderFormat } from '../storage/format';
 import { readChosenValues } from '../storage/journal';
 import { LEDGER_FILE, listQuarantinedLedgers } from '../storage/ledgerFile';
+import { listQuarantinedFolders } from '../storage/quarantine';
 import { formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toSoldItems, toTicketSaleId } from '../tickets';
 import { describeState } from './describe';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
@@ -23,15 +25,15 @@ export interface ReadOptions {
 }
 
 /**
- * Reads what a data folder has to hand in: its applied entries, its ledger, and the ledgers that it has set aside. It changes nothing. What is
+ * Reads what a data folder has to hand in: its applied entries and its ledger, also those that it has set aside. It changes nothing. What is
  * damaged is named in the result, and the rest is still read. A folder that is missing or empty gives an empty hand-in.
  * @throws StorageError if the folder has another version's format, or the system's error if it can't be listed
  */
 export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys }: ReadOptions = {}): Promise<HandIn> {
   await requireFolderFormat(dataFolder).catch(nullIfNoSuchPath);
-  const { uid, tickets, isWhole } = ledgersOnly ? { uid: '', tickets: new Tickets(), isWhole: true } : await readLog(dataFolder);
+  const { uid, tickets, unread } = ledgersOnly ? { uid: '', tickets: new Tickets(), unread: [] } : await readLongestLog(dataFolder);
   const handIn = await toHandIn(uid, tickets, keys);
-  if (!isWhole) handIn.unread.push(dataFolder);
+  handIn.unread.push(...unread);
   const current = path.join(dataFolder, LEDGER_FILE);
   for (const file of [...(await listQuarantinedLedgers(dataFolder)), ...((await exists(current)) ? [current] : [])]) {
     const ledger = await readLedger(file, tickets).catch(() => null);
@@ -62,6 +64,23 @@ export async function toHandIn(
   const log = tickets.applied === 0 ? null : await toLog(uid, tickets);
   for (const sale of offlineSales) log?.sales.push({ sale, history: { reversals: [], admissions: [] }, claims: [] });
   return { log, ledgers: [], keys: [...mergeKeys(tickets.roster.keys, keyring)], unread: [] };
+}
+
+/**
+ * Reads the folder's log, or one that was set aside before the kiosk could load as much again. One that lacks an epoch of a later log does not
+ * count: the kiosk has gone on without it, and it may be false.
+ */
+async function readLongestLog(dataFolder: string): Promise<{ uid: string; tickets: Tickets; unread: string[] }> {
+  let longest = await readLog(dataFolder);
+  const unread = longest.isWhole ? [] : [dataFolder];
+  for (const folder of (await listQuarantinedFolders(dataFolder)).toReversed()) {
+    const log = await readLog(folder).catch(() => ({ uid: '', tickets: new Tickets(), isWhole: false }));
+    const { applied, epochs } = longest.tickets;
+    if (log.tickets.applied < applied || countCommonEpochs({ epochs }, log.tickets) < epochs.length) continue;
+    if (log.tickets.applied > applied) longest = log;
+    if (!log.isWhole) unread.push(folder);
+  }
+  return { ...longest, unread };
 }
 
 /** Applies the entries after the snapshot. Either the archive or the journal may have more of them, and each makes up for the other's damage. */

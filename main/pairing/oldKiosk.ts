@@ -12,7 +12,7 @@ import type { PrivateKeys } from '../site/keys';
 import { loadSite, siteFilePath } from '../site/load';
 import { exists, FOLDER_MODE, makeFolder, nullIfMissing, retryWhileBusy, syncFolder, writeDurably } from '../storage/files';
 import { readOwner } from '../storage/format';
-import { FORMER_FOLDER, readCondemnation, SETTINGS_FILES } from '../storage/quarantine';
+import { FORMER_FOLDER, SETTINGS_FILES } from '../storage/quarantine';
 import type { HandInScope } from './protocol';
 
 /** What a machine has before it starts over. A file that is missing or damaged must not keep it from that, and is null here. */
@@ -49,11 +49,11 @@ export async function readOldKiosk(kiosk: KioskId, sitePath: string, data: strin
 }
 
 /**
- * Reads what the machine hands in. A kiosk that has given its data up hands in only its ledgers.
+ * Reads what the machine hands in.
  * @throws StorageError if the data have another version's format, or the system's error
  */
 export async function readOldData({ kiosk, data, site, keyring }: OldKiosk, scope: HandInScope): Promise<HandIn> {
-  const ledgersOnly = scope === 'ledgers' || (await readCondemnation(data)) !== null;
+  const ledgersOnly = scope === 'ledgers';
   const { keys } = site === null ? (keyring ?? EMPTY_KEYRING) : buildKeyring(site, keyring ?? EMPTY_KEYRING);
   // The other keys may come from the false log too.
   return readHandIn(data, { ledgersOnly, keys: ledgersOnly ? keys.filter(({ enrolment }) => enrolment.kiosk === kiosk) : keys });

@@ -7,7 +7,7 @@ import { ioError, newerFormatError, requireFormat, StorageError } from './errors
 import { backUpAndTruncate, exists, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
 import { decodeLine, encodeLines, salvage, scan } from './line';
-import { QUARANTINE_FOLDER } from './quarantine';
+import { listQuarantinedFolders } from './quarantine';
 
 export const LEDGER_FILE = 'ledger.db';
 /** About how many lost records are listed. A forged file may number its last record in the billions. */
@@ -42,12 +42,11 @@ export async function readLedger(file: string) {
 /** Returns the paths of the ledgers that were quarantined in a data folder, oldest first. @throws the system's error */
 export async function listQuarantinedLedgers(dataFolder: string): Promise<readonly string[]> {
   const list = async (folder: string) => (await readdir(folder).catch(nullIfNoSuchPath)) ?? [];
-  const root = path.join(dataFolder, QUARANTINE_FOLDER);
   const files: string[] = [];
-  for (const name of (await list(root)).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))) {
+  for (const folder of await listQuarantinedFolders(dataFolder)) {
     // A folder that can't be listed may have a ledger. Reading that ledger reports the error, without hiding the other ledgers.
-    const names = await list(path.join(root, name)).catch(() => [LEDGER_FILE]);
-    if (names.includes(LEDGER_FILE)) files.push(path.join(root, name, LEDGER_FILE));
+    const names = await list(folder).catch(() => [LEDGER_FILE]);
+    if (names.includes(LEDGER_FILE)) files.push(path.join(folder, LEDGER_FILE));
   }
   return files;
 }

@@ -23,6 +23,13 @@ export function isSetAside(folder: string): boolean {
   return path.basename(path.dirname(folder)) === QUARANTINE_FOLDER;
 }
 
+/** Returns the paths of the folders that were set aside in a data folder, oldest first. @throws the system's error */
+export async function listQuarantinedFolders(dataFolder: string): Promise<string[]> {
+  const root = path.join(dataFolder, QUARANTINE_FOLDER);
+  const names = (await readdir(root).catch(nullIfNoSuchPath)) ?? [];
+  return names.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).map((name) => path.join(root, name));
+}
+
 /** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
 export async function condemn(folder: string, reason: string): Promise<void> {
   if (await readCondemnation(folder)) return;
