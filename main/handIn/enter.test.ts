@@ -228,6 +228,11 @@ describe('a hand-in', () => {
     const lines = ['ticket match 1 left', 'gala 1-2, 24.00 cash', 'match for Max', 'event gala', 'clerk mia', 'float 50.00', 'replaced at'];
     for (const line of lines) expect(text).toContain(line);
     expect(text).not.toContain('event match');
+    expect(report).toMatchObject({ notes: [], lost: { sales: 1, cents: 2_400, events: ['gala'] } });
+    expect(listReserveAlarms(site.tickets, [])).toMatchObject([{ code: 'note_event_lost' }]);
+    site.execute({ op: 'event', action: { kind: 'create', event: event('gala', 5) } });
+    expect(await site.enter(await other.handIn())).toMatchObject({ sales: [{ total: 2_400 }], lost: { sales: 0 } });
+    expect(listReserveAlarms(site.tickets, [])).toEqual([]);
   });
 
   it("takes nothing of another site's log", async () => {

@@ -2,7 +2,10 @@ import path from 'node:path';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { HandInOutcome, ImportCommand } from '../../shared/commands/import';
+import type { HandInSummary as Counts } from '../../shared/commands/invite';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
+import type { StolenCommand } from '../../shared/commands/stolen';
+import { findKey } from '../../shared/domain/keys';
 import { formatPlainAmount } from '../../shared/domain/money';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
@@ -25,16 +28,19 @@ export interface Receiver {
 }
 
 /** What a hand-in has that the site's log lacks. */
-export interface HandInSummary extends Omit<HandInOutcome, 'differences'> {
-  readonly sales: number;
-  /** The tickets of those sales that are not refunded, and their price in cents. */
+export interface HandInSummary extends Readonly<Counts> {
+  /** The tickets of the new sales that are not refunded. */
   readonly tickets: number;
-  readonly cents: number;
   /** What is damaged or belongs to another site, and so can't be entered. */
   readonly warnings: readonly LocalizedMessage[];
 }
 
-export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOutcome & Pick<HandInSummary, 'warnings'>;
+export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOutcome & Pick<HandInSummary, 'warnings' | 'lost'>;
+
+/** Returns how many things a hand-in has that the log lacks. If it is 0, entering the hand-in takes nothing from its log. */
+export function countNews({ sales, refunded, used, printed, stolen, lost }: Counts): number {
+  return sales + refunded + used + printed + stolen.length + lost.sales;
+}
 
 /** Compares a hand-in with this kiosk's log, and changes nothing. */
 export async function summarizeHandIn(handIn: HandIn, receiver: Receiver): Promise<HandInSummary> {
@@ -51,10 +57,10 @@ export async function enterHandIn(
   handIn: HandIn,
   receiver: Receiver,
   buildBaseFields: () => BaseFields,
-  submit: (command: OfflineCommand | ImportCommand) => Promise<Response>,
+  submit: (command: OfflineCommand | ImportCommand | StolenCommand) => Promise<Response>,
 ): Promise<HandInReport | Refusal> {
   const { engine, self } = receiver;
-  const { summary, knownSales, newSales, ledgers, notEntered } = await compare(handIn, receiver);
+  const { summary, knownSales, newSales, lostSales, ledgers, notEntered } = await compare(handIn, receiver);
   const send = (command: OfflineCommand | ImportCommand) => {
     if (command.op !== 'import') return submit({ ...command, importedBy: self.id });
     const newKeys = handIn.keys.filter(({ enrolment }) => engine.tickets.roster.findByKey(enrolment) === undefined);
@@ -64,7 +70,11 @@ export async function enterHandIn(
   // The refunds of known sales go first, because the other log may have sold their numbers again.
   const steps = [
     ...[knownSales, newSales].map((sales) => () => submitAll(sales, (sale) => send(toCommand(sale)))),
+    // The log can't record these, and raises an alarm for each.
+    () => submitAll(lostSales, (sale) => send({ op: 'import', ...buildBaseFields(), sale })),
     ...ledgers.map((ledger) => () => importRecords(ledger, () => ledger.unreportedSales(), buildBaseFields, send, engine)),
+    // Thefts go last, because the log takes no scans from a stolen kiosk.
+    () => submitAll(summary.stolen, (kiosk) => submit({ op: 'stolen', ...buildBaseFields(), kiosks: [kiosk] })),
   ];
   let reports: readonly OfflineSalesReport[] = [];
   for (const step of steps) {
@@ -72,13 +82,13 @@ export async function enterHandIn(
     if (outcome.refusal !== null) return outcome.refusal;
     reports = reports.concat(outcome.reports);
   }
-  const { refunded, used, warnings } = summary;
+  const { refunded, used, lost, warnings } = summary;
   const differences = await writeDifferences(
     [...warnings.map((warning) => toEnglish(warning)), ...notEntered, ...listDifferences(handIn, receiver)],
     receiver,
   );
   const [sales, notes] = [reports.flatMap((report) => report.sales), reports.flatMap((report) => report.notes)];
-  return { ok: true, sales, notes, refunded, used, warnings, differences };
+  return { ok: true, sales, notes, refunded, used, lost, warnings, differences };
 }
 
 /** Sorts a hand-in into what must be entered, and what can't be. */
@@ -87,8 +97,18 @@ async function compare(handIn: HandIn, receiver: Receiver) {
   const log = findOwnLog(handIn, receiver);
   const warnings = handIn.unread.map((file) => localized('hand_in_unread', file));
   if (log !== handIn.log) warnings.push(localized('hand_in_of_other_site'));
-  const summary = { sales: 0, tickets: 0, cents: 0, refunded: 0, used: 0, warnings };
+  const lost: Counts['lost'] = { sales: 0, cents: 0, events: [] };
+  const summary = { sales: 0, tickets: 0, cents: 0, refunded: 0, used: 0, printed: 0, stolen: [] as KioskId[], lost, warnings };
   const [knownSales, newSales, notEntered]: [HandedInSale[], HandedInSale[], string[]] = [[], [], []];
+  const lostSales: ReserveSale[] = [];
+
+  // The other log may still be selling, so only a manager can say whether it is right about a key that is known here.
+  for (const { enrolment } of handIn.keys.filter(({ state }) => state === 'stolen')) {
+    const own = findKey(engine.tickets.roster.keys, enrolment.kiosk);
+    if (own?.enrolment.link !== enrolment.link) continue;
+    if (own.state === 'known') notEntered.push(`kiosk ${enrolment.kiosk}: marked as stolen there, but in use here`);
+    else if (own.state !== 'stolen') summary.stolen.push(enrolment.kiosk);
+  }
 
   const commonShifts = new Set(
     log?.shifts.flatMap(({ shift, kiosk, openedAt }) => {
@@ -105,7 +125,11 @@ async function compare(handIn: HandIn, receiver: Receiver) {
       .flatMap(({ price, tickets }) => tickets.map(() => price))
       .filter((_, index) => !refundedIndexes.includes(index));
     const cents = prices.reduce((sum, price) => sum + price, 0);
-    if (sale.items.some(({ event }) => engine.tickets.inventory.get(event) === undefined)) {
+    const lostEvents = sale.items.map(({ event }) => event).filter((event) => engine.tickets.inventory.get(event) === undefined);
+    if (lostEvents.length > 0) {
+      lost.sales += 1;
+      lost.cents += cents;
+      lost.events = [...new Set([...lost.events, ...lostEvents])];
       const items = sale.items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ');
       const amount = formatPlainAmount(cents, engine.tickets.venueSettings!.currency);
       notEntered.push(`${nameSale(sale)}: ${items}, ${amount} ${sale.payment.kind}; create its event, and import these data again`);
@@ -123,7 +147,11 @@ async function compare(handIn: HandIn, receiver: Receiver) {
     const news = own === null ? history : findNewHistory(tickets, own, history);
     const refundedIndexes = news.reversals.flatMap(({ ticketIndexes }) => ticketIndexes);
     const isCancelled = history.reversals.some(({ status }) => status === 'cancelled');
-    if (own === null && (isCancelled || !countSale(sale, refundedIndexes))) return;
+    if (own === null && isCancelled) return;
+    if (own === null && !countSale(sale, refundedIndexes)) {
+      if (!tickets.reserves.alarms.some(({ note }) => note.sale === sale.sale)) lostSales.push(withOwnShift(sale));
+      return;
+    }
     if (own !== null) {
       if (isCancelled && own.status === 'live' && refundedIndexes.length === 0)
         notEntered.push(`${nameSale(sale)}: cancelled there, but printed, used or partly refunded here`);
@@ -133,8 +161,9 @@ async function compare(handIn: HandIn, receiver: Receiver) {
         const ticket = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`))[ticketIndex];
         notEntered.push(`${nameSale(sale)}: the holder of ticket ${ticket} left ${formatTime(leftAt)}, but counts as inside here`);
       }
-      const wasPrintedThere = !own.isHandedIn && claims.some((count, ticketIndex) => count > own.claims[ticketIndex]!);
-      if (refundedIndexes.length + news.admissions.length === 0 && !wasPrintedThere) return;
+      const printed = own.isHandedIn ? 0 : claims.filter((count, ticketIndex) => count > own.claims[ticketIndex]!).length;
+      if (refundedIndexes.length + news.admissions.length + printed === 0) return;
+      summary.printed += printed;
     }
     summary.refunded += refundedIndexes.length;
     summary.used += news.admissions.length;
@@ -179,7 +208,7 @@ async function compare(handIn: HandIn, receiver: Receiver) {
     summary.used += ledger.unreportedCommands().filter((command) => command.op === 'admit' && command.action === 'in').length;
     return ledger;
   });
-  return { summary, knownSales, newSales, ledgers, notEntered };
+  return { summary, knownSales, newSales, lostSales, ledgers, notEntered };
 }
 
 /** Reports whether a hand-in has a log or a ledger of this site. */

@@ -361,7 +361,7 @@ describe('what is typed', () => {
 
 describe('a machine that starts over', () => {
   const CHOICES = { kioskMode: true, startAtLogin: false, printsAtOnce: false, language: 'de' } as const;
-  const SUMMARY = { sales: 1, cents: 100, refunded: 0, used: 0 };
+  const SUMMARY = { sales: 1, cents: 100, refunded: 0, used: 0, printed: 0, stolen: [], lost: { sales: 0, cents: 0, events: [] } };
 
   it('can name only an old key that it has, and not with the proof from another connection', async () => {
     const { code, port, enrol } = await openInvitation();

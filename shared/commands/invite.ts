@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { KioskId } from '../ballot';
+import { type KioskId, kioskIdSchema } from '../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
 import { formatMoney } from '../domain/money';
 import { formatId } from '../i18n/ticketText';
@@ -46,9 +46,14 @@ export const handInSummarySchema = z.object({
   sales: z.int().min(0),
   /** The sum of those sales. */
   cents: z.int(),
-  /** How many tickets were refunded, and how many used, without the site knowing. */
+  /** How many tickets were refunded, used and printed without the site knowing. */
   refunded: z.int().min(0),
   used: z.int().min(0),
+  printed: z.int().min(0),
+  /** The kiosks that it has as stolen, and the site only as left behind or retired. */
+  stolen: z.array(kioskIdSchema),
+  /** Further sales, which can't be entered until the site has the events with these ids. */
+  lost: z.object({ sales: z.int().min(0), cents: z.int(), events: z.array(z.string()) }),
 });
 export type HandInSummary = z.infer<typeof handInSummarySchema>;
 
@@ -57,6 +62,10 @@ export interface StartedOver {
   readonly kiosk: KioskId;
   /** `none` means that the site lacked nothing. A stolen kiosk is not asked for its data. */
   readonly handIn: 'accepted' | 'declined' | 'none' | 'stolen';
+  /** The sales that were not entered because the site lacks their events. */
+  readonly lost?: HandInSummary['lost'];
+  /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
+  readonly distrusted?: { readonly sales: number; readonly cents: number };
   /** The file at the inviting kiosk that lists what else differed, and was not entered. */
   readonly differences?: string;
   /** The last numbers that it has handed in from its reserves, for a write-off. It is absent if its data may be incomplete. */
@@ -115,6 +124,10 @@ const HAND_IN_OUTCOMES: Record<StartedOver['handIn'], string> = {
   stolen: 'it was marked as stolen, and has handed in nothing',
 };
 
+function formatLost({ sales, cents, events }: HandInSummary['lost'], currency: string): string {
+  return `sales for events that this site lacks (${events.join(', ')}): ${sales}, for ${formatMoney(cents, currency)}`;
+}
+
 function formatInvitation(view: InvitationView, currency: string): string {
   switch (view.state) {
     case 'open':
@@ -124,16 +137,28 @@ function formatInvitation(view: InvitationView, currency: string): string {
       if (asking === null) return `kiosk ${kiosk} is starting over`;
       return [
         `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
-        `sales: ${asking.sales}, for ${formatMoney(asking.cents, currency)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}`,
+        `sales: ${asking.sales}, for ${formatMoney(asking.cents, currency)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
+        ...asking.stolen.map((other) => `that kiosk ${other} was stolen`),
+        ...(asking.lost.sales === 0
+          ? []
+          : [`${formatLost(asking.lost, currency)}; create these events before you accept, or their sales are not entered`]),
         'invite accept enters them; invite decline lets it start over without them, and its tickets stay unknown here',
       ].join('\n');
     }
     case 'used': {
       const { kiosk, name, startedOver } = view;
       if (startedOver === undefined) return `a machine has joined as kiosk ${kiosk} (${name})`;
-      const { handIn, differences, lastSold = [] } = startedOver;
+      const { handIn, lost, distrusted, differences, lastSold = [] } = startedOver;
       return [
-        `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${HAND_IN_OUTCOMES[handIn]}`,
+        `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${distrusted && handIn === 'none' ? 'nothing was entered' : HAND_IN_OUTCOMES[handIn]}`,
+        ...(lost === undefined
+          ? []
+          : [`not entered: ${formatLost(lost, currency)}; create these events, and import its old data before you sell for them`]),
+        ...(distrusted === undefined
+          ? []
+          : [
+              `its log differs, and was not entered, because a revoked kiosk may have forged it (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, currency)}); only if it was a clone that sold by itself, import its old data`,
+            ]),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...lastSold.map(({ reserve, event, upTo }) => `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}`),
       ].join('\n');

@@ -13,6 +13,7 @@ import { openHandIn } from '../../operator/openHandIn';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
 import type { Submitter } from '../outbox';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
+import { sendStolen } from './roster';
 
 /**
  * Enters a hand-in in the name of the manager who has accepted it; see `enterHandIn`.
@@ -21,12 +22,14 @@ import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 export function acceptHandIn(
   handIn: HandIn,
   { clerk, approver }: Pick<CommandBase, 'clerk' | 'approver'>,
-  submitter: Pick<Submitter, 'buildBaseFields' | 'submit'>,
+  submitter: Submitter,
   deps: HandlerDeps,
   timeoutMs?: number,
 ): Promise<HandInReport | Refusal> {
   const buildBaseFields = () => submitter.buildBaseFields({ clerk }, approver);
-  return enterHandIn(handIn, deps, buildBaseFields, (command) => submitter.submit(command, timeoutMs));
+  return enterHandIn(handIn, deps, buildBaseFields, (command) =>
+    command.op === 'stolen' ? sendStolen(command, submitter, deps, timeoutMs) : submitter.submit(command, timeoutMs),
+  );
 }
 
 /** Enters the hand-in that a data folder, a backup or a ledger holds. After a failure, repeating the request enters the rest. */
@@ -41,7 +44,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   if (!hasDataOfSite(handIn, deps)) return refuse('bad_request', messageFields('nothing_to_import', file));
   const report = await acceptHandIn(handIn, base, submitter, deps, timeoutMs);
   if (!report.ok) return { ...report, op, requestId };
-  const { warnings, ...outcome } = report;
+  const { warnings, lost: _, ...outcome } = report;
   if (warnings[0] === undefined) return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
   const refusal = refuse('not_allowed', toMessageFields(warnings[0]));
   return { ...refusal, message: `${refusal.message}. New sales: ${outcome.sales.length}; see ${outcome.differences}` };

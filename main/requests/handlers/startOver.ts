@@ -1,17 +1,18 @@
 import type { KioskId } from '../../../shared/ballot';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
-import type { StartedOver } from '../../../shared/commands/invite';
+import { handInSummarySchema, type StartedOver } from '../../../shared/commands/invite';
+import { toKnownKey } from '../../../shared/domain/keys';
 import { isMember, isOnline } from '../../../shared/readiness/members';
-import { type HandIn, summarizeHandIn } from '../../handIn';
+import { countNews, type HandIn, type HandInSummary, summarizeHandIn } from '../../handIn';
 import type { FormerKiosk, RefusalReason } from '../../pairing/inviter';
-import type { HandInScope } from '../../pairing/protocol';
 import { deriveReserveId, type Tickets } from '../../tickets';
 import type { Submitter } from '../outbox';
 import type { CommandBase, HandlerDeps } from './handler';
 import { acceptHandIn } from './import';
 
 type Authorization = Pick<CommandBase, 'clerk' | 'approver'>;
+type Fetched = { readonly handIn: HandIn; readonly summary: HandInSummary } & Pick<StartedOver, 'distrusted'>;
 
 /**
  * Takes the data of a machine that starts over, and then retires its old key. Each step does nothing if it is repeated, so the machine can
@@ -61,10 +62,31 @@ function isStolen({ key, kiosk }: FormerKiosk, { files: { keyring } }: HandlerDe
   return keyring.keys.some(({ enrolment, state }) => enrolment.signing === key.signing && state === 'stolen');
 }
 
-/** A machine was deceived if its log has an epoch that the site's lacks, although no recovery lies between the two. */
-function chooseScope({ log }: FormerKiosk, { files, engine }: HandlerDeps): HandInScope {
-  if (log === null || log.id !== (files.keyring.log?.id ?? '')) return 'all';
-  return engine.tickets.epochs.some(({ slot, hash }) => slot === log.epoch.slot && hash === log.epoch.hash) ? 'all' : 'ledgers';
+/**
+ * Reports whether a machine's log may be false, although no recovery lies between it and the site's. It is if it has an epoch that the site's
+ * lacks, and it may be if it lacks another kiosk's revocation. An honest one has nothing that the site lacks, unless the machine is a clone.
+ */
+function mayBeDeceived({ log, kiosk: own }: FormerKiosk, { files, engine }: HandlerDeps): boolean {
+  if ((log?.id ?? '') !== (files.keyring.log?.id ?? '')) return false;
+  const { epochs, roster } = engine.tickets;
+  if (log !== null && !epochs.some(({ slot, hash }) => slot === log.epoch.slot && hash === log.epoch.hash)) return true;
+  return roster.keys.some(({ enrolment: { kiosk } }) => kiosk !== own && (roster.findRevocationSlot(kiosk) ?? 0) > (log?.epoch.slot ?? 0));
+}
+
+/** Fetches what may be entered, and compares it with the log. Returns null if the data have not arrived. */
+async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched | null> {
+  const whole = await old.fetchHandIn('all');
+  if (whole === null) return null;
+  const all = await summarizeHandIn(whole, deps);
+  if (!mayBeDeceived(old, deps)) return { handIn: whole, summary: all };
+  // The first hand-in has left out of the ledgers what its log claims to have.
+  const ledgers = await old.fetchHandIn('ledgers');
+  if (ledgers === null) return null;
+  const handIn = { ...ledgers, log: null, keys: ledgers.keys.map(({ enrolment }) => toKnownKey(enrolment)) };
+  const summary = await summarizeHandIn(handIn, deps);
+  const countLeftOut = (field: 'sales' | 'cents') => Math.max(0, all[field] + all.lost[field] - summary[field] - summary.lost[field]);
+  const distrusted = { sales: countLeftOut('sales'), cents: countLeftOut('cents') };
+  return { handIn, summary, ...(countNews(all) > countNews(summary) && { distrusted }) };
 }
 
 /**
@@ -78,25 +100,25 @@ async function takeHandIn(
   submitter: Submitter,
   deps: HandlerDeps,
 ): Promise<Omit<StartedOver, 'kiosk'> | null> {
-  const scope = chooseScope(old, deps);
-  const received = await old.fetchHandIn(scope);
-  if (received === null) return null;
-  const handIn = scope === 'all' ? received : { ...received, log: null };
-  const { sales, cents, refunded, used } = await summarizeHandIn(handIn, deps);
-  const isNew = sales + refunded + used > 0;
-  const isAccepted = !isNew || (await old.ask({ sales, cents, refunded, used }));
+  const fetched = await fetchHandIn(old, deps);
+  if (fetched === null) return null;
+  const { handIn, summary, ...leftOut } = fetched;
+  const isNew = countNews(summary) > 0;
+  const isAccepted = !isNew || (await old.ask(handInSummarySchema.parse(summary)));
   if (isAccepted === null) return null;
   if (!isAccepted) {
-    deps.log(`a manager has declined the data of kiosk ${old.kiosk}; sales in them that the log lacks: ${sales}`);
-    return { handIn: 'declined' };
+    deps.log(`a manager has declined the data of kiosk ${old.kiosk}; sales in them that the log lacks: ${summary.sales}`);
+    return { handIn: 'declined', ...leftOut };
   }
   const report = await acceptHandIn(handIn, authorization, submitter, deps);
   deps.log(`the data of kiosk ${old.kiosk}: ${report.ok ? `new sales: ${report.sales.length}` : report.message}`);
   if (!report.ok) return null;
   // What could not be read may hold later sales.
-  const isWhole = report.warnings.length === 0 && handIn.ledgers.length > 0;
+  const isWhole = report.warnings.length === 0 && leftOut.distrusted === undefined && handIn.ledgers.length > 0;
   return {
     handIn: isNew ? 'accepted' : 'none',
+    ...leftOut,
+    ...(report.lost.sales > 0 && { lost: report.lost }),
     ...(report.differences !== null && { differences: report.differences }),
     ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
   };

@@ -154,6 +154,10 @@ function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { 
   );
 }
 
+function describeSales({ sales, cents }: { sales: number; cents: number }, currency: string): string {
+  return messages.flows.handIn.sales(sales, formatMoney(cents, currency));
+}
+
 /** Shows that a machine starts over with the code, and asks whether to accept what it hands in. */
 function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Extract<InvitationView, { state: 'starting_over' }> }) {
   const { view, approval } = useFlow();
@@ -170,10 +174,14 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
         <p>{texts.keepOpen}</p>
       </FlowDialog>
     );
+  const { lost } = asking;
+  const { currency } = view.site;
   const counts = [
-    asking.sales > 0 && texts.sales(asking.sales, formatMoney(asking.cents, view.site.currency)),
+    asking.sales + lost.sales > 0 && describeSales({ sales: asking.sales + lost.sales, cents: asking.cents + lost.cents }, currency),
     asking.refunded > 0 && texts.refunded(asking.refunded),
     asking.used > 0 && texts.used(asking.used),
+    asking.printed > 0 && texts.printed(asking.printed),
+    ...asking.stolen.map(texts.stolen),
   ];
   const answer = async (action: 'accept' | 'decline') => {
     setAnswered(true);
@@ -189,6 +197,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
       <p>
         {texts.lacks} <strong>{counts.filter(Boolean).join(', ')}</strong>
       </p>
+      {lost.sales > 0 && <Warning text={texts.createEvents(describeSales(lost, currency), lost.events.join(', '))} />}
       <p>{texts.acceptText}</p>
       <p>{texts.declineText}</p>
       <div className="flow-buttons cluster">
@@ -217,6 +226,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
   const voteWait = summary && describeVoteWait(view, summary);
   const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === startedOver?.kiosk && state === 'lost');
   const lastSold = startedOver?.lastSold?.filter((last) => last.reserve === reserve?.id);
+  const { lost, distrusted } = startedOver ?? {};
   return (
     <FlowDialog isDone focusClose action={progress === null && old === undefined ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
@@ -235,9 +245,11 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       {voteWait && <p>{voteWait}</p>}
       {startedOver && (
         <p>
-          {handIn.wasKiosk(startedOver.kiosk)} {handIn.outcomes[startedOver.handIn]}
+          {handIn.wasKiosk(startedOver.kiosk)} {!(distrusted && startedOver.handIn === 'none') && handIn.outcomes[startedOver.handIn]}
         </p>
       )}
+      {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
+      {distrusted && <Warning text={handIn.distrusted(describeSales(distrusted, view.site.currency))} />}
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
       {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />

@@ -199,7 +199,7 @@ export const errors: Catalogue['errors'] = {
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet, ersetzt oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war`,
   note_event_lost: (sale, event) =>
-    `Verkauf ${sale} gehört zu ${event}, das der Standort verloren hat oder nie hatte; legen Sie die Veranstaltung an, und starten Sie dann den Kiosk neu, der verkauft hat, oder importieren Sie sein Vorratsbuch`,
+    `Verkauf ${sale} gehört zu ${event}, das der Standort verloren hat oder nie hatte; legen Sie die Veranstaltung an, und starten Sie dann den Kiosk neu, der verkauft hat, oder importieren Sie seine alten Daten`,
 
   no_events: () => 'dieser Standort hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
   unknown_event: (event, knownIds, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${joinNames(knownIds, more)}`,

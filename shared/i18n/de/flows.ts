@@ -235,6 +235,14 @@ export const flows: Catalogue['flows'] = {
     sales: (n, total) => `${n === 1 ? '1 Verkauf' : `${n} Verkäufe`} über ${total}`,
     refunded: (n) => (n === 1 ? '1 erstattetes Ticket' : `${n} erstattete Tickets`),
     used: (n) => (n === 1 ? '1 benutztes Ticket' : `${n} benutzte Tickets`),
+    printed: (n) => (n === 1 ? '1 gedrucktes Ticket' : `${n} gedruckte Tickets`),
+    stolen: (id) => `den Diebstahl von Kiosk ${id}`,
+    createEvents: (sales, events) =>
+      `${sales}: Dafür fehlen diesem Standort Veranstaltungen (${events}). Schließen Sie diesen Dialog, legen Sie sie an, und fangen Sie mit einem neuen Code noch einmal neu an. Wenn Sie jetzt annehmen, werden diese Verkäufe nicht eingetragen.`,
+    lost: (sales, events) =>
+      `Nicht eingetragen: ${sales}, denn diesem Standort fehlen Veranstaltungen (${events}). Legen Sie sie an, und importieren Sie die alten Daten jenes Rechners, bevor Sie Tickets dafür verkaufen.`,
+    distrusted: (sales) =>
+      `Sein Protokoll (${sales}) weicht von dem dieses Standorts ab. Es wurde nicht eingetragen, weil ein gestohlener oder stillgelegter Kiosk es gefälscht haben kann. Importieren Sie seine alten Daten nur, wenn der Rechner ein Klon war, der allein verkauft hat.`,
     differences: (file) => `Was sich nicht eintragen ließ, etwa Schichten und Veranstaltungen, steht in ${file}`,
     acceptText:
       'Wenn Sie annehmen, gilt das am Einlass, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',

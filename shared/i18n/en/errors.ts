@@ -224,7 +224,7 @@ export const errors = {
   note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: ZonedTime) =>
     `ticket ${number} of ${event} (sale ${formatId(sale)}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
   note_event_lost: (sale: string, event: string) =>
-    `sale ${formatId(sale)} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its ledger`,
+    `sale ${formatId(sale)} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its old data`,
 
   // Refusals that result from applying a command in the log.
   no_events: () => 'this site has no events yet; ask a manager to add one',

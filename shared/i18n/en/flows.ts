@@ -225,6 +225,14 @@ export const flows = {
     sales: (n: number, total: string) => `${n === 1 ? '1 sale' : `${n} sales`} for ${total}`,
     refunded: (n: number) => (n === 1 ? '1 refunded ticket' : `${n} refunded tickets`),
     used: (n: number) => (n === 1 ? '1 used ticket' : `${n} used tickets`),
+    printed: (n: number) => (n === 1 ? '1 printed ticket' : `${n} printed tickets`),
+    stolen: (id: number) => `the theft of kiosk ${id}`,
+    createEvents: (sales: string, events: string) =>
+      `This site lacks the events of ${sales}: ${events}. Close this dialog, create these events, and start over again with a new code. If you accept now, these sales are not entered.`,
+    lost: (sales: string, events: string) =>
+      `Not entered: ${sales}, because this site lacks their events: ${events}. Create them, and import that machine’s old data before you sell tickets for them.`,
+    distrusted: (sales: string) =>
+      `Its log, with ${sales}, differs from this site’s. It was not entered, because a stolen or retired kiosk may have forged it. Only if the machine was a clone that sold by itself, import its old data.`,
     differences: (file: string) => `What could not be entered, such as shifts and events, is listed in ${file}`,
     acceptText: 'If you accept, these count at the gate, for refunds and in the reports. Accept only if you trust the machine.',
     declineText: 'If you decline, it starts over without them, and its tickets stay unknown here. Its data stay on its disk.',
