@@ -175,6 +175,7 @@ it('a kiosk that has missed a theft can be deceived; it passes nothing on, and h
 
   await site.kill(ABSENT);
   const kiosk = await site.startOver(ABSENT, 1);
+  expect(await site.runTextCommand(1, 'invite show')).toContain('its log differs, and was not entered');
   await site.expectStatus(1, { members: [1, 2, kiosk] });
   expect((await site.waitForConvergence([1, 2, kiosk])).state.events).toMatchObject([{ sold: site.sold.size }]);
   expect(await listForgeries(site)).toEqual([]);

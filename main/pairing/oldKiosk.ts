@@ -2,7 +2,7 @@ import { readdir, readFile, rename } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { SiteFile } from '../../shared/domain/site';
-import { type HandIn, readHandIn } from '../handIn';
+import { type HandIn, handInSchema, readHandIn } from '../handIn';
 import { type BackupRecord, backupRecordFile, readBackupRecord } from '../operator/backupRecord';
 import { writeSite } from '../site/create';
 import { dataFolder } from '../site/folders';
@@ -49,14 +49,16 @@ export async function readOldKiosk(kiosk: KioskId, sitePath: string, data: strin
 }
 
 /**
- * Reads what the machine hands in.
+ * Reads what the machine hands in. A log that the site would refuse counts as unread, or a false one could keep it from starting over.
  * @throws StorageError if the data have another version's format, or the system's error
  */
 export async function readOldData({ kiosk, data, site, keyring }: OldKiosk, scope: HandInScope): Promise<HandIn> {
-  const ledgersOnly = scope === 'ledgers';
   const { keys } = site === null ? (keyring ?? EMPTY_KEYRING) : buildKeyring(site, keyring ?? EMPTY_KEYRING);
+  const whole = scope === 'all' ? await readHandIn(data, { keys }) : null;
+  if (whole !== null && handInSchema.safeParse(whole).success) return whole;
   // The other keys may come from the false log too.
-  return readHandIn(data, { ledgersOnly, keys: ledgersOnly ? keys.filter(({ enrolment }) => enrolment.kiosk === kiosk) : keys });
+  const ledgers = await readHandIn(data, { ledgersOnly: true, keys: keys.filter(({ enrolment }) => enrolment.kiosk === kiosk) });
+  return whole === null ? ledgers : { ...ledgers, unread: [data, ...ledgers.unread] };
 }
 
 /** Returns the name that a kiosk keeps. It is null for a name such as "Kiosk 2", which would not fit the new number. */

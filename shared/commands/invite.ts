@@ -157,7 +157,7 @@ function formatInvitation(view: InvitationView, currency: string): string {
         ...(distrusted === undefined
           ? []
           : [
-              `its log differs, and was not entered, because a revoked kiosk may have forged it (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, currency)}); only if it was a clone that sold by itself, import its old data`,
+              `its log differs, and was not entered, because a revoked kiosk may have forged it${distrusted.sales === 0 ? '' : ` (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, currency)})`}; only if it was a clone that sold by itself, import its old data`,
             ]),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...lastSold.map(({ reserve, event, upTo }) => `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}`),

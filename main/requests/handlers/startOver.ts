@@ -86,7 +86,8 @@ async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched
   const summary = await summarizeHandIn(handIn, deps);
   const countLeftOut = (field: 'sales' | 'cents') => Math.max(0, all[field] + all.lost[field] - summary[field] - summary.lost[field]);
   const distrusted = { sales: countLeftOut('sales'), cents: countLeftOut('cents') };
-  return { handIn, summary, ...(countNews(all) > countNews(summary) && { distrusted }) };
+  const hasMore = countNews(all) > countNews(summary) || whole.unread.length > ledgers.unread.length;
+  return { handIn, summary, ...(hasMore && { distrusted }) };
 }
 
 /**

@@ -249,7 +249,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
         </p>
       )}
       {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
-      {distrusted && <Warning text={handIn.distrusted(describeSales(distrusted, view.site.currency))} />}
+      {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
       {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />

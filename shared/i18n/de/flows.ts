@@ -242,7 +242,7 @@ export const flows: Catalogue['flows'] = {
     lost: (sales, events) =>
       `Nicht eingetragen: ${sales}, denn diesem Standort fehlen Veranstaltungen (${events}). Legen Sie sie an, und importieren Sie die alten Daten jenes Rechners, bevor Sie Tickets dafür verkaufen.`,
     distrusted: (sales) =>
-      `Sein Protokoll (${sales}) weicht von dem dieses Standorts ab. Es wurde nicht eingetragen, weil ein gestohlener oder stillgelegter Kiosk es gefälscht haben kann. Importieren Sie seine alten Daten nur, wenn der Rechner ein Klon war, der allein verkauft hat.`,
+      `Sein Protokoll weicht von dem dieses Standorts ab${sales === null ? '' : ` und enthält zusätzlich ${sales}`}. Es wurde nicht eingetragen, weil ein gestohlener oder stillgelegter Kiosk es gefälscht haben kann. Importieren Sie seine alten Daten nur, wenn der Rechner ein Klon war, der allein verkauft hat.`,
     differences: (file) => `Was sich nicht eintragen ließ, etwa Schichten und Veranstaltungen, steht in ${file}`,
     acceptText:
       'Wenn Sie annehmen, gilt das am Einlass, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',

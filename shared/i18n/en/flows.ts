@@ -231,8 +231,8 @@ export const flows = {
       `This site lacks the events of ${sales}: ${events}. Close this dialog, create these events, and start over again with a new code. If you accept now, these sales are not entered.`,
     lost: (sales: string, events: string) =>
       `Not entered: ${sales}, because this site lacks their events: ${events}. Create them, and import that machine’s old data before you sell tickets for them.`,
-    distrusted: (sales: string) =>
-      `Its log, with ${sales}, differs from this site’s. It was not entered, because a stolen or retired kiosk may have forged it. Only if the machine was a clone that sold by itself, import its old data.`,
+    distrusted: (sales: string | null) =>
+      `Its log differs from this site’s${sales === null ? '' : `, and has ${sales} more`}. It was not entered, because a stolen or retired kiosk may have forged it. Only if the machine was a clone that sold by itself, import its old data.`,
     differences: (file: string) => `What could not be entered, such as shifts and events, is listed in ${file}`,
     acceptText: 'If you accept, these count at the gate, for refunds and in the reports. Accept only if you trust the machine.',
     declineText: 'If you decline, it starts over without them, and its tickets stay unknown here. Its data stay on its disk.',
