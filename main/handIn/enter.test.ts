@@ -196,6 +196,19 @@ describe('a hand-in', () => {
     expect(await site.enter(await other.handIn())).toMatchObject({ notes: [{ kind: 'admitted_twice' }, { kind: 'admitted_invalid' }] });
   });
 
+  it('lists a ticket that was refunded on each side, but no refund that both have', async () => {
+    const site = new TestLog([bootstrap(event('match', 24))]);
+    site.sell(3);
+    site.refund('2.1', 1);
+    const other = site.fork();
+    site.refund('2.1', 2);
+    site.apply({ kind: 'batch', at: 9_000, commands: [] });
+    for (const number of [2, 3]) other.refund('2.1', number, { at: 5_000 });
+    await site.enter(await other.handIn());
+    const { differences } = (await site.enter(await other.handIn())) as { differences: string };
+    expect((await readFile(differences, 'utf8')).match(/ticket .* refunded twice/g)).toEqual(['ticket match 2 was refunded twice']);
+  });
+
   it('enters comps and sales from holds, and lists what it does not enter', async () => {
     const match = event('match', 100);
     const comp = { id: 'guest', name: 'Guest', price: 0, comp: true as const };

@@ -155,11 +155,21 @@ async function compare(handIn: HandIn, receiver: Receiver) {
     if (own !== null) {
       if (isCancelled && own.status === 'live' && refundedIndexes.length === 0)
         notEntered.push(`${nameSale(sale)}: cancelled there, but printed, used or partly refunded here`);
+      const names = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
+      for (const { status, ticketIndexes, kiosk, clerk, at } of history.reversals) {
+        const others = tickets.reversals.findBySale(own.row).filter((other) => other.at !== at || other.kiosk !== kiosk);
+        const twice = ticketIndexes.filter((index) => status === 'void' && others.some((other) => other.ticketIndexes.includes(index)));
+        for (const index of twice)
+          notEntered.push(
+            `${nameSale(sale)}: ticket ${names[index]} was refunded twice; the books lack the refund at kiosk ${kiosk}, ${clerk}, ${formatTime(at)}`,
+          );
+      }
       for (const { ticketIndex, at, leftAt } of history.admissions) {
         const last = tickets.admissions.find({ sale: own.row, ticketIndex });
         if (leftAt === undefined || last?.presence !== 'in' || last.admission.at > at) continue;
-        const ticket = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`))[ticketIndex];
-        notEntered.push(`${nameSale(sale)}: the holder of ticket ${ticket} left ${formatTime(leftAt)}, but counts as inside here`);
+        notEntered.push(
+          `${nameSale(sale)}: the holder of ticket ${names[ticketIndex]} left ${formatTime(leftAt)}, but counts as inside here`,
+        );
       }
       const printed = own.isHandedIn ? 0 : claims.filter((count, ticketIndex) => count > own.claims[ticketIndex]!).length;
       if (refundedIndexes.length + news.admissions.length + printed === 0) return;
