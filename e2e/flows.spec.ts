@@ -234,7 +234,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await finishFlow(page, 'Kiosk 3 is connected');
 
       await expect(await openFlow(north.page, 3, 'Start over', PIN)).toContainText('retire this kiosk first');
-      await tapInFlow(north.page, 'Close');
+      await tapInFlow(north.page, 'Cancel');
       await retireKiosk(page, 3, PIN);
       await expect(page.getByText('Kiosk 3 holds')).toBeHidden();
       await openFlowFromNotice(north.page, 'Start over', PIN);
@@ -345,28 +345,46 @@ test('a forgotten PIN and a theft without a majority lead on to a recovery, and 
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('another log in sight stops the sales, names the remedy, and ends once its kiosks are retired', async ({ cluster }) => {
-  await cluster.startAll([1, 2, 3]);
-  await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'first' });
-  await cluster.waitForConvergence([1, 2, 3]);
-  await cluster.killKiosks([1, 2, 3]);
-  const { page } = await cluster.open(1);
-  await expect.poll(() => cluster.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
-  await cluster.startAll([2, 3]);
-  await expect(page.locator('.notices')).toContainText(/kiosk [23] has another log/);
-  await expect(page.locator('.sell-button')).toBeDisabled();
-  await auditScreen(page, 'other-log');
-  await openFlowFromNotice(page, 'Start over', null);
-  await tapInFlow(page, 'Close');
-  await cluster.killKiosks([2, 3]);
-  await goToScreen(page, 'Kiosks');
-  await expect(page.getByTestId('kiosk-2')).toContainText('Left behind');
-  await auditScreen(page, 'left-behind');
-  for (const kiosk of [2, 3]) {
-    await openFlow(page, kiosk, 'Retire', null);
-    await confirmRetirement(page, { isOff: true });
-    await expect(page.getByTestId(`kiosk-${kiosk}`)).toContainText('Retired');
+test('another log in sight stops the sales, and its kiosks can start over although they are its majority', async ({ soloSite: site }) => {
+  const { page } = await openKioskWithShift(site);
+  const newcomers = new Newcomers(site);
+  try {
+    for (const id of [2, 3])
+      await addKiosk(page, PIN, async (invitation) => {
+        await newcomers.enrol(invitation, null);
+        await newcomers.start(id, newcomers.dataFolder(id));
+      });
+    await site.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'first' });
+    await site.killKiosks([2, 3]);
+    await expect.poll(() => site.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
+    await goToScreen(page, 'Sell');
+    const others = [await newcomers.open(2), await newcomers.open(3)];
+    await expect(page.locator('.notices')).toContainText(/kiosk [23] has another log/);
+    await expect(page.locator('.sell-button')).toBeDisabled();
+    await auditScreen(page, 'other-log');
+    // The first is needed for their majority, and the second has none.
+    for (const other of others) {
+      await expect(other.page.locator('.notices')).toContainText('kiosk 1 has another log');
+      await openFlowFromNotice(other.page, 'Start over', PIN);
+      await expect(button(other.page, 'Stop this kiosk')).toBeVisible();
+      await expect(flowDialog(other.page)).not.toContainText('another site');
+      await tapInFlow(other.page, 'Stop this kiosk');
+      expect(await other.restarted).toBe(true);
+    }
+
+    const { page: assistant } = await newcomers.open(2, false);
+    await tapButtons(assistant, /^Start over with a code/);
+    const { code } = await invite(page, PIN, 'Sometimes off');
+    await typeByTouch(assistant.getByLabel('Code for joining'), code.replaceAll(' ', '-'));
+    await tapButtons(assistant, 'Start over');
+    await expect(flowDialog(page)).toContainText('It was kiosk 2.');
+    await tapInFlow(page, 'Close');
+    await expect(page.getByTestId('kiosk-3')).toContainText('Left behind');
+    await auditScreen(page, 'left-behind');
+    await retireKiosk(page, 3, PIN, { isOff: true });
+    await goToScreen(page, 'Sell');
+    expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
+  } finally {
+    await newcomers.close();
   }
-  await goToScreen(page, 'Sell');
-  expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
 });

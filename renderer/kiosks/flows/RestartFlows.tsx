@@ -5,7 +5,10 @@ import { messages, useLanguage } from '../../messages';
 import { BlockedStep, FlowDialog, useFlow, Warning } from './FlowDialog';
 import { isMajorityDependentOn } from './flow';
 
-/** Stops the kiosk, and shows the assistant's *Start over* screen. Nothing else changes, and *Back* there starts the kiosk again. */
+/**
+ * Stops the kiosk, and shows the assistant's *Start over* screen. Nothing else changes, and *Back* there starts the kiosk again.
+ * This kiosk can't know which site is kept, so it only warns about its own majority. The kiosk that gives the code refuses if need be.
+ */
 export function StartOverFlow() {
   const { view, approval = null } = useFlow();
   const texts = messages.flows.startOver;
@@ -14,7 +17,7 @@ export function StartOverFlow() {
   const { mutate, isPending, isSuccess, error } = useCall('startOver');
   if (isPending || isSuccess) return <RestartingDialog />;
   if (isInstalled === false) return <BlockedStep reason={texts.notInstalled} />;
-  if (view.memberCount > 1 && isMajorityDependentOn(view, [view.kiosk.id])) return <BlockedStep reason={texts.majorityAtRisk} />;
+  const stopsSales = view.remedy !== 'start_over' && isMajorityDependentOn(view, [view.kiosk.id]);
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
       <ol className="flow-list">
@@ -23,7 +26,7 @@ export function StartOverFlow() {
         <li>{texts.join}</li>
       </ol>
       <p className="quiet">{texts.restore}</p>
-      {view.memberCount === 1 && isMajorityDependentOn(view, [view.kiosk.id]) && <Warning text={texts.onlyKiosk} />}
+      {stopsSales && <Warning text={view.memberCount === 1 ? texts.onlyKiosk : texts.majorityAtRisk} />}
     </FlowDialog>
   );
 }

@@ -220,9 +220,10 @@ export const flows: Catalogue['flows'] = {
     join: 'Er bekommt eine neue Nummer und behält Namen und Einstellungen.',
     restore:
       'Sind alle anderen Kioske verloren, wählen Sie auf dem nächsten Bildschirm „Wiederherstellen“. Bis zur Wahl können Sie zurück.',
-    onlyKiosk: 'Dies ist der einzige Kiosk mit Stimme. Solange er angehalten ist, verkauft der Standort nichts.',
+    onlyKiosk:
+      'Dies ist der einzige Kiosk mit Stimme. Sein Standort verkauft dann nichts mehr. Fahren Sie nur fort, wenn Sie einen anderen Standort behalten oder wiederherstellen wollen.',
     majorityAtRisk:
-      'Ohne diesen Kiosk könnten die anderen nicht verkaufen. Starten Sie die ausgeschalteten, oder legen Sie diesen Kiosk zuerst still.',
+      'Ohne diesen Kiosk kann sein Standort nicht verkaufen. Fahren Sie fort, wenn Sie einen anderen Standort behalten. Starten Sie sonst die ausgeschalteten Kioske, oder legen Sie diesen zuerst still.',
     notInstalled:
       'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk, der verkauft, mit „Kiosk aufnehmen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
     confirm: 'Kiosk anhalten',

@@ -211,8 +211,9 @@ export const flows = {
     handIn: 'It hands in the sales that the site lacks. Its old data stay on this machine.',
     join: 'It gets a new number, and keeps its name and its settings.',
     restore: 'If all other kiosks are lost, choose Restore on the next screen. Until you choose, you can go back.',
-    onlyKiosk: 'This is the only kiosk with a vote, so the site sells nothing while it is stopped.',
-    majorityAtRisk: 'The other kiosks could not sell without this one. Start those that are off, or retire this kiosk first.',
+    onlyKiosk: 'This is the only kiosk with a vote, so its site stops selling. Go on only if you keep another site, or want to restore.',
+    majorityAtRisk:
+      'This kiosk’s site can’t sell without it. Go on if you keep another site. Otherwise start the kiosks that are off, or retire this kiosk first.',
     notInstalled:
       'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk that sells, stop this one, and start it with --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',
     confirm: 'Stop this kiosk',
