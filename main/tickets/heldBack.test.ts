@@ -119,8 +119,10 @@ describe('the reserve of a recovery', () => {
     const office = recoverOffice();
     expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ id: ID, state: 'open', items: [{ n: 25, first: 11, last: 35 }] }]);
     // A count is no ticket number.
-    expect(writeOff(office, 5)).toMatchObject({ said: { code: 'write_off_asks', values: ['match', 11, 35] } });
+    expect(writeOff(office, 5)).toMatchObject({ said: { code: 'write_off_asks', values: ['match', 11, 35, 'highest'] } });
     expect(writeOff(office, 20)).toMatchObject({ counts: { freed: 15, heldBack: 10 } });
+    expect(writeOff(office, 21)).toMatchObject({ said: { code: 'write_off_only_frees', values: ['match', 21] } });
+    expect(writeOff(office, 20)).toMatchObject({ counts: { freed: 0, heldBack: 10 } });
     expect(office.admit('9.1', 21)).toMatchObject({ ok: false });
     expect(office.admit('9.1', 13)).toMatchObject({ ok: true });
     handIn(office, '8.1', 11);
@@ -132,7 +134,9 @@ describe('the reserve of a recovery', () => {
   it('is written off from the other end after a second recovery', () => {
     const office = recoverOffice();
     office.apply({ ...recovery([{ event: 'match', n: 0 }]), generation: 3, tag: 'x7b' });
+    expect(writeOff(office, 5, '5.1.x7b')).toMatchObject({ said: { code: 'write_off_asks', values: ['match', 81, 100, 'lowest'] } });
     expect(writeOff(office, 95, '5.1.x7b')).toMatchObject({ counts: { freed: 14, heldBack: 6 } });
+    expect(writeOff(office, 94, '5.1.x7b')).toMatchObject({ said: { code: 'write_off_only_frees' } });
     office.admit('9.1.k3f', 98);
     expect(writeOff(office, 0, '5.1.x7b')).toMatchObject({ counts: { freed: 3, heldBack: 3 } });
     expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ items: [{ n: 25 }] }, { items: [{ first: 98, last: 100 }] }]);
@@ -149,6 +153,7 @@ describe('the reserve of a recovery', () => {
     expect(office.tickets.inventory.get('match')!.state().free).toEqual([[1, 100]]);
     expect(office.matchEvent).toMatchObject({ sold: 0, remaining: 100 });
     expect(office.tickets.reserves.heldBack.view()).toEqual([]);
+    for (const id of [first, second]) expect(writeOff(office, 3, id)).toMatchObject({ said: { code: 'write_off_only_frees' } });
   });
 
   it('takes no more room for a million numbers than for a few', () => {

@@ -168,6 +168,7 @@ describe('a lost reserve', () => {
     expect(office.execute({ op: 'write-off', reserve: RESERVE_ID, soldUpTo: [] })).toMatchObject({ said: { code: 'write_off_asks' } });
     expect(office.writeOff(300)).toMatchObject({ freed: [] });
     expect(office.writeOff(3)).toMatchObject({ freed: [{ tickets: [8, 9, 10] }] });
+    expect(office.writeOff(8)).toMatchObject({ said: { code: 'write_off_only_frees', values: ['match', 8] } });
     expect(office.matchEvent).toMatchObject({ sold: 0, heldBack: 7, remaining: 93 });
     expect(office.admit('3.1001', 1)).toMatchObject({ ok: true });
     expect(office.admit('3.1005', 8)).toMatchObject({ ok: false });

@@ -47,7 +47,8 @@ export const writeOff = {
   help: [
     {
       usage: 'write-off <reserve> event=N ...',
-      description: 'only if its kiosk can never sell again: free the numbers after N, the last one it sold (0: none)',
+      description:
+        'only if its kiosk can never sell again: free those above N, the highest it sold (0: none); if status says "highest first", those below N, the lowest',
     },
     { usage: 'write-off <reserve> stolen', description: 'free nothing, and refuse its unreported tickets at the gates' },
   ],

@@ -10,7 +10,7 @@ import { advanceKey } from '../../../shared/domain/keys';
 import { type HeldBackReserve, type ReconciliationNote, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
 import { isOutOfEpochs } from '../../log/epochs';
 import { toHeldBackView } from '../heldBack';
-import type { Pool } from '../pool';
+import { isInRange, type Pool } from '../pool';
 import { refuse } from '../refusals';
 import { deriveReserveId, listReserveNumbers } from '../reserves';
 import { SaleMatcher } from '../saleRow';
@@ -38,7 +38,7 @@ export const lend: CommandHandler<LendCommand> = {
 /**
  * Writes off the reserve of a lost kiosk. For each event, `soldUpTo` gives the last ticket number that the kiosk sold. A reserve is sold in
  * ascending order, so higher numbers go back on sale, and the others are withheld. Repeating the command with a lower number frees more
- * tickets.
+ * tickets. A higher one is refused, because freed tickets may have been sold again.
  */
 export const writeOff: CommandHandler<WriteOffCommand> = {
   fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
@@ -49,11 +49,16 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
     const isStolen = soldUpTo === 'stolen';
     if (reserve === undefined || (reserve.state === 'stolen' && !isStolen))
       return refuse('write-off', 'not_allowed', 'unknown_reserve', id);
+    if (reserve.state === 'written_off' && !isStolen) {
+      const findLast = (event: string) => reserve.items.find((item) => item.event === event)?.tickets.at(-1) ?? 0;
+      const freed = soldUpTo.find(({ event, upTo }) => upTo > findLast(event));
+      if (freed !== undefined) return refuse('write-off', 'not_allowed', 'write_off_only_frees', freed.event, freed.upTo);
+    }
     const lastSold = new Map<string, number>();
     for (const { event, first, tickets } of reserve.items) {
       if (isStolen || tickets.length === 0) continue;
       const upTo = findLastSold(soldUpTo, event, first);
-      if (upTo === null) return refuse('write-off', 'not_allowed', 'write_off_asks', event, first, tickets.at(-1)!);
+      if (upTo === null) return refuse('write-off', 'not_allowed', 'write_off_asks', event, first, tickets.at(-1)!, 'highest');
       // A ticket that a gate has admitted must have been sold, so raise the operator's number to cover it.
       lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
     }
@@ -74,12 +79,18 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
 /** Writes off what a recovery has held back. The last number sold is the lowest one if the old log sold the highest first. */
 function writeOffHeldBack(state: State, reserve: HeldBackReserve, soldUpTo: WriteOffCommand['soldUpTo'], slot: Slot): CommandResult {
   const { reserves } = state;
+  if (reserve.state === 'written_off' && soldUpTo !== 'stolen') {
+    const findReach = (event: string) => reserve.items.find((item) => item.event === event)?.reach ?? ([0, 0] as const);
+    const freed = soldUpTo.find(({ event, upTo }) => upTo > 0 && !isInRange(upTo, findReach(event)));
+    if (freed !== undefined) return refuse('write-off', 'not_allowed', 'write_off_only_frees', freed.event, freed.upTo);
+  }
   const plan: [HeldBackReserve['items'][number], number][] = [];
   let count = 0;
   for (const { event, downward, n, last } of toHeldBackView(reserve).items) {
     const item = reserve.items.find((other) => other.event === event)!;
     const upTo = soldUpTo === 'stolen' ? null : findLastSold(soldUpTo, event, item.first);
-    if (upTo === null) return refuse('write-off', 'not_allowed', 'write_off_asks', event, item.first, last);
+    if (upTo === null)
+      return refuse('write-off', 'not_allowed', 'write_off_asks', event, item.first, last, downward ? 'lowest' : 'highest');
     const admitted = listAdmittedUnreported(state, event).filter((number) => reserves.findHeldBack(event, number) === reserve);
     plan.push([item, admitted.reduce((a, b) => (downward && a > 0 ? Math.min(a, b) : Math.max(a, b)), upTo)]);
     count += n;

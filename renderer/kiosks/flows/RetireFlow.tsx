@@ -140,7 +140,8 @@ export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: Sta
         )}
         <ImportButtons onImported={setImported} />
         {imported !== null && <Success text={imported} />}
-        <Warning text={reserve ? writeOff.numbers : writeOff.heldBackNumbers} />
+        {(reserve || heldBack?.items.some(({ downward }) => !downward)) && <Warning text={`${writeOff.numbers} ${writeOff.onlyFrees}`} />}
+        {heldBack?.items.some(({ downward }) => downward) && <Warning text={`${writeOff.lowestNumbers} ${writeOff.onlyFrees}`} />}
         {fields}
         {!isOwn && (
           <Checkbox

@@ -143,8 +143,10 @@ export const errors: Catalogue['errors'] = {
   ticket_of_retired: (kiosk) =>
     `Kiosk ${kiosk} hat dieses Ticket signiert, ist aber stillgelegt, und hier ist nicht bekannt, dass er es ausgegeben hat; scannen Sie es an einem verbundenen Kiosk und rufen Sie die Leitung, falls auch dieser es ablehnt`,
   unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; die Vorräte stehen unter „Kioske“`,
-  write_off_asks: (event, first, last) =>
-    `die letzte Ticketnummer für ${event}, die aus diesem Vorrat verkauft wurde, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0 für keine`,
+  write_off_asks: (event, first, last, end) =>
+    `die ${end === 'lowest' ? 'niedrigste' : 'höchste'} Ticketnummer für ${event}, die aus diesem Vorrat verkauft wurde, wird gebraucht; geben Sie eine Nummer von ${first} bis ${last} an, oder 0 für keine`,
+  write_off_only_frees: (event, number) =>
+    `eine Korrektur kann nur weitere Tickets wieder in den Verkauf geben, und Ticket ${number} für ${event} liegt jenseits derer, die noch als verkauft gelten; wurde es verkauft, lassen Sie seinen Kiosk neu anfangen oder importieren Sie seine Daten`,
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>

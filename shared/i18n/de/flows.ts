@@ -121,13 +121,14 @@ export const flows: Catalogue['flows'] = {
     imported: (n) => `Die Daten wurden importiert. Neue Verkäufe: ${n}.`,
     differences: (file) => `Was sonst abweicht, steht in ${file}.`,
     numbers:
-      'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Alle höheren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
-    number: (event, tickets) => `${event}: höchste verkaufte Nummer von ${tickets}, oder 0 für keine`,
+      'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern über der höchsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
+    number: (event, tickets) => `${event}: höchste verkaufte Nummer, oder 0 für keine (fraglich: ${tickets})`,
     heldBackText:
       'Die Kioske, die eine Wiederherstellung zurückgelassen hat, können diese Tickets verkauft haben. Der Einlass nimmt jedes einmal an.',
-    heldBackNumbers:
-      'Prüfen Sie gedruckte Tickets, Drucker und Kassen. Alle späteren Nummern kommen wieder in den Verkauf, geben Sie im Zweifel also eine spätere ein.',
-    lowestNumber: (event, tickets) => `${event}: niedrigste verkaufte Nummer von ${tickets}, oder 0 für keine`,
+    lowestNumbers:
+      'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern unter der niedrigsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine niedrigere ein, aber nicht 0.',
+    onlyFrees: 'Eine Korrektur kann nur weitere Tickets wieder in den Verkauf geben.',
+    lowestNumber: (event, tickets) => `${event}: niedrigste verkaufte Nummer, oder 0 für keine (fraglich: ${tickets})`,
     noneSellsAgain: 'Keiner dieser Kioske kann mit seinen alten Daten wieder verkaufen',
     neverSellsAgain: (id) => `Kiosk ${id} kann mit seinen alten Daten nie wieder verkaufen`,
     done: (freed, withheld) => `Der Vorrat ist abgeschrieben. Wieder im Verkauf: ${freed}. Gelten als verkauft: ${withheld}.`,

@@ -159,8 +159,10 @@ export const errors = {
   ticket_of_retired: (kiosk: number) =>
     `kiosk ${kiosk} signed this ticket, but is retired, and is not known here to have issued it; scan it at a connected kiosk, and call a manager if that refuses it too`,
   unknown_reserve: (reserve: string) => `there is no open reserve ${formatId(reserve)}; status lists the reserves`,
-  write_off_asks: (event: string, first: number, last: number) =>
-    `the last ticket number of ${event} that was sold from this reserve is needed; give ${event}=N with N from ${first} to ${last}, or 0 if none was`,
+  write_off_asks: (event: string, first: number, last: number, end: 'highest' | 'lowest') =>
+    `the ${end === 'lowest' ? 'lowest' : 'highest'} ticket number of ${event} that was sold from this reserve is needed; give ${event}=N with N from ${first} to ${last}, or 0 if none was`,
+  write_off_only_frees: (event: string, number: number) =>
+    `a correction can only put more tickets back on sale, and ticket ${number} of ${event} is beyond those that still count as sold; if it was sold, let its kiosk start over, or import its data`,
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>

@@ -120,11 +120,14 @@ export const flows = {
     import: (file: string) => `Import ${file}`,
     imported: (n: number) => `The data were imported. Sales that were new: ${n}.`,
     differences: (file: string) => `What else differs is listed in ${file}.`,
-    numbers: 'Check its printed tickets, printer and cash. All higher numbers go back on sale, so if in doubt, enter a higher one.',
-    number: (event: string, tickets: string) => `${event}: highest number sold of ${tickets}, or 0 for none`,
+    numbers:
+      'Check printed tickets, printers and cash. Numbers above the highest one sold go back on sale, so if in doubt, enter a higher one.',
+    number: (event: string, tickets: string) => `${event}: highest number sold, or 0 for none (in question: ${tickets})`,
     heldBackText: 'The kiosks that a recovery has left behind may have sold these tickets. The gates admit each of them once.',
-    heldBackNumbers: 'Check printed tickets, printers and cash. All later numbers go back on sale, so if in doubt, enter a later one.',
-    lowestNumber: (event: string, tickets: string) => `${event}: lowest number sold of ${tickets}, or 0 for none`,
+    lowestNumbers:
+      'Check printed tickets, printers and cash. Numbers below the lowest one sold go back on sale, so if in doubt, enter a lower one, but not 0.',
+    onlyFrees: 'A correction can only put more back on sale.',
+    lowestNumber: (event: string, tickets: string) => `${event}: lowest number sold, or 0 for none (in question: ${tickets})`,
     noneSellsAgain: 'None of those kiosks can sell again with its old data',
     neverSellsAgain: (id: number) => `Kiosk ${id} can never sell again with its old data`,
     done: (freed: number, withheld: number) => `The reserve is written off. Back on sale: ${freed}. Counted as sold: ${withheld}.`,

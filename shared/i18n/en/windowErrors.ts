@@ -17,8 +17,8 @@ export const errors: MessageFormatters = {
   no_reserve_here: (name) =>
     `this kiosk can't reach the others and has no reserve for ${name}; sell at another kiosk, or wait for the network`,
   unknown_reserve: (reserve) => `there is no open reserve ${reserve}; the reserves are listed under Kiosks`,
-  write_off_asks: (event, first, last) =>
-    `the last ticket number of ${event} that this kiosk sold is needed; enter a number from ${first} to ${last}, or 0 if it sold none`,
+  write_off_asks: (event, first, last, end) =>
+    `the ${end === 'lowest' ? 'lowest' : 'highest'} ticket number of ${event} that was sold from this reserve is needed; enter a number from ${first} to ${last}, or 0 if none was`,
   reserve_lost: (reserve, kiosk) =>
     `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; unless it comes back with its old data, write off reserve ${reserve} under Kiosks`,
   own_reserve_lost: (reserve) =>
