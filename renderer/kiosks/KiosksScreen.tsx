@@ -232,7 +232,14 @@ function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'o
               <strong>{messages.reserve.heldBack(items.reduce((sum, { n }) => sum + n, 0))}</strong>{' '}
               {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
             </span>
-            <span>{items.map((item) => formatNumbers(item.event, formatSpan(item))).join(' · ')}</span>
+            <span>
+              {items
+                .map(
+                  (item) =>
+                    formatNumbers(item.event, formatSpan(item)) + (item.n <= item.last - item.first ? messages.reserve.withGaps : ''),
+                )
+                .join(' · ')}
+            </span>
             <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
             {renderWriteOff(id, state)}
           </li>

@@ -189,7 +189,7 @@ export const flows: Catalogue['flows'] = {
     otherKioskAhead: (kiosk) => `${kiosk} kennt vielleicht mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
     notNeeded: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
     unseenHint:
-      'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? So viele werden für den Verkauf gesperrt. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später abschreiben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
+      'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? So viele werden für den Verkauf gesperrt, bei Veranstaltungen mit Vorräten noch einige mehr. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später abschreiben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
     unseen: (event, left) => `${event}: vielleicht verkaufte Tickets, von ${left} übrigen`,
     confirm: 'Wiederherstellen',
     done: 'Der Standort ist wiederhergestellt, und dieser Kiosk verkauft wieder.',

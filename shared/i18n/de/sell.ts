@@ -214,6 +214,7 @@ export const reserve: Catalogue['reserve'] = {
   title: 'Vorräte',
   holds: (kiosk, n) => `Kiosk ${kiosk} hat ${n} ${n === 1 ? 'Ticket' : 'Tickets'}`,
   heldBack: (n) => `Eine Wiederherstellung sperrt ${n} ${n === 1 ? 'Ticket' : 'Tickets'}`,
+  withGaps: ', mit Lücken',
   since: (id, time) => `Vorrat ${formatId(id)} · seit ${time}`,
   states: { lost: 'Verloren', written_off: 'Abgeschrieben', stolen: 'Gestohlen' },
   maybeSold: 'Vielleicht teils verkauft',

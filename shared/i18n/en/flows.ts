@@ -186,7 +186,7 @@ export const flows = {
     otherKioskAhead: (kiosk: string) => `${kiosk} may know more sales than this one. Recover there instead.`,
     notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
     unseenHint:
-      'How many tickets may the missing kiosks have sold without this one? So many are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
+      'How many tickets may the missing kiosks have sold without this one? So many are held back from sale, and a margin for reserves, if the event has any. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
     unseen: (event: string, left: string) => `${event}: tickets that may have been sold, of ${left} left`,
     confirm: 'Recover',
     done: 'The site is recovered, and this kiosk sells again.',

@@ -66,7 +66,7 @@ export const assistant = {
   trusted: 'These data come from my own kiosk',
   unseenTitle: 'Tickets sold since the backup',
   unseenHint:
-    'How many tickets may have been sold since the backup? So many are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
+    'How many tickets may have been sold since the backup? So many are held back from sale, and a margin for reserves, if the event has any. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
   restore: 'Restore the site',
 
   startOver: {

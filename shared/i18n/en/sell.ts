@@ -211,6 +211,7 @@ export const reserve = {
   title: 'Reserves',
   holds: (kiosk: number, n: number) => `Kiosk ${kiosk} holds ${n} ${n === 1 ? 'ticket' : 'tickets'}`,
   heldBack: (n: number) => `A recovery holds back ${n} ${n === 1 ? 'ticket' : 'tickets'}`,
+  withGaps: ', with gaps',
   since: (id: string, time: string) => `Reserve ${formatId(id)} · since ${time}`,
   states: { lost: 'Lost', written_off: 'Written off', stolen: 'Stolen' },
   maybeSold: 'Some may be sold',
