@@ -1,4 +1,4 @@
-import type { Ballot, NodeId } from '../../shared/ballot';
+import { type Ballot, type NodeId, ZERO_BALLOT } from '../../shared/ballot';
 import { isMajority, isMember, isSameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Health } from './health';
 import type { Peer } from './io';
@@ -34,14 +34,12 @@ export interface Neighbour {
   pingedAt: Millis;
   /** Whether the peer had no vote at its last response. Its timeouts must not shrink before it is pinged more often. */
   isLearner: boolean;
-  /** The newest heartbeat round that the peer responded to. */
-  lastRound: number;
   /** When the peer last sent a status, a Prepare or an Accept. */
   heardAt: Millis;
   /** The peer's estimated round-trip time. The estimate survives reconnects. */
   readonly roundTrip: RoundTrip;
   /** The round of the peer's newest pong, and the ballot that the peer had promised then. The leader uses this to confirm reads. */
-  lastPong: { readonly round: number; readonly promised: Ballot } | null;
+  lastPong: { readonly round: number; readonly promised: Ballot };
 }
 
 /** What the failure detector reads of `Core`. */
@@ -82,10 +80,9 @@ export class FailureDetector {
       timeoutExtensionCount: 0,
       pingedAt: Number.NEGATIVE_INFINITY,
       isLearner: false,
-      lastRound: 0,
       heardAt: Number.NEGATIVE_INFINITY,
       roundTrip,
-      lastPong: null,
+      lastPong: { round: 0, promised: ZERO_BALLOT },
     });
     this.cachedMajority = null;
   }
@@ -108,7 +105,7 @@ export class FailureDetector {
 
   /** Reports whether a pong responds to a recent round, and to a later one than all of that peer's earlier pongs. */
   isNewResponse(from: Identity, round: number): boolean {
-    return this.rounds.has(round) && round > (this.findLinkedNeighbour(from)?.lastRound ?? round);
+    return this.rounds.has(round) && round > (this.findLinkedNeighbour(from)?.lastPong.round ?? round);
   }
 
   /** Records a pong for which `isNewResponse` holds. Returns true if it took unusually long. */
@@ -116,7 +113,6 @@ export class FailureDetector {
     const { now, health, isBootstrapped, voters } = this.core;
     const roundStart = this.rounds.get(round)!;
     const isLate = now - roundStart.at > SLOW_LINK_MS + 2 * neighbour.roundTrip.baseMs;
-    neighbour.lastRound = round;
     neighbour.lastPong = { round, promised };
     neighbour.reachedAt = roundStart.at;
     neighbour.isLearner = isBootstrapped && !isMember(voters, neighbour.peer);

@@ -76,9 +76,9 @@ export class Follower {
     const roundTripMs = measureMajority(core, ({ roundTrip }) => roundTrip.timeoutMs);
     const unfitLeader = leaderMonitor.isLeaderUnfit ? leaderMonitor.leaderNeighbour() : null;
     const asked = core.detector.allNeighbours().filter((neighbour) => neighbour !== unfitLeader);
-    const isAwaited = asked.some((neighbour) => neighbour.lastRound < round && !core.detector.isSuspected(neighbour));
+    const isAwaited = asked.some((neighbour) => neighbour.lastPong.round < round && !core.detector.isSuspected(neighbour));
     if (isAwaited && core.now - since < Math.max(HEARTBEAT_MS, roundTripMs)) return false;
-    const responders = asked.filter((neighbour) => neighbour.lastRound >= round && core.detector.isReachable(neighbour));
+    const responders = asked.filter((neighbour) => neighbour.lastPong.round >= round && core.detector.isReachable(neighbour));
     if (responders.some(({ status }) => status?.hasFitLeader === true)) return false;
     if (!isMajority(core.voters, new Set([core.config.self, ...responders.map(({ peer }) => peer)].map(voterKey)))) return false;
 

@@ -88,7 +88,7 @@ export class Reads {
   private isConfirmed(ballot: Ballot, index: Slot, round: number): boolean {
     const confirming = this.core.detector
       .allNeighbours()
-      .filter(({ lastPong }) => lastPong !== null && lastPong.round >= round && compareBallots(lastPong.promised, ballot) <= 0);
+      .filter(({ lastPong }) => lastPong.round >= round && compareBallots(lastPong.promised, ballot) <= 0);
     const voters = [this.core.config.self, ...confirming.map(({ peer }) => peer)].map(voterKey);
     return isMajority(this.core.electorate(index + 1), new Set(voters));
   }

@@ -42,7 +42,6 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
           if (n > 0) free = downward ? free.slice(0, -n) : free.slice(n);
           downward = !downward;
         }
-        expect(pool.highestTakenNumber).toBe(Math.max(0, ...listTaken()));
         expect(pool.view()).toMatchObject({ capacity, remaining: free.length, sold: sold.length });
         pool = Pool.restore(JSON.parse(JSON.stringify(pool.state())));
       }

@@ -161,13 +161,6 @@ export class Pool {
     return (this.soldByCategory[categoryIndex] ?? 0) > (this.spec.categories[categoryIndex]!.quota ?? Number.POSITIVE_INFINITY);
   }
 
-  /** The highest number that is not free because it is sold, lent or held back. It is 0 if there is none. */
-  get highestTakenNumber(): number {
-    const { highestNumber } = this;
-    const [first, count] = this.freeRanges.at(-1) ?? [highestNumber + 1, 0];
-    return first + count > highestNumber ? first - 1 : highestNumber;
-  }
-
   private get highestNumber(): number {
     return this.spec.capacity + countNumbers(this.removedRanges);
   }
