@@ -7,7 +7,7 @@
  */
 import type { KioskId } from '../../shared/ballot';
 import type { CommandBody } from '../engine';
-import { IDLE_AFTER_MS } from '../paxos';
+import { IDLE_AFTER_MS, isMember } from '../paxos';
 import { endGrayFaults, fillLog, GRAY_FAULTS, type GrayFault, type GrayFaultName } from './grayFaults';
 import { checkIdle } from './idle';
 import { EPOCH_MS } from './kiosk';
@@ -140,9 +140,8 @@ class GrayRun {
   private readonly end: number;
   private readonly namedLinks = new Set<string>();
   private firstSaleAt = Number.POSITIVE_INFINITY;
-  /** Whether a healthy majority exists, and whether no majority can vote in time. If neither is true, the kiosk may work either way. */
+  /** Whether a healthy majority exists. If not, a kiosk may work either way, unless no majority can vote in time. */
   private readonly mustBeOnline: boolean;
-  private readonly mustBeOffline: boolean;
   /** The one cell in which the rule is impossible: nobody can tell a majority of clocks that jump ahead from clocks that are corrected. */
   private readonly isMajorityAhead: boolean;
 
@@ -153,7 +152,6 @@ class GrayRun {
   ) {
     const faults = [...sick.values()];
     this.mustBeOnline = faults.length < cell.members / 2 || faults.every(({ votes }) => votes === 'yes');
-    this.mustBeOffline = faults.filter(({ votes }) => votes === 'no').length > cell.members / 2;
     this.isMajorityAhead = cell.faults.filter((name) => name === 'clock a year ahead').length > cell.members / 2;
     // If the majority depends on a link that is steadily slow, the kiosk stays online and its round trips are added.
     const roundTripMs = this.mustBeOnline ? 0 : Math.max(...faults.map((fault) => fault.roundTripMs ?? 0));
@@ -213,16 +211,17 @@ class GrayRun {
       assertRule(this.sick.has(kiosk), 'true status', `kiosk ${id} blames kiosk ${kiosk}`);
     // Nobody can know of a disk's fault before something is written to that disk.
     if (site.now < this.firstSaleAt + GRACE_MS) return;
-    if (this.mustBeOffline) assertRule(isStalled, 'true status', `kiosk ${id} says that it is online`);
-    for (const [kiosk, { shownAs }] of this.sick) {
+    // Lost data heal as soon as a majority can give the vote back, however slowly.
+    const hasVote = (kiosk: KioskId) => isMember(members, site.kiosk(kiosk).identity);
+    const stillSick = [...this.sick].filter(([kiosk, { shownAs }]) => !shownAs.includes('lost') || !hasVote(kiosk));
+    if (stillSick.filter(([, { votes }]) => votes === 'no').length > this.cell.members / 2)
+      assertRule(isStalled, 'true status', `kiosk ${id} says that it is online`);
+    for (const [kiosk, { shownAs }] of stillSick) {
       const peer = peers.find((other) => other.node === kiosk);
-      const hasVote = members.some(({ incarnation }) => incarnation === peer?.incarnation);
-      // Lost data heal as soon as a majority can give the vote back.
-      if (shownAs.includes('lost') && hasVote) continue;
       const shown = [
         faults.find((fault) => fault.kiosk === kiosk)?.kind,
         clockDispute?.clocks.some((clock) => clock.node === kiosk) && 'clock',
-        peer !== undefined && !hasVote && 'lost',
+        peer !== undefined && !hasVote(kiosk) && 'lost',
       ].filter(Boolean);
       const isNamed = shownAs.length === 0 || shownAs.some((kind) => shown.includes(kind));
       // A link that is bad by chance has good moments, so it has to be named only once.
