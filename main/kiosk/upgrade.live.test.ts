@@ -154,6 +154,9 @@ describe('this version', () => {
       expect(await site.ask(1, paymentWithNote)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
       expect(await finish()).toMatchObject({ ok: false, said: { code: 'not_updated' } });
     }
+    // A kiosk without a vote holds the update up only while it runs.
+    await expect.poll(finish).toMatchObject({ ok: false, said: { code: 'not_updated', values: [5] } });
+    await site.kill(5, 'SIGTERM');
     // The version rises only when the update is finished, and that needs a backup.
     await expect.poll(finish).toMatchObject({ ok: false, said: { code: 'update_needs_backup' } });
     const target = path.join(site.folder, 'stick');
@@ -181,7 +184,8 @@ describe('this version', () => {
     const history = unwrap(await openSource(site.dataFolder(1)));
     expect(await audit([history], NO_TRUST_ANCHOR)).toMatchObject([{ finding: null, problems: [] }]);
 
-    // The kiosk that still runs the old program asks to be updated, and does not disturb the others.
+    // The kiosk that still has the old program asks to be updated, and does not disturb the others.
+    await start(oldProgram, [5]);
     await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE_MESSAGE) });
     const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
     await site.askUntilOk(3, { ...paymentWithNote, sale, id: 'noted' } as Request);
