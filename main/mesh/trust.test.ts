@@ -45,7 +45,8 @@ describe.each([...KEY_STATES, 'unknown'] as const)('a key that is %s', (state) =
     );
   });
 
-  it.skipIf(state === 'known').each([LINK_PROTOCOL, HTTP_PROTOCOL])('gets nothing else, whatever it says over %s', async (protocol) => {
+  if (state === 'known') return;
+  it.each([LINK_PROTOCOL, HTTP_PROTOCOL])('gets nothing else, whatever it says over %s', async (protocol) => {
     const two = await network.startMesh(2, keys2, { keyring: makeKeyring(keys1, state) });
     const socket = tls.connect({ host: '127.0.0.1', port: two.mesh.port, ...tlsOptions(keys1), ALPNProtocols: [protocol] });
     const request = () => socket.write('GET / HTTP/1.1\r\nHost: kiosk\r\n\r\n');
