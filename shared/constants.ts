@@ -33,13 +33,13 @@ export const REQUEST_ID_PATTERN = /^[A-Za-z0-9._:-]{1,64}$/;
 export const PAGE_BYTES = 256 * 1024;
 
 /** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
-export const PROTOCOL_VERSION = 14;
+export const PROTOCOL_VERSION = 15;
 
 /**
  * The version of the formats on disk: data folders, snapshots, ledgers, backups and installed.json. Data with another version are refused,
  * and left unchanged.
  */
-export const DATA_FORMAT = 16;
+export const DATA_FORMAT = 17;
 
 /** The newest command version that this program supports. The site may be using an older one; the log records which. */
 export const COMMANDS_VERSION = 1;
@@ -68,6 +68,15 @@ export const REASON_LENGTH_MAX = 200;
 export const CUSTOMER_NAME_LENGTH_MAX = 80;
 
 export const CODE_LENGTH_MAX = 512;
+
+/** The maximum number of guest lists at a site, including erased ones. */
+export const MAX_LISTS = 1_000;
+export const LIST_NAME_LENGTH_MAX = 60;
+export const LIST_CODES_MAX = 100_000;
+export const LIST_EVENTS_MAX = 200;
+export const LIST_CARD_RULES_MAX = 12;
+/** So long after a guest list's last event, managers are reminded to erase it. */
+export const LIST_EXPIRY_MS = 30 * DAY_MS;
 
 /** The permissions that a clerk can have. A clerk with the `clerks` permission is a manager, and can grant any permission. */
 export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;

@@ -77,6 +77,8 @@ export const SAMPLES: readonly Message[] = [
   { t: 'history-request', to: 4, bytes: 1_000 },
   { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },
   { t: 'report', report: GOOD_REPORT },
+  { t: 'list-key-request', list: '0'.repeat(16) },
+  { t: 'list-key', key: '0'.repeat(64) },
   { t: 'addresses', addresses: [{ kiosk: 2, host: '127.0.0.1', port: 1 }] },
 ];
 

@@ -123,7 +123,7 @@ export class Connection {
 
 function responseTimeoutMs(request: Request): number {
   if (!isMutating(request)) return READ_TIMEOUT_MS;
-  const defaultMs = ['add_kiosk', 'change', 'retire', 'update', 'import'].includes(request.op)
+  const defaultMs = ['add_kiosk', 'change', 'retire', 'update', 'import', 'list'].includes(request.op)
     ? CHANGE_TIMEOUT_MS
     : DEFAULT_REQUEST_TIMEOUT_MS;
   return (request.timeoutMs ?? defaultMs) + RESPONSE_GRACE_MS;

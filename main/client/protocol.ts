@@ -54,7 +54,8 @@ export class LineReader {
   }
 }
 
-export const REQUEST_LINE_MAX_BYTES = 64 * 1024;
+/** The largest request is the import of a guest list. */
+export const REQUEST_LINE_MAX_BYTES = 16 * 1024 * 1024;
 
 /** A request from a client to its kiosk, sent as one line of JSON. The reply carries the same sequence number (`seq`). */
 export const endpointRequestSchema = z.strictObject({ seq: z.int().min(0), request: requestSchema });

@@ -53,6 +53,7 @@ export class ShowText {
     const details = [
       ...(request.all ? events.flatMap((event) => this.formatEvent(event)) : []),
       ...events.filter((event) => request.all || event === shownEvent).flatMap(formatHolds),
+      ...events.filter((event) => request.all || event === shownEvent).flatMap(formatLists),
       ...events.flatMap(formatLostHolds),
       ...(request.all ? [...reserves.map(formatReserve), ...heldBack.map(formatHeldBack)] : []),
       ...alarms.map((alarm) => `alarm: ${alarm}`),
@@ -122,15 +123,20 @@ export function formatLogEntry(entry: LogEntryView, site: Site): string {
   return `${entry.slot}  ${entry.ballot}  ${texts.join('; ')}`;
 }
 
-/** Reports whether a command is only a step of another: a sale's first print, or an attempt that is repeated once reserves are back. */
+/** Reports whether a command is only a step of another: a sale's first print, a part of an import, or an attempt that is repeated once reserves are back. */
 function isSideStep(command: LoggedCommand): boolean {
   if (!command.result.ok) return command.result.reason === 'lent';
+  if (command.op === 'list') return command.change === 'stage';
   if (command.op === 'print') return command.result.copies.every((copy) => copy === 0);
   return command.op === 'confirm' && !command.missing;
 }
 
 function formatHolds({ name, holds = [] }: EventState): readonly string[] {
   return holds.map(({ id, n, until, for: person }) => `hold ${formatId(id)}: ${n} for ${name} until ${until}, for ${person}`);
+}
+
+function formatLists({ name, lists = [] }: EventState): readonly string[] {
+  return lists.filter(({ places }) => places > 0).map((list) => `list ${list.name}: takes ${list.places} places of ${name}`);
 }
 
 function formatLostHolds({ name, lostHolds = [] }: EventState): readonly string[] {

@@ -8,6 +8,7 @@ import type { Engine } from '../engine';
 import type { History } from '../history/history';
 import { areOtherLogs, type Hello, type Message } from '../log/messages';
 import type { Member, Value } from '../log/values';
+import { commandsIn } from '../log/values';
 import { AddressBook, chooseListenHost } from '../mesh/addresses';
 import type { Discovery } from '../mesh/discovery';
 import { Mesh } from '../mesh/mesh';
@@ -18,6 +19,7 @@ import { APP_VERSION } from '../version';
 import type { Driver } from './driver';
 import { HistoryExchange } from './historyExchange';
 import { KioskReports } from './kioskReports';
+import { ListKeys } from './listKeys';
 import { SLOW_MOTION_FACTOR, type SlowMotion } from './slowMotion';
 import { Trace } from './trace';
 
@@ -31,6 +33,7 @@ const LAST_REPORT_MS = 2_000;
 
 export interface LinksDeps {
   readonly self: KioskSpec;
+  readonly siteFolder: string;
   readonly files: SiteFiles;
   readonly history: History;
   readonly engine: Engine;
@@ -38,15 +41,18 @@ export interface LinksDeps {
   readonly slowMotion: SlowMotion;
   /** Called when a kiosk's report has changed, or this kiosk is told that it runs twice. */
   readonly onChange: () => void;
+  /** Called when the guest lists whose keys this kiosk has may have changed. */
+  readonly onListsChange: () => void;
   readonly onIncident: (incident: MeshIncident) => void;
   readonly log: (line: string) => void;
 }
 
-/** The links with the other kiosks. They carry the engine's messages, pages of the history, and the kiosks' reports. */
+/** The links with the other kiosks. They carry the engine's messages, pages of the history, the keys of lists, and the kiosks' reports. */
 export class Links {
   readonly addresses: AddressBook;
   readonly reports: KioskReports;
   readonly historyExchange: HistoryExchange;
+  readonly listKeys: ListKeys;
   readonly trace: Trace;
   private mesh: Mesh | null = null;
   private discovery: Discovery | null = null;
@@ -75,6 +81,15 @@ export class Links {
       onChange,
     });
     this.historyExchange = new HistoryExchange(history, driver, this, log);
+    this.listKeys = new ListKeys({
+      siteFolder: deps.siteFolder,
+      self: self.id,
+      lists: () => deps.engine.tickets.lists,
+      listHolders: (list) => [...this.linkedPeers.keys()].filter((kiosk) => this.reports.get(kiosk)?.lists.includes(list)),
+      send: (to, message) => this.send(to, message),
+      onChange: deps.onListsChange,
+      log,
+    });
     this.trace = new Trace(self.id, deps.engine.paxos);
     this.learnMemberAddresses();
   }
@@ -188,9 +203,10 @@ export class Links {
     this.deps.onIncident({ kind: 'refused-link', reason: 'wrong-code', address });
   }
 
-  /** Learns the membership and the addresses from a log entry that was just applied. */
+  /** Learns the membership, the addresses and the guest lists from a log entry that was just applied. */
   onApplied(value: Value): void {
     if (value.kind === 'bootstrap' || value.kind === 'configuration') this.addresses.learn('log', value.members.map(toAddress));
+    if (commandsIn(value).some(({ op }) => op === 'list')) this.listKeys.tick();
   }
 
   /** Learns the members' addresses from the application's state. This is needed because `onApplied` never sees entries in a snapshot. */
@@ -254,8 +270,9 @@ export class Links {
       if (address !== null) this.addresses.addUnverified(address);
     }
     if (message.t === 'addresses') this.addresses.learnFromPeer(message.addresses);
-    else if (!this.reports.onMessage(from.node, message) && !this.historyExchange.onMessage(from.node, message))
+    else if (![this.reports, this.historyExchange, this.listKeys].some((part) => part.onMessage(from.node, message)))
       driver.dispatch({ type: 'message', from, message });
+    if (message.t === 'report') this.listKeys.tick();
     // The link closes a moment later, but an election must not wait for that.
     if (message.t === 'report' && message.report.failure !== null) this.onDisconnected(from.node);
     // Once both have a new epoch, the peer may begin to believe this kiosk's report, or to be told it.

@@ -103,5 +103,5 @@ export class Recalls {
 
 function mayTriggerRecall(command: Command): command is RecallingCommand {
   if (command.op === 'change') return takesVote(command.change);
-  return command.op === 'buy' || command.op === 'hold' || (command.op === 'event' && 'capacity' in command.action);
+  return command.op === 'buy' || command.op === 'hold' || command.op === 'list' || (command.op === 'event' && 'capacity' in command.action);
 }

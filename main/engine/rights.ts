@@ -70,6 +70,10 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   'history-request': { from: SAME_LOG, to: SAME_LOG },
   'history-page': { from: SAME_LOG, to: SAME_LOG },
 
+  // A key is checked against its list's id, so anybody may bring one. Whoever gets it can try all student numbers.
+  'list-key-request': { from: CURRENT, to: SAME_LOG },
+  'list-key': { from: SAME_LOG, to: CURRENT },
+
   report: { from: SAME_LOG, to: SAME_LOG },
   addresses: { from: SAME_LOG, to: SAME_LOG },
 };

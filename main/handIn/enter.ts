@@ -14,7 +14,7 @@ import { sha256 } from '../hash';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { escapeControls } from '../terminal';
-import { findNewHistory, findTicketIndex, formatSaleId, Ledger, SaleMatcher, type Tickets } from '../tickets';
+import { findNewHistory, findTicketIndex, findVisit, formatSaleId, Ledger, SaleMatcher, type Tickets } from '../tickets';
 import { describeState, formatTime } from './describe';
 import { type HandedInSale, type HandIn, visitAll } from './handIn';
 import { type BaseFields, importRecords, isOfSite, submitAll } from './ledgers';
@@ -165,8 +165,8 @@ async function compare(handIn: HandIn, receiver: Receiver) {
           );
       }
       for (const { ticketIndex, at, leftAt } of history.admissions) {
-        const last = tickets.admissions.find({ sale: own.row, ticketIndex });
-        if (leftAt === undefined || last?.presence !== 'in' || last.admission.at > at) continue;
+        const last = findVisit(tickets, own, ticketIndex);
+        if (leftAt === undefined || last === null || last.leftAt !== undefined || last.at > at) continue;
         notEntered.push(
           `${nameSale(sale)}: the holder of ticket ${names[ticketIndex]} left ${formatTime(leftAt)}, but counts as inside here`,
         );
@@ -205,9 +205,13 @@ async function compare(handIn: HandIn, receiver: Receiver) {
   });
 
   const ledgers = handIn.ledgers.flatMap(({ file, records, missingRecords, missingSales }) => {
-    const ownRecords = records.map(
-      (record): LedgerRecord => (record.t === 'sale' ? { ...record, sale: withOwnShift(record.sale) } : record),
-    );
+    // Another log may have given a code's number to another code, so the scans of guest lists are not entered.
+    const isListScan = (record: LedgerRecord) => record.t === 'command' && 'list' in record.command;
+    const listScanCount = new Ledger(() => engine.tickets, records.filter(isListScan)).unreportedCommands().length;
+    if (listScanCount > 0) notEntered.push(`${file}: ${listScanCount} scans of codes on guest lists`);
+    const ownRecords = records
+      .filter((record) => !isListScan(record))
+      .map((record): LedgerRecord => (record.t === 'sale' ? { ...record, sale: withOwnShift(record.sale) } : record));
     const ledger = new Ledger(() => engine.tickets, ownRecords);
     if (missingRecords.length > 0) warnings.push(localized('ledger_in_part', file, missingRecords.join(', '), missingSales.join(', ')));
     if (!isOfSite(records, ledger, { engine, files })) {

@@ -53,7 +53,7 @@ export async function importRecords(
   const { reports, refusal } = await submitAll(listSales(), (sale) =>
     submit({ op: 'import', ...buildBaseFields(), sale: ledger.toImportedSale(sale) }),
   );
-  const isOfLoggedSale = (command: OfflineCommand) => command.op !== 'shift' && ledger.findUnreportedSale(command.sale) === null;
+  const isOfLoggedSale = (command: OfflineCommand) => command.op !== 'shift' && ledger.findUnreportedSale(command.sale ?? '') === null;
   return { reports, refusal: refusal ?? (await submitCommands(isOfLoggedSale)) };
 }
 

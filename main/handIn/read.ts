@@ -12,7 +12,7 @@ import { readOwner, requireFolderFormat } from '../storage/format';
 import { readChosenValues } from '../storage/journal';
 import { LEDGER_FILE, listQuarantinedLedgers } from '../storage/ledgerFile';
 import { listQuarantinedFolders } from '../storage/quarantine';
-import { formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toSoldItems, toTicketSaleId } from '../tickets';
+import { findVisit, formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toSoldItems, toTicketSaleId } from '../tickets';
 import { describeState } from './describe';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { readLedgerIfRegularFile } from './ledgers';
@@ -166,10 +166,10 @@ export function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly Sh
     return { ...reversal, ticketIndexes: [...ticketIndexes], shift: hasPaid ? drawer.shift : null };
   });
   const admissions = [...sale.claims.keys()].flatMap((ticketIndex) => {
-    const last = tickets.admissions.find({ sale: row, ticketIndex });
-    if (last === null) return [];
-    const { slot: _, ...admission } = last.admission;
-    return { ...admission, ticketIndex, ...(last.presence === 'out' && { leftAt: last.leftAt ?? admission.at }) };
+    const visit = findVisit(tickets, sale, ticketIndex);
+    if (visit === null) return [];
+    const { slot: _, ...admission } = visit;
+    return { ...admission, ticketIndex };
   });
   return {
     sale: {

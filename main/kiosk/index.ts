@@ -206,6 +206,7 @@ class Kiosk implements DriverListener {
     });
     this.links = new Links({
       self,
+      siteFolder: path.dirname(options.sitePath),
       files,
       history,
       engine,
@@ -217,6 +218,7 @@ class Kiosk implements DriverListener {
         incidents.tick();
         feed.scheduleUrgentUpdate(FOLLOW_UP_VIEW_MS);
       },
+      onListsChange: () => this.status.announce(),
       onIncident: (incident) => incidents.onMeshIncident(incident),
     });
     this.reports = createReports(files, history, engine, this.links);
@@ -400,6 +402,7 @@ class Kiosk implements DriverListener {
     this.status.tick();
     if (this.hasFailed) return;
     this.links.historyExchange.tick();
+    this.links.listKeys.tick();
     void this.service.oldLedgers.tick();
   }
 
@@ -490,7 +493,13 @@ class Kiosk implements DriverListener {
     await this.links.close();
     await this.history.flush();
     await this.incarnationNoted;
-    await Promise.all([driver.flushFences(), this.files.flushKeyring(), this.pins.flush(), this.incidents.flush()]);
+    await Promise.all([
+      driver.flushFences(),
+      this.files.flushKeyring(),
+      this.links.listKeys.flush(),
+      this.pins.flush(),
+      this.incidents.flush(),
+    ]);
     await backedUp;
     await this.backups.abort();
     await this.store.close().catch(({ message }: Error) => this.options.log(message));

@@ -4,6 +4,7 @@ import { ballotSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { commandSchema } from '../../shared/commands';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import type { KeyState } from '../../shared/domain/keys';
+import { listIdSchema } from '../../shared/domain/lists';
 import { hostSchema, portSchema } from '../../shared/domain/site';
 import { createMessageSchema } from '../paxos';
 import { epochListSchema } from './epochs';
@@ -64,6 +65,9 @@ export const messageSchema = z.discriminatedUnion('t', [
   }),
   /** The state of the sender's machine: its version, clock, disk, printer, reserve and backups. */
   z.object({ t: z.literal('report'), report: kioskReportSchema }),
+  /** Asks for the key of a guest list, and gives one, in hexadecimal. See `ListKeys`. */
+  z.object({ t: z.literal('list-key-request'), list: listIdSchema }),
+  z.object({ t: z.literal('list-key'), key: z.string().regex(/^[0-9a-f]{64}$/) }),
   /** The addresses of the sender's linked peers. They let the receiver connect to kiosks that it can't discover by itself. */
   z.object({
     t: z.literal('addresses'),

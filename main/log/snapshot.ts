@@ -5,6 +5,7 @@ import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { holdSchema } from '../../shared/domain/events';
 import { clerkSchema, logTagSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { KEY_STATES, keyListSchema } from '../../shared/domain/keys';
+import { guestListSchema } from '../../shared/domain/lists';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { centsSchema } from '../../shared/domain/payment';
 import { resetCodeHashSchema } from '../../shared/domain/pinHash';
@@ -70,16 +71,18 @@ const poolSchema = z.strictObject({
   reopening: z.strictObject({ at: z.int().min(0), end: z.int(), salesEnd: z.string().optional() }).optional(),
   cancelled: z.literal(true).optional(),
   postponed: z.literal(true).optional(),
-  /** The slot and the log's time at which the used tickets were last made valid again. */
-  revalidation: z.strictObject({ slot: z.int().min(1), at: z.int().min(0) }).optional(),
+  /** The slot and the log's time at which the used tickets were last made valid again, and how often that was done. */
+  revalidation: z.strictObject({ slot: z.int().min(1), at: z.int().min(0), round: z.int().min(1) }).optional(),
   /** The admissions of the tickets that were made valid again: how many there were in the quarter hour that begins at `at`. */
   earlierAdmissions: z.array(z.strictObject({ at: z.int().min(0), n: z.int().min(1) })).optional(),
   /** The ranges of unsold ticket numbers. */
   free: rangesSchema,
   /** The number of tickets sold in each category. */
   taken: z.array(z.int().min(0)),
-  /** The number of ticket holders who are inside the venue. */
+  /** The number of people who are inside the venue. */
   inside: countSchema,
+  hasScans: z.literal(true).optional(),
+  listPlaces: countSchema,
   /** The number of tickets that are withheld from sale because they may already have been sold. */
   heldBack: countSchema,
   /** Set if the highest free number is sold first. */
@@ -200,6 +203,8 @@ export const snapshotHeaderSchema = z.strictObject({
   epochs: z.array(epochRecordSchema).readonly(),
   /** The tickets that were replaced. Omitted if there are none. */
   replacements: z.array(replacementSchema).readonly().optional(),
+  /** The guest lists. Omitted if there are none. */
+  lists: z.array(guestListSchema).readonly().optional(),
   /** The number of the oldest row in each table. */
   firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),
 });

@@ -59,7 +59,18 @@ const recoverySchema = z.strictObject({
 export type Recovery = z.infer<typeof recoverySchema>;
 
 /** The kinds of snapshot parts. A `head` part holds a piece of the snapshot's JSON head. Every other kind holds rows of one table. */
-export const SNAPSHOT_PART_KINDS = ['head', 'sales', 'undone', 'admissions', 'digests', 'shifts', 'lasting', 'refusals'] as const;
+export const SNAPSHOT_PART_KINDS = [
+  'head',
+  'sales',
+  'undone',
+  'admissions',
+  'scans',
+  'lists',
+  'digests',
+  'shifts',
+  'lasting',
+  'refusals',
+] as const;
 export type SnapshotPartKind = (typeof SNAPSHOT_PART_KINDS)[number];
 
 /** Commands that share one slot, to be applied in order. A batch without commands only sets the log's time. */

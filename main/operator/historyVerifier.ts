@@ -160,7 +160,8 @@ export class HistoryVerifier {
       generation: tickets.memberships.at(-1)?.generation ?? 0,
       events: tickets.events().map((event) => {
         const { id, name, capacity, sold } = event;
-        const heldCount = countHeld(event) - tickets.inventory.get(id)!.missingForHolds;
+        const { listPlaces, missingForHolds } = tickets.inventory.get(id)!;
+        const heldCount = countHeld(event) + listPlaces - missingForHolds;
         return { id, name, capacity, sold, remaining: event.remaining + heldCount };
       }),
       sales,

@@ -90,7 +90,7 @@ export class OldLedgers {
     const [sales, notes] = [reports.flatMap((report) => report.sales), reports.flatMap((report) => report.notes)];
     const first = sales[0] ?? notes[0];
     if (first !== undefined) {
-      const earlier = this.lastReport ?? { reserve: deriveReserveId(first.sale), sales: 0, notes: [] };
+      const earlier = this.lastReport ?? { reserve: deriveReserveId(first.sale!), sales: 0, notes: [] };
       this.lastReport = { reserve: earlier.reserve, sales: earlier.sales + sales.length, notes: [...earlier.notes, ...notes] };
       deps.log(`offline sales reported from ${file}: ${sales.length}`);
     }

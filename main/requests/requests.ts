@@ -28,7 +28,7 @@ import type { Reports } from '../reports/reports';
 import { hashResetCode } from '../site/backupCode';
 import { measureCode } from '../site/ticketCode';
 import { MetricsCollector } from '../status/metricsCollector';
-import { getVenueSettings } from '../status/status';
+import { getVenueSettings, listGuestLists } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { restoreTerminal } from '../terminal';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
@@ -37,6 +37,7 @@ import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { handleImport } from './handlers/import';
 import { createInviter, handleInvite } from './handlers/invite';
+import { buildListCommand, previewImport } from './handlers/lists';
 import { MembershipHandler } from './handlers/membership';
 import { handleRecover } from './handlers/recover';
 import { handleRefunds } from './handlers/refunds';
@@ -245,6 +246,10 @@ export class Requests implements KioskService {
     switch (request.op) {
       case 'verify':
         return handleVerify(request, deps);
+      case 'list-preview':
+        return previewImport(request, deps);
+      case 'lists':
+        return { ok: true, op: 'lists', lists: listGuestLists(deps) };
       case 'invite':
         return handleInvite(request, approver, this.inviter, this.submitter, deps);
       case 'recover':
@@ -307,6 +312,8 @@ export class Requests implements KioskService {
         return this.reprinter.reprint(request, base.requestId);
       case 'admit':
         return buildAdmit(request, base, deps);
+      case 'list':
+        return buildListCommand(request, base, submitter, deps);
       case 'import':
         return handleImport(request, base, submitter, deps);
       case 'update':

@@ -122,6 +122,8 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     'history-request': [{ t: 'history-request', to: commitIndex, bytes }],
     'history-page': [{ t: 'history-page', to: commitIndex, before: hash, entries: [] }],
     report: [{ t: 'report', report: GOOD_REPORT }],
+    'list-key-request': [{ t: 'list-key-request', list: hash.slice(0, 16) }],
+    'list-key': [{ t: 'list-key', key: hash }],
     addresses: [{ t: 'addresses', addresses: members.map((kiosk) => ({ kiosk, host: '127.0.0.1', port: 1 })) }],
     epochs: [{ t: 'epochs', ...epochs, savedKeyCount: 1_000, hasLeader: true, wantsResponse: true }],
   };

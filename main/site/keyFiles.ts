@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
-import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
+import { exists, FOLDER_MODE, makeFolder, TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { buildKeyring, EMPTY_KEYRING, type Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { exportKeys, findPinnedEnrolment, importKeys, type PrivateKeys } from './keys';
@@ -14,6 +14,9 @@ import { damagedFileFailure, type Failure, type Result, siteFilePath, unreadable
 import { replacementRemedy, toolCommand } from './remedies';
 
 const KEYS_FILE = 'keys.json';
+const LIST_KEYS_FILE = 'list-keys.json';
+/** The files with private keys, including those that a crash in a write may have left. */
+const SECRET_FILES = [KEYS_FILE, LIST_KEYS_FILE].flatMap((name) => [name, name + TEMP_SUFFIX]);
 const KEYRING_FILE = 'keyring.json';
 
 const keysFileSchema = z.strictObject({
@@ -79,9 +82,23 @@ export function readKeys(siteFolder: string, kiosk: KioskId): Result<KioskKeys> 
   }
 }
 
+/** Reads a kiosk's keys of guest lists. If the file is missing or damaged, there are none, and the kiosk asks the others for them. */
+export function readListKeys(siteFolder: string, kiosk: KioskId): string[] {
+  try {
+    return z.array(z.string()).parse(JSON.parse(readFileSync(path.join(keysFolder(siteFolder, kiosk), LIST_KEYS_FILE), 'utf8')));
+  } catch {
+    return [];
+  }
+}
+
+/** Replaces a kiosk's keys of guest lists. @throws the system's error */
+export function writeListKeys(siteFolder: string, kiosk: KioskId, keys: readonly string[]): Promise<void> {
+  return writeDurably(path.join(keysFolder(siteFolder, kiosk), LIST_KEYS_FILE), JSON.stringify(keys));
+}
+
 /** Deletes a kiosk's private keys. The keyring is kept, because restoring the kiosk's data requires it. @throws the system's error */
-export function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
-  return rm(keysFile(siteFolder, kiosk), { force: true });
+export async function deleteKeys(siteFolder: string, kiosk: KioskId): Promise<void> {
+  for (const name of SECRET_FILES) await rm(path.join(keysFolder(siteFolder, kiosk), name), { force: true });
 }
 
 /** Deletes the private keys of all kiosks in a site's folder. The keyrings stay. @throws the system's error */
@@ -89,7 +106,7 @@ export async function deleteAllKeys(siteFolder: string): Promise<void> {
   const folder = path.join(siteFolder, 'keys');
   if (!(await exists(folder))) return;
   for (const file of await readdir(folder, { recursive: true }))
-    if (path.basename(file) === KEYS_FILE) await rm(path.join(folder, file), { force: true });
+    if (SECRET_FILES.includes(path.basename(file))) await rm(path.join(folder, file), { force: true });
 }
 
 /** Saves a kiosk's keyring beside its keys. @throws the system's error, or ZodError if it could not be read again */

@@ -35,11 +35,15 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
     ...tickets.reserves.alarms
       .filter((alarm) => isUnresolved(tickets, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)))
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
-      .map(({ note }) => ('scan' in note ? { ...note, event: tickets.inventory.get(note.event)?.spec.name ?? note.event } : note))
+      .map(({ note }) => ('scan' in note ? withNames(note, tickets) : note))
       .map((note) => describeReconciliationNote(note, tickets.venueSettings?.timeZone)),
     ...tickets.inventory.describeOverbooking(),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
+}
+
+function withNames<Note extends Extract<ReconciliationNote, { scan: unknown }>>(note: Note, { inventory, lists }: Tickets): Note {
+  return { ...note, event: inventory.get(note.event)?.spec.name ?? note.event, list: lists.get(note.list ?? '')?.name ?? note.list };
 }
 
 /** Returns warnings about events that get a smaller offline reserve than configured, or none, because of quotas or the size limit. */

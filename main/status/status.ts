@@ -4,6 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { MINUTE_MS } from '../../shared/constants';
 import type { Failure, Fault } from '../../shared/domain/faults';
+import type { ListView } from '../../shared/domain/lists';
 import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../shared/domain/site';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Driver } from '../driver/driver';
@@ -15,6 +16,7 @@ import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { SiteFiles } from '../site/siteFiles';
 import { DiskSpace, readFreeSpace } from '../storage/diskSpace';
 import { findStalledWrite } from '../storage/files';
+import { isListExpired } from '../tickets';
 import { APP_VERSION } from '../version';
 import { findClockWarning } from './clockWarning';
 import { FaultFilter } from './faults';
@@ -147,6 +149,7 @@ export class Status {
         this.requests.oldLedgers.unreportedCount +
         ledger.unreportedSales().length +
         ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
+      lists: links.listKeys.ids,
       backup: target === null ? null : { lastGoodAt, hasFailed: error !== null, isOnOwnDisk },
       incidents: this.deps.incidents.report(),
     });
@@ -195,6 +198,7 @@ export class Status {
       ...cluster,
       site: { id: files.site.site, ...getVenueSettings(this.deps) },
       events: engine.tickets.events(),
+      lists: listGuestLists(this.deps),
       session: this.requests.session.view(),
       warnings: this.listWarnings(),
       incidents: this.deps.incidents.view(),
@@ -273,6 +277,16 @@ export class Status {
 /** Returns the site's currency, time zone and place: from the log, or from the site file until this kiosk has the log. */
 export function getVenueSettings({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): VenueSettings {
   return engine.tickets.venueSettings ?? pickVenueSettings(files.site);
+}
+
+export function listGuestLists({ engine, links }: Pick<StatusDeps, 'engine' | 'links'>): ListView[] {
+  const { lists, inventory } = engine.tickets;
+  const { ids } = links.listKeys;
+  return lists.current.map(({ draft: _, ...list }) => ({
+    ...list,
+    hasKey: ids.includes(list.id),
+    isExpired: isListExpired(list, inventory, engine.siteTime),
+  }));
 }
 
 export function describeFault({ kiosk, kind }: Fault): LocalizedMessage {

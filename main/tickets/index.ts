@@ -1,11 +1,13 @@
 export { digestCode } from './codeDigests';
-export { hasUnknownSecret, listUnreportedAdmissions } from './commands/admit';
+export { findVisit, hasUnknownSecret, listUnreportedAdmissions, type Scan } from './commands/admit';
 export { checkResetCode } from './commands/clerk';
 export { findNewHistory } from './commands/handIn';
+export { checkListPlan, listUsedNumbers } from './commands/list';
 export type { RecallingCommand } from './commands/recall';
 export { findCancelTarget } from './commands/reversal';
 export { checkTheftReport, REVOCATION_MESSAGES } from './commands/roster';
 export { readUpdates } from './commands/update';
+export { isListExpired, listEventIds } from './guestLists';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { deriveSubject, Ledger } from './ledger';
 export { type Refused, refuse, unknownEventMessage } from './refusals';

@@ -141,7 +141,7 @@ export class Ledger {
     const reports: OfflineCommand[] = [];
     for (const subject of this.commandsToReport.keys()) {
       const [oldest] = this.listUnreported(subject);
-      if (oldest === undefined || (oldest.op !== 'shift' && this.findUnreportedSale(oldest.sale) !== null)) continue;
+      if (oldest === undefined || (oldest.op !== 'shift' && this.findUnreportedSale(oldest.sale ?? '') !== null)) continue;
       if (reports.push(oldest) === limit) break;
     }
     return reports;
@@ -277,7 +277,7 @@ export class Ledger {
     const result = checkOfflineScan(this.state(), scan, earlierScans as AdmitCommand[]);
     if (!result.ok || !result.unreported) return result;
     // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
-    const item = this.findSale(scan.sale)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));
+    const item = this.findSale(scan.sale!)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));
     return item === undefined ? result : { ...result, check: findIdCheckCategory(item) };
   }
 
@@ -443,10 +443,10 @@ const UNSTORED_SALE_FIELDS = { row: -1, index: 0, claimsOffset: 0, replacements:
  * command's result depends only on earlier commands with the same subject.
  */
 export function deriveSubject(
-  command: { op: 'print' | 'confirm'; sale: string } | Pick<AdmitCommand, 'op' | 'event' | 'number'> | Pick<ShiftCommand, 'op'>,
+  command: { op: 'print' | 'confirm'; sale: string } | Pick<AdmitCommand, 'op' | 'list' | 'event' | 'number'> | Pick<ShiftCommand, 'op'>,
 ): string {
   if (command.op === 'shift') return 'drawer';
-  return command.op === 'admit' ? `ticket ${command.event} ${command.number}` : `paper ${command.sale}`;
+  return command.op === 'admit' ? `${command.list ?? 'ticket'} ${command.event} ${command.number}` : `paper ${command.sale}`;
 }
 
 function formatItems({ items }: BuyCommand | BuyResult): string {

@@ -56,8 +56,12 @@ export class Pool {
   private soldByCategory: number[] = [];
   /** The tickets that are held for customers. A hold has no ticket numbers, so held tickets are still included in `freeRanges`. */
   holds = new Holds();
-  /** The number of ticket holders who are currently inside the venue. */
+  /** How many places the guest lists have taken. Like holds, they have no ticket numbers. */
+  listPlaces = 0;
+  /** The number of people who are inside the venue; see `countInside`. */
   insideCount = 0;
+  /** Whether a gate has ever accepted a scan for the event. */
+  hasScans = false;
   /** False if a manager has closed or cancelled the event. The time never changes this. */
   private isOpen = true;
   /** Whether a manager opened the event after it was over, so that its sales do not end by themselves. */
@@ -86,17 +90,22 @@ export class Pool {
 
   /** The number of tickets for sale, including those that are lent to reserves. */
   get remaining(): number {
-    return Math.max(0, this.freeCount + this.lent - this.holds.ticketCount);
+    return Math.max(0, this.freeCount + this.lent - this.promisedCount);
   }
 
-  /** How many held tickets do not exist. It is 0 unless a late report or a recovery has taken free tickets that the holds relied on. */
+  /** How many places of holds and lists do not exist. It is 0 unless a late report or a recovery has taken tickets that they relied on. */
   get missingForHolds(): number {
-    return Math.max(0, this.holds.ticketCount - this.freeCount - this.lent);
+    return Math.max(0, this.promisedCount - this.freeCount - this.lent);
   }
 
   /** The number of tickets that can be sold without recalling a reserve. */
   get available(): number {
-    return Math.max(0, this.freeCount - this.holds.ticketCount);
+    return Math.max(0, this.freeCount - this.promisedCount);
+  }
+
+  /** How many of the free tickets are for holds and guest lists. */
+  private get promisedCount(): number {
+    return this.holds.ticketCount + this.listPlaces;
   }
 
   /**
@@ -104,7 +113,7 @@ export class Pool {
    * be smaller than the hold.
    */
   countAvailableForHold({ n }: Hold): number {
-    return Math.min(this.freeCount, this.available + n);
+    return Math.min(Math.max(0, this.freeCount - this.listPlaces), this.available + n);
   }
 
   /** Whether tickets may be lent to reserves. The event must be on sale, and no recall may be in effect. */
@@ -436,6 +445,8 @@ export class Pool {
       free: this.freeRanges,
       taken: this.spec.categories.map((_, index) => this.soldByCategory[index] ?? 0),
       ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
+      ...(this.hasScans ? { hasScans: true } : {}),
+      ...(this.listPlaces > 0 ? { listPlaces: this.listPlaces } : {}),
       ...(this.lent > 0 ? { lent: this.lent } : {}),
       ...(this.activeRecall === null ? {} : { recalled: this.activeRecall }),
       ...(this.removedRanges.length > 0 ? { gaps: this.removedRanges } : {}),
@@ -460,6 +471,8 @@ export class Pool {
     pool.soldByCategory = [...taken];
     pool.freeCount = countNumbers(free);
     pool.insideCount = inside;
+    pool.hasScans = rest.hasScans === true;
+    pool.listPlaces = rest.listPlaces ?? 0;
     pool.heldBack = heldBack;
     pool.sellsHighestFirst = downward === true;
     pool.holds = new Holds(holds, rest.lapsedHolds);
@@ -613,7 +626,7 @@ export class Inventory {
     this.updateDeadline();
   }
 
-  /** Returns an alarm for each event that has too few tickets for its holds. */
+  /** Returns an alarm for each event that has too few tickets for its holds and guest lists. */
   describeOverbooking(): LocalizedMessage[] {
     return this.pools.flatMap(({ spec, missingForHolds }) =>
       missingForHolds > 0 ? [localized('holds_short', spec.name, missingForHolds)] : [],

@@ -7,7 +7,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import { PERMISSIONS } from '../../shared/constants';
 import type { Clerk } from '../../shared/domain/clerks';
 import type { TicketCode } from '../../shared/domain/codes';
-import type { EventState } from '../../shared/domain/events';
+import type { EventList, EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
 import { listKiosksIn, toKnownKey } from '../../shared/domain/keys';
 import type { VenueSettings } from '../../shared/domain/site';
@@ -34,6 +34,7 @@ import { clerk, resetCode } from './commands/clerk';
 import { event } from './commands/event';
 import type { CommandHandler, State } from './commands/handler';
 import { hold } from './commands/hold';
+import { list } from './commands/list';
 import { payment } from './commands/payment';
 import { confirm, print } from './commands/print';
 import { replace } from './commands/replace';
@@ -42,6 +43,7 @@ import { cancel, voidSale } from './commands/reversal';
 import { enrol, stolen, withholdStolenReserves } from './commands/roster';
 import { site } from './commands/site';
 import { update } from './commands/update';
+import { GuestLists } from './guestLists';
 import { HashChain, INITIAL_HASH } from './hashChain';
 import { LogTags } from './logTags';
 import { Inventory, Pool } from './pool';
@@ -60,6 +62,7 @@ import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
 import { findTicketIndex, formatSaleId, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
+import { Scans } from './scans';
 import { Shifts, toTransaction } from './shifts';
 import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
 
@@ -81,6 +84,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   hold,
   import: importSale,
   lend,
+  list,
   payment,
   print,
   replace,
@@ -142,6 +146,8 @@ export class Tickets implements State {
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
+  readonly scans: Scans;
+  readonly lists: GuestLists;
   readonly codeDigests: CodeDigests;
   readonly inventory: Inventory;
   readonly reserves: Reserves;
@@ -193,6 +199,8 @@ export class Tickets implements State {
       this.shifts.subtractSale(sale.shift, toTransaction(sale, header.locality!.currency));
     }
     this.admissions = new Admissions(this.tables.admissions);
+    this.scans = new Scans(this.tables.scans);
+    this.lists = new GuestLists(header.lists ?? [], this.tables.lists);
     this.codeDigests = new CodeDigests(this.tables.digests);
     this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, this.tables.lasting);
     this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, this.tables.refusals);
@@ -223,6 +231,7 @@ export class Tickets implements State {
       roster: this.roster.state(),
       epochs: this.epochs,
       ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
+      ...(this.lists.all.length === 0 ? {} : { lists: this.lists.all }),
       firstRows: mapTables((kind) => this.tables[kind].first),
     };
     return { slot: this.slot, hash: this.hash, parts: [...packHeader(header), ...tableParts] };
@@ -356,7 +365,14 @@ export class Tickets implements State {
   }
 
   events(): readonly EventState[] {
-    return this.inventory.pools.map((pool) => pool.view());
+    const listsByEvent = new Map<string, EventList[]>();
+    for (const { id, name, events } of this.lists.all)
+      for (const { event, count, places } of events)
+        listsByEvent.set(event, [...(listsByEvent.get(event) ?? []), { id, name, count, places }]);
+    return this.inventory.pools.map((pool) => {
+      const lists = listsByEvent.get(pool.spec.id);
+      return lists === undefined ? pool.view() : { ...pool.view(), lists };
+    });
   }
 
   /** Returns the committed sale with this id, such as 2.1, or null. */
@@ -377,7 +393,7 @@ export class Tickets implements State {
     const view = toSaleView(
       sale,
       this.reversals.findBySale(sale.row),
-      (ticketIndex) => this.admissions.find({ sale: sale.row, ticketIndex })?.admission,
+      (ticketIndex) => this.admissions.find({ sale: sale.row, ticketIndex }) ?? undefined,
     );
     return corrections.length === 0 ? view : { ...view, corrections };
   }

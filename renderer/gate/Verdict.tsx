@@ -122,7 +122,7 @@ function AdmissionDetails({ response, view }: Pick<ResponseVerdictProps, 'respon
   return (
     <>
       <p>
-        {findName(view.events, response.event)} · {messages.result.sale(response.sale)}
+        {findName(view.events, response.event)} · {response.listName ?? messages.result.sale(response.sale!)}
       </p>
       {note && <p className="verdict-detail">{note}</p>}
     </>

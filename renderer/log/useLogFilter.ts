@@ -30,6 +30,7 @@ const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
   replace: 'printing',
   shift: 'shifts',
   event: 'setup',
+  list: 'setup',
   clerk: 'setup',
   'reset-code': 'setup',
   site: 'setup',

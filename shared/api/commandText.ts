@@ -78,9 +78,17 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       (missing ? texts.notPrinted : texts.printed)(receipt ? messages.print.receipt : messages.common.tickets(n), sale),
   },
   admit: {
-    formatCommand: ({ change, number, event, sale, manual }, texts, site) =>
-      texts.scan(site.messages.gate.markManual(texts.scanKinds[change], manual), number, eventName(event, site), sale),
+    formatCommand({ change, number, event, sale, list, manual }, texts, site) {
+      const kind = site.messages.gate.markManual(texts.scanKinds[change], manual);
+      if (sale !== undefined) return texts.scan(kind, number, eventName(event, site), sale);
+      return texts.listScan(kind, findName(site.events.find(({ id }) => id === event)?.lists ?? [], list!), eventName(event, site));
+    },
     formatResult: (_result, texts, _site, { change }) => (change === 'in' ? texts.admitted : texts.done),
+  },
+  list: {
+    formatCommand: ({ name, change }, texts) => texts.list[change](name),
+    formatResult: ({ count, added, removed }, texts, _site, { change }) =>
+      change === 'import' ? texts.listImported(count, added, removed) : texts.done,
   },
   event: { formatCommand: ({ action }, texts, site) => describeEventAction(action.action, texts, site) },
   clerk: {

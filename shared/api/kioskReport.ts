@@ -1,9 +1,11 @@
 import { z } from 'zod';
+import { MAX_LISTS } from '../constants';
 import { FAILURES } from '../domain/faults';
 import { incidentReportSchema } from '../domain/incidents';
+import { listIdSchema } from '../domain/lists';
 import { PRINTER_STATES } from './printing';
 
-/** The status that a kiosk sends to the other kiosks. The report is only displayed, and plays no part in consensus. */
+/** The status that a kiosk sends to the other kiosks. It plays no part in consensus. */
 export const kioskReportSchema = z.object({
   version: z.string().max(40),
   /** True if the kiosk's package has been replaced, and it still runs the previous one. */
@@ -32,6 +34,8 @@ export const kioskReportSchema = z.object({
   expectsReserve: z.boolean(),
   /** How many of the kiosk's offline sales and scans are not in the log yet. */
   unreported: z.int().min(0),
+  /** The ids of the guest lists whose keys the kiosk has. A kiosk that lacks one asks for it. */
+  lists: z.array(listIdSchema).max(MAX_LISTS),
   /** The state of the kiosk's backups, or null if it makes none. */
   backup: z
     .object({

@@ -1,5 +1,6 @@
 import type { KioskId } from '../ballot';
 import type { OkResponse } from '../commands';
+import type { ScannedTicketRef } from '../commands/admit';
 import type { AppliedRefusalReason, RefusalDetails } from '../commands/results';
 import type { ShowSummary } from '../commands/show';
 import type { Permission } from '../constants';
@@ -22,6 +23,8 @@ export type LocalRefusalReason =
   | 'signed_out'
   /** The clerk lacks a permission. A manager can approve the request with a PIN. */
   | 'not_permitted'
+  /** This kiosk lacks the key of a guest list. */
+  | 'cannot_check'
   | 'wrong_pin';
 export type RefusalReason = AppliedRefusalReason | LocalRefusalReason;
 
@@ -55,7 +58,7 @@ export interface Refusal extends RefusalDetails {
   /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;
   /** For a refusal at the gate: the ticket, if its code or number could be read. */
-  readonly ticket?: { readonly sale: string; readonly event: string; readonly number: number };
+  readonly ticket?: ScannedTicketRef;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
   readonly undone?: AuditStamp;
   /** For `no_majority`: the members that don't answer this kiosk. Omitted if there are none. */

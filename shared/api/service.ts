@@ -7,6 +7,7 @@ import type { EventState } from '../domain/events';
 import type { FaultKind } from '../domain/faults';
 import type { IncidentView } from '../domain/incidents';
 import type { KeyState } from '../domain/keys';
+import type { ListView } from '../domain/lists';
 import type { PaymentDetails } from '../domain/payment';
 import type { Remedy } from '../domain/remedy';
 import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
@@ -111,6 +112,8 @@ export interface KioskView {
   readonly reachableMemberCount: number;
   readonly memberCount: number;
   readonly events: readonly EventState[];
+  /** The guest lists that are not erased, oldest first. */
+  readonly lists: readonly ListView[];
   readonly kiosks: readonly KioskSummary[];
   /** Who is signed in at this kiosk's window. */
   readonly session: SessionView;

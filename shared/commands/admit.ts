@@ -3,9 +3,10 @@ import { kioskIdSchema } from '../ballot';
 import { CODE_LENGTH_MAX } from '../constants';
 import type { GateScope } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
+import { listIdSchema } from '../domain/lists';
 import { nameIdSchema } from '../domain/site';
 import { formatId } from '../i18n/ticketText';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type NameEvent, type ResponseTo } from './definition';
 import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
 import {
   type Options,
@@ -41,7 +42,13 @@ const manualTicketRefSchema = z
   })
   .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');
 /** The two ways to identify a ticket. A request has exactly one of these fields; see `hasCodeOrTicket`. */
-export const ticketFields = { code: codeSchema.optional(), ticket: manualTicketRefSchema.optional() };
+export const ticketFields = {
+  /** The code of a ticket, or whatever a scanner or a card reader has typed. */
+  code: codeSchema.optional(),
+  /** What the keys of `code` mean in the other keyboard layout, if that differs. */
+  otherLayout: codeSchema.optional(),
+  ticket: manualTicketRefSchema.optional(),
+};
 const requestSchema = z
   .strictObject({
     op: opSchema,
@@ -49,20 +56,25 @@ const requestSchema = z
     /** The default is `in`. */
     action: actionSchema.optional(),
     manager: managerFlagSchema,
+    /** Set if a person has typed `code`, for example a student's number. */
+    manual: z.literal(true).optional(),
     /** The id of the only event whose tickets this gate accepts. By default, the gate accepts tickets for the events that are on. */
     gate: nameIdSchema.optional(),
     ...requestFields,
   })
   .refine(hasCodeOrTicket, 'give either a code or a ticket');
 export const gateQuerySchema = z.strictObject({ ticket: manualTicketRefSchema, action: actionSchema, gate: nameIdSchema.optional() });
-const commandSchema = z.strictObject({
+const commandShape = z.strictObject({
   op: opSchema,
   ...commandFields,
   ...offlineFields,
   action: actionSchema,
   manager: managerFlagSchema,
-  sale: saleIdSchema,
+  /** The ticket's sale. A code of a guest list has `list` instead. */
+  sale: saleIdSchema.optional(),
+  list: listIdSchema.optional(),
   event: nameIdSchema,
+  /** The ticket's number, or the number that the log has given to the code's digest. */
   number: z.int().min(1),
   /** The secret in the ticket's code. */
   secret: saleSecretSchema.optional(),
@@ -75,17 +87,26 @@ const commandSchema = z.strictObject({
    */
   manual: z.literal(true).optional(),
 });
+const commandSchema = commandShape.refine(
+  ({ sale, list }) => (sale === undefined) !== (list === undefined),
+  'give either a sale or a list',
+);
 
 export type GateAction = z.infer<typeof actionSchema>;
 export type ManualTicketRef = z.infer<typeof manualTicketRefSchema>;
 export type GateQuery = z.infer<typeof gateQuerySchema>;
 export type AdmitRequest = z.infer<typeof requestSchema>;
 export type AdmitCommand = z.infer<typeof commandSchema>;
-export interface AdmitResult extends AppliedResult<'admit'> {
-  readonly action: GateAction;
-  readonly sale: string;
+/** What was scanned: a ticket of a `sale`, or a code of a guest `list`. The number of such a code means nothing to people. */
+export interface ScannedTicketRef {
+  readonly sale?: string | undefined;
+  readonly list?: string | undefined;
+  readonly listName?: string | undefined;
   readonly event: string;
   readonly number: number;
+}
+export interface AdmitResult extends AppliedResult<'admit'>, ScannedTicketRef {
+  readonly action: GateAction;
   /** The ticket's category (such as Student) if gate staff should check the holder's ID, or null if no check is needed. */
   readonly check: string | null;
   /** How many people are inside now. */
@@ -94,6 +115,8 @@ export interface AdmitResult extends AppliedResult<'admit'> {
   readonly unreported?: true;
   /** Set if the ticket was identified by its number instead of being scanned. */
   readonly manual?: true;
+  /** Set for an exit if nobody is known to be inside with the ticket. It is recorded, because a cut-off gate may have made the entry. */
+  readonly unmatched?: true;
 }
 
 const REPLACEMENT_NUMBER_MAX = 999;
@@ -114,7 +137,7 @@ export const admit = {
   help: [
     {
       usage: 'admit <code> [--event ID]',
-      description: 'let somebody in, once; only for this event, or those that are on',
+      description: 'let somebody in, once, with a ticket or a code of a guest list; only for this event, or those that are on',
     },
     {
       usage: 'admit [--ticket [EVENT/]N] [--sale SALE] [--replacement N]',
@@ -132,17 +155,21 @@ export const admit = {
     const manager = isManagerApproved || undefined;
     return { op: 'admit', ...parseGateArguments(positional, options, 'admit'), action, manager, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ action, number, event, sale, check, inside, unreported, offline, manual }: ResponseTo<AdmitResult>, _, nameEvent) =>
-    `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ticket ${number} for ${nameEvent(event)}, sale ${formatId(sale)}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`}`,
+  formatResponse(response: ResponseTo<AdmitResult>, _, nameEvent) {
+    const { action, check, inside, unreported, offline, manual, unmatched } = response;
+    const notes = `${unreported ? ', not yet reported' : ''}${unmatched ? '; no entry is known' : ''}`;
+    return `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ${formatScannedTicket(response, nameEvent)}${notes}; ${offline ? 'decided offline' : `${inside} inside`}`;
+  },
   logView: defineLogView({
-    command: ({ sale, event, number, action, manual }: AdmitCommand) => ({
-      sale,
+    command: ({ sale, list, event, number, action, manual }: AdmitCommand) => ({
+      ...(sale && { sale }),
+      ...(list && { list }),
       event,
       number,
       change: action,
       ...(manual && { manual }),
     }),
-    result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
+    result: ({ sale, number }: AdmitResult) => (sale === undefined ? {} : { sale, tickets: [number] }),
   }),
 } as const satisfies LoggedDefinition;
 
@@ -174,6 +201,12 @@ function parseManualTicketRef(options: Options): ManualTicketRef {
     sale: parseOptional(options.get('sale'), parseSaleId),
     replacement: parseIntegerOption(options, 'replacement', 0, REPLACEMENT_NUMBER_MAX),
   };
+}
+
+export function formatScannedTicket({ sale, listName, event, number }: ScannedTicketRef, nameEvent: NameEvent): string {
+  return sale === undefined
+    ? `a guest on ${listName} for ${nameEvent(event)}`
+    : `ticket ${number} for ${nameEvent(event)}, sale ${formatId(sale)}`;
 }
 
 export function formatIdCheck(check: string | null): string {

@@ -14,6 +14,7 @@ import { hold } from './hold';
 import { importLedger } from './import';
 import { invite } from './invite';
 import { lend } from './lend';
+import { list, listPreview, lists } from './list';
 import { payment } from './payment';
 import { print } from './print';
 import { recover } from './recover';
@@ -47,6 +48,9 @@ export const COMMANDS = [
   replace,
   admit,
   verify,
+  list,
+  listPreview,
+  lists,
   event,
   clerk,
   resetCode,

@@ -29,7 +29,7 @@ export type AppliedRefusalReason =
   | 'price_changed'
   | 'no_shift'
   | 'already_used'
-  /** The ticket's holder is not currently checked in. */
+  /** There is no entry to undo. */
   | 'not_inside'
   /**
    * An undo came too late or from a different clerk, a scan was reported after its ticket was made valid again, or a hold's deadline is in
@@ -43,6 +43,9 @@ export type AppliedRefusalReason =
   | 'bad_code'
   /** The scanned code is no longer valid, because the ticket has been replaced. */
   | 'replaced'
+  /** The scanned code was removed from its guest list. */
+  | 'unlisted'
+  | 'unknown_list'
   | 'unknown_clerk';
 
 /** What a refusal by the log or the ledger says besides its reason. The response passes it on. */

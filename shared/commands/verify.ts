@@ -1,7 +1,14 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
-import { formatId } from '../i18n/ticketText';
-import { formatIdCheck, GATE_OPTIONS, hasCodeOrTicket, parseGateArguments, ticketFields } from './admit';
+import {
+  formatIdCheck,
+  formatScannedTicket,
+  GATE_OPTIONS,
+  hasCodeOrTicket,
+  parseGateArguments,
+  type ScannedTicketRef,
+  ticketFields,
+} from './admit';
 import type { CommandDefinition } from './definition';
 import { splitOptions } from './parsing';
 
@@ -10,12 +17,9 @@ const requestSchema = z
   .refine(hasCodeOrTicket, 'give either a code or a ticket');
 
 export type VerifyRequest = z.infer<typeof requestSchema>;
-export interface VerifyResponse {
+export interface VerifyResponse extends ScannedTicketRef {
   readonly ok: true;
   readonly op: 'verify';
-  readonly sale: string;
-  readonly event: string;
-  readonly number: number;
   /** The ticket's category if gate staff should check the holder's ID, or null if no check is needed. */
   readonly check: string | null;
   /**
@@ -40,6 +44,6 @@ export const verify = {
     const { positional, options } = splitOptions(words, GATE_OPTIONS);
     return { op: 'verify', ...parseGateArguments(positional, options, 'verify') };
   },
-  formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse, _, nameEvent) =>
-    `good${formatIdCheck(check)}: ticket ${number} for ${nameEvent(event)}, sale ${formatId(sale)}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
+  formatResponse: ({ check, checked, unreported, ...ticket }: VerifyResponse, _, nameEvent) =>
+    `good${formatIdCheck(check)}: ${formatScannedTicket(ticket, nameEvent)}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
 } as const satisfies CommandDefinition;

@@ -23,14 +23,24 @@ export interface CategoryState extends CategorySpec {
   readonly left?: number;
 }
 
+/** A guest list at one event; see `ListEvent`. */
+export interface EventList {
+  readonly id: string;
+  readonly name: string;
+  readonly count: number;
+  readonly places: number;
+}
+
 export interface EventState extends Omit<EventSpec, 'categories'> {
   /** The categories on sale. */
   readonly categories: readonly CategoryState[];
   readonly sold: number;
   readonly remaining: number;
   readonly open: boolean;
-  /** How many ticket holders are currently inside. Omitted if zero. */
+  /** How many people are inside. Omitted if zero. */
   readonly inside?: number;
+  /** The event's guest lists, including erased ones. Their `places` do not count toward `remaining`. Omitted if there are none. */
+  readonly lists?: readonly EventList[];
   /** Set if sales have ended automatically. */
   readonly ended?: true;
   readonly cancelled?: true;

@@ -121,7 +121,8 @@ export function toBuyItems({ items }: ReserveSale): { event: string; category: s
 
 const sale = saleIdSchema;
 const scanSchema = z.strictObject({ kiosk: kioskIdSchema, at: z.int().min(0) });
-const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan: scanSchema };
+/** A scan is of a ticket of a `sale`, or of a code of a `list`. */
+const scannedFields = { sale: sale.optional(), list: z.string().optional(), event: nameIdSchema, number: z.int().min(1), scan: scanSchema };
 
 /** A conflict or change found while recording an offline sale or scan in the log. `describeReconciliationNote` turns it into a message. */
 const reconciliationNoteSchema = z.discriminatedUnion('kind', [

@@ -36,9 +36,12 @@ export function describeReconciliationNote(note: ReconciliationNote, timeZone = 
       return localized('note_clock_wrong', note.sale);
     case 'admitted_twice': {
       const [first, second] = note.scan.at < note.otherScan.at ? [note.scan, note.otherScan] : [note.otherScan, note.scan];
-      return localized('note_admitted_twice', note.number, note.event, note.sale, first.kiosk, zoned(first), second.kiosk, zoned(second));
+      const scans = [first.kiosk, zoned(first), second.kiosk, zoned(second)] as const;
+      if (note.sale === undefined) return localized('note_guest_twice', note.list!, note.event, ...scans);
+      return localized('note_admitted_twice', note.number, note.event, note.sale, ...scans);
     }
     case 'admitted_invalid':
+      if (note.sale === undefined) return localized('note_guest_invalid', note.list!, note.event, note.scan.kiosk, zoned(note.scan));
       return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, zoned(note.scan));
     case 'event_lost':
       return localized('note_event_lost', note.sale, note.event);

@@ -13,5 +13,6 @@ export const GOOD_REPORT: KioskReport = {
   printer: { label: 'Office', state: 'ready' },
   expectsReserve: false,
   unreported: 0,
+  lists: [],
   backup: null,
 };

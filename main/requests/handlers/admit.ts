@@ -1,36 +1,67 @@
 import type { Refusal } from '../../../shared/api/responses';
 import type { GateTicket } from '../../../shared/api/service';
-import type { AdmitCommand, AdmitRequest, GateQuery } from '../../../shared/commands/admit';
+import type { AdmitCommand, AdmitRequest, GateQuery, ScannedTicketRef } from '../../../shared/commands/admit';
 import { formatStart } from '../../../shared/commands/event';
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import { OPERATOR } from '../../../shared/domain/clerks';
-import type { CodeCheckResult, TicketCode } from '../../../shared/domain/codes';
+import type { CodeCheckResult } from '../../../shared/domain/codes';
 import { getDayRange } from '../../../shared/domain/day';
 import type { GateScope } from '../../../shared/domain/eventTimes';
 import { joinId, splitId } from '../../../shared/domain/ids';
-import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { getVenueSettings } from '../../status/status';
-import { deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot } from '../../tickets';
+import { commandFingerprint, deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot, type Scan } from '../../tickets';
 import { readCode } from '../codes';
+import { findListTickets, findUncheckableList } from '../listScans';
 import { findByNumber, resolveTicketNumber, type TicketLookupDeps } from '../ticketNumbers';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
 /** Reads the ticket of a guest. The log then decides whether it was already used. An offline kiosk checks its own ledger instead. */
 export async function buildAdmit(request: AdmitRequest, base: CommandBase, deps: HandlerDeps): Promise<AdmitCommand | Refusal> {
-  const code = await readTicket(request, deps);
-  if (!code.ok) return refusalFactory('admit', base.requestId)(reasonIfNotFound(request), toMessageFields(code.why));
-  const { ok: _, ...ticket } = code;
   const { action = 'in', manager } = request;
-  const gate = resolveGate(request, deps);
-  const flags = { ...(manager && { manager }), ...(request.ticket && { manual: true as const }) };
-  return { op: 'admit', ...base, ...ticket, gate, action, ...flags };
+  const flags = { ...(manager && { manager }), ...((request.ticket ?? request.manual) && { manual: true as const }) };
+  const scan = { op: 'admit', ...base, gate: resolveGate(request, deps), action, ...flags } as const;
+  const commands = findListTickets(listReadings(request), scan, deps).map((ticket): AdmitCommand => ({ ...scan, ...ticket }));
+  if (commands.length > 0) return commands.find((command) => isRetry(command, deps)) ?? chooseListScan(commands, deps);
+  const code = await readTicket(request, deps);
+  if (!code.ok) return refusalFactory('admit', base.requestId)(...explainNotFound(request, code.why, deps));
+  const { ok: _, ...ticket } = code;
+  return { ...scan, ...ticket };
+}
+
+/** Reports whether an earlier attempt with this request id was for the same ticket. */
+function isRetry(command: AdmitCommand, { engine }: HandlerDeps): boolean {
+  const pending = engine.requests.findJournaled(command.requestId);
+  if (pending !== null) return commandFingerprint(pending) === commandFingerprint(command);
+  const result = engine.escrow.ledger.findKnownResult(command) ?? engine.tickets.findKnownResult(command);
+  return result !== null && (result.ok || result.reason !== 'id_reused');
+}
+
+/** A code may be on several lists, or for several events that are on. Returns the scan that does what the clerk wants, if one does. */
+function chooseListScan<S extends Scan>(scans: readonly S[], { engine }: HandlerDeps): S {
+  // Entries use the tickets up from the first, so an exit or an undo concerns the last one that is used.
+  const candidates = (scans[0]!.action === 'in' ? scans : scans.toReversed()).map((scan) => {
+    const verdict = engine.escrow.ledger.checkScan(scan);
+    const rank = verdict.ok ? (verdict.unmatched ? 1 : 0) : verdict.reason === 'already_used' || verdict.reason === 'too_late' ? 2 : 3;
+    return { scan, rank };
+  });
+  return candidates.sort((a, b) => a.rank - b.rank)[0]!.scan;
 }
 
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
 export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): Promise<VerifyResponse | Refusal> {
   const refuse = refusalFactory('verify');
+  const scan = { action: 'in', clerk: OPERATOR, at: deps.engine.siteTime, gate: resolveGate(request, deps) } as const;
+  const listScans = findListTickets(listReadings(request), scan, deps).map((ticket) => ({ ...scan, ...ticket }));
+  if (listScans.length > 0) {
+    const chosen = chooseListScan(listScans, deps);
+    const verdict = deps.engine.escrow.ledger.checkScan(chosen);
+    if (!verdict.ok) return { ...addRefusalDetails(verdict, chosen, deps), op: 'verify' };
+    const { list, listName, event, number } = verdict;
+    return { ok: true, op: 'verify', list, listName, event, number, check: null, checked: 'log' };
+  }
   const code = await readTicket(request, deps);
-  if (!code.ok) return refuse(reasonIfNotFound(request), toMessageFields(code.why));
+  if (!code.ok) return refuse(...explainNotFound(request, code.why, deps));
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const tickets = deps.engine.tickets;
@@ -43,8 +74,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   // knows all replacements, so in that case the code is refused.
   const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
   if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('code_not_of_sale', sale));
-  const at = deps.engine.siteTime;
-  const verdict = deps.engine.escrow.ledger.checkScan({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
+  const verdict = deps.engine.escrow.ledger.checkScan({ ...scan, ...ticket });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };
   const details =
     verdict.ok && isKnown ? { check: verdict.check, ...(verdict.unreported && { unreported: true as const }) } : { check: null };
@@ -73,15 +103,29 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 
 /** Identifies the request's ticket, either by decoding its code or by looking up its printed number. */
 async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
-  const { code = '', ticket } = request;
-  return ticket === undefined
-    ? readCode(code, deps.files.keyring, deps.engine.tickets, deps.engine.escrow.ledger)
-    : resolveTicketNumber(ticket, readTicketLookupDeps(request, deps));
+  if (request.ticket !== undefined) return resolveTicketNumber(request.ticket, readTicketLookupDeps(request, deps));
+  const { files, engine } = deps;
+  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.tickets, engine.escrow.ledger));
+  // The wrong layout swaps letters, and so breaks the signature.
+  const isGarbled = (result: CodeCheckResult) => !result.ok && ['code_unreadable', 'code_forged'].includes(result.why.code);
+  return results.find(({ ok }) => ok) ?? results.find((result) => !isGarbled(result)) ?? results[0]!;
 }
 
-/** Returns the refusal reason to use when `readTicket` fails. */
-function reasonIfNotFound({ ticket }: AdmitRequest | VerifyRequest): Refusal['reason'] {
-  return ticket === undefined ? 'bad_code' : 'unknown_sale';
+function listReadings({ code, otherLayout }: AdmitRequest | VerifyRequest): string[] {
+  return code === undefined ? [] : [...new Set([code, otherLayout ?? code])];
+}
+
+/** Explains why neither a ticket nor a code of a list was found. It never repeats what was scanned, which may be a bank card. */
+function explainNotFound(
+  request: AdmitRequest | VerifyRequest,
+  why: LocalizedMessage,
+  deps: HandlerDeps,
+): [Refusal['reason'], MessageFields] {
+  if (request.ticket !== undefined) return ['unknown_sale', toMessageFields(why)];
+  const { tickets, siteTime } = deps.engine;
+  if (why.code !== 'code_unreadable' || tickets.lists.current.length === 0) return ['bad_code', toMessageFields(why)];
+  const list = findUncheckableList({ gate: resolveGate(request, deps), at: siteTime }, deps);
+  return list === undefined ? ['bad_code', messageFields('code_not_listed')] : ['cannot_check', messageFields('list_not_here', list.name)];
 }
 
 function readTicketLookupDeps(request: Pick<GateQuery, 'gate'>, deps: HandlerDeps): TicketLookupDeps {
@@ -97,15 +141,17 @@ function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: Han
  * Adds the ticket and an explanation to a refusal. For a used, refunded or replaced ticket, the message says when and where that happened.
  * For a ticket to another event, it says when that event starts.
  */
-export function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
-  const refusal = { ...plainRefusal, ticket: { sale, event, number } };
+export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, number }: ScannedTicketRef, deps: HandlerDeps): Refusal {
   const { tickets } = deps.engine;
+  const listName = list && tickets.lists.get(list)?.name;
+  const refusal = { ...plainRefusal, ticket: { ...(list === undefined ? { sale } : { list, listName }), event, number } };
   const { timeZone } = getVenueSettings(deps);
   const formatTime = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);
   switch (refusal.reason) {
     case 'already_used': {
       const { kiosk, at, manual } = refusal.first!;
-      const message = `ticket ${number} of ${event} was used before${manual ? ' (manual)' : ''}, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
+      const subject = list === undefined ? `ticket ${number} of ${event}` : `this code of ${listName} for ${event}`;
+      const message = `${subject} was used before${manual ? ' (manual)' : ''}, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
       return { ...refusal, message };
     }
     case 'replaced': {
@@ -121,6 +167,7 @@ export function addRefusalDetails(plainRefusal: Refusal, { sale, event, number }
     }
     case 'already_void':
     case 'cancelled': {
+      if (sale === undefined) return refusal;
       const reversals = tickets.sale(sale)?.reversals ?? [];
       const reversal = reversals.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
       // If the ticket has no reversal, it was refused because its event was cancelled.

@@ -5,30 +5,57 @@ import type { TicketCode } from '../../../shared/domain/codes';
 import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import type { ReconciliationNote } from '../../../shared/domain/reserves';
 import type { Admission } from '../../../shared/domain/sales';
-import type { AdmissionState, LastAdmission, TicketKey } from '../admissions';
+import type { TicketKey } from '../admissions';
+import { listEventIds } from '../guestLists';
 import type { Pool } from '../pool';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import { SaleMatcher } from '../saleRow';
-import { findTicketIndex, listReplacements, listSecrets, type SaleItem } from '../sales';
+import {
+  findTicketIndex,
+  formatSaleId,
+  listReplacements,
+  listSecrets,
+  type Sale,
+  type SaleItem,
+  selectTickets,
+  toTicketSaleId,
+} from '../sales';
+import {
+  countInside,
+  findLastEntry,
+  findPosition,
+  findUndoneEntry,
+  identifyTicket,
+  orderScans,
+  orderValidScans,
+  type RecordedScan,
+  type TicketId,
+  toAdmission,
+} from '../scans';
 import { checkSigner, findHeldBackReserve, findSignerStanding } from '../signers';
 import type { CommandHandler, State } from './handler';
 
 export type Scan = Pick<
   AdmitCommand,
-  'action' | 'sale' | 'event' | 'number' | 'secret' | 'signer' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'
+  'action' | 'sale' | 'list' | 'event' | 'number' | 'secret' | 'signer' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'
 >;
+type SaleScan = Scan & { readonly sale: string };
 
-interface FoundTicket<L = LastAdmission> {
+/** A ticket of a sale, or a code of a guest list. From here on, the same rules hold for both. */
+interface FoundTicket {
   readonly ok: true;
   readonly pool: Pool;
-  readonly key: TicketKey;
-  /** The refusal to give if the ticket was refunded or its sale was cancelled; null if it is valid. */
+  /** Where `Admissions` marks the ticket as used. It is null for a code of a list. */
+  readonly key: TicketKey | null;
+  /** The refusal to give if the ticket was refunded, its sale was cancelled, or its code was removed from its list; null if it is valid. */
   readonly reversalRefusal: Refused | null;
   /** Extra fields to copy into the result of a successful scan. */
-  readonly resultFields: Pick<AdmitResult, 'check' | 'unreported'>;
-  /** The ticket's most recent admission, or null if there is none. */
-  readonly lastAdmission: L | null;
+  readonly resultFields: Pick<AdmitResult, 'check' | 'unreported' | 'listName'>;
+  /** The ticket's scans, in log order. */
+  readonly scans: readonly RecordedScan[];
+  /** If the ticket is unused, the entry with which another code has used up its number. That code may be forged, or sold twice. */
+  readonly otherEntry: Admission | null;
 }
 
 /**
@@ -36,9 +63,9 @@ interface FoundTicket<L = LastAdmission> {
  * offline, it has already let somebody in, so an alarm is raised when its scan reaches the log.
  */
 export const admit: CommandHandler<AdmitCommand> = {
-  fingerprint: ({ action, sale, event, number, secret = 0, manual }) => [
+  fingerprint: ({ action, sale, list, event, number, secret = 0, manual }) => [
     action,
-    sale,
+    sale ?? list,
     event,
     number,
     secret,
@@ -46,34 +73,86 @@ export const admit: CommandHandler<AdmitCommand> = {
   ],
 
   apply(state, command, slot) {
-    const { action, event, number, kiosk, clerk, at } = command;
-    const isReport = command.offline !== undefined;
-    const lookup = checkScanSigner(state, command) ?? findTicket(state, command);
-    const admission = lookup.ok ? lookup.lastAdmission?.admission : undefined;
-    if (isReport && action !== 'in' && admission?.kiosk !== kiosk) {
-      // This command may undo an offline scan that the log refused. In that case there is no admission to undo, so only withdraw the alarm
-      // that the scan raised.
-      const wasRefused = action === 'undo' && withdrawAlarm(state, command);
-      // Also refuse the undo or check-out if another gate admitted the ticket after this gate went offline. This gate did not know of that
-      // admission, so the command can't refer to it.
-      if (wasRefused || (admission !== undefined && admission.slot > command.issued))
-        return refuse('admit', 'not_inside', 'not_inside', number, event);
-    }
-    if (isReport && lookup.ok && precedesRevalidation(lookup.pool, command))
-      return refuse('admit', 'too_late', 'revalidated', number, event);
-    const ticket = checkScan(state, isReport && action === 'in' ? rewindToScan(lookup, command) : lookup, command, isReport);
-    if (!ticket.ok) {
-      if (isReport && action === 'in') raiseAlarm(state, command, ticket);
-      return ticket;
-    }
-    const { pool, key, lastAdmission } = ticket;
-    if (action === 'in') state.admissions.add(key, { slot, at, kiosk, clerk, ...manualField(command) });
-    else if (action === 'out') state.admissions.leave(key, lastAdmission!, at);
-    else state.admissions.undo(lastAdmission!);
-    pool.insideCount += action === 'in' ? 1 : -1;
-    return toAdmitResult(ticket, command, slot);
+    const ticket = isOfSale(command) ? (checkScanSigner(state, command) ?? findTicket(state, command)) : findListCode(state, command);
+    if (command.offline !== undefined) return applyReport(state, command, ticket, slot);
+    if (!ticket.ok) return ticket;
+    return checkScan(state, ticket, command) ?? acceptScan(state, ticket, command, toRecordedScan(command, slot, null));
   },
 };
+
+/** Records a scan that an offline gate has accepted. The person has passed the gate, so the scan counts even if the log refuses it. */
+function applyReport(state: State, command: AdmitCommand, ticket: FoundTicket | Refused, slot: Slot): AdmitResult | Refused {
+  const { action, event } = command;
+  const pool = state.inventory.get(event);
+  const scan = toRecordedScan(command, slot, command.issued);
+  const isOutdated = pool !== undefined && precedesRevalidation(pool, command);
+  const refusal = ticket.ok ? (action === 'in' && !isOutdated ? checkMayEnter(state, ticket, command, true) : null) : ticket;
+  if (refusal !== null && action === 'in') raiseAlarm(state, command, refusal);
+  if (pool === undefined) return refusal!;
+  const id = identifyScan(pool, command);
+  if (isOutdated) {
+    state.scans.add({ ...id, round: id.round - 1 }, { ...scan, isValid: ticket.ok && ticket.reversalRefusal === null });
+    return refusal ?? refuse('admit', 'too_late', 'revalidated', pool.spec.name);
+  }
+  const scans = state.scans.list(id);
+  const valid = orderValidScans(scans);
+  const position = findPosition(valid, scan);
+  const adjacentEntries = [valid[position - 1], valid[position]].filter((other): other is RecordedScan => other?.action === 'in');
+  if (action === 'undo') {
+    const entry = findUndoneEntry(orderScans(scans), scan);
+    if (entry === null) return refuse('admit', 'not_inside', 'not_inside', pool.spec.name);
+    withdrawAlarm(state, command, [entry]);
+  }
+  // Two entries looked like two people, but the guest had left in between.
+  if (action === 'out' && ticket.ok && adjacentEntries.length === 2) withdrawAlarm(state, command, adjacentEntries);
+  if (!ticket.ok || refusal !== null) {
+    recordScan(state, pool, id, { ...scan, isValid: false });
+    return refusal!;
+  }
+  const result = acceptScan(state, ticket, command, scan);
+  const rival = pool.spec.reentry === true ? adjacentEntries[0] : valid.findLast((other) => other.action === 'in');
+  if (action !== 'in' || rival === undefined) return result;
+  const conflict = refuseUsed(pool, toAdmission(rival));
+  raiseAlarm(state, command, conflict);
+  return conflict;
+}
+
+function acceptScan(state: State, ticket: FoundTicket, command: AdmitCommand, scan: RecordedScan): AdmitResult {
+  const { pool, key, reversalRefusal, scans } = ticket;
+  recordScan(state, pool, identifyScan(pool, command), scan);
+  // A refund has kept the number of a used ticket off sale, so that ticket stays marked.
+  if (key !== null && scan.action !== 'out' && reversalRefusal === null) state.admissions.set(key, findLastEntry([...scans, scan]));
+  return toAdmitResult(ticket, command, scan.slot);
+}
+
+/** Adds a scan to a ticket's scans, and brings the number of people inside up to date. */
+export function recordScan(state: State, pool: Pool, ticket: TicketId, scan: RecordedScan): void {
+  const scans = state.scans.list(ticket);
+  state.scans.add(ticket, scan);
+  pool.insideCount += countInside([...scans, scan]) - countInside(scans);
+  pool.hasScans = true;
+}
+
+function toRecordedScan({ action, at, kiosk, clerk, manual }: AdmitCommand, slot: Slot, knownSlot: Slot | null): RecordedScan {
+  return { action, slot, at, kiosk, clerk, ...(manual && { manual }), knownSlot, isValid: true };
+}
+
+function identifyScan(pool: Pool, { sale, list, number, secret = 0 }: Scan): TicketId {
+  return identifyTicket(pool, { sale: sale && toTicketSaleId(sale, secret), list, number });
+}
+
+/** Returns the pool of a sold ticket, and the id under which its scans are recorded. */
+export function identifySoldTicket(sale: Sale, ticketIndex: number): { readonly pool: Pool; readonly id: TicketId } {
+  const { pool, tickets } = selectTickets(sale, [ticketIndex]).items[0]!;
+  return { pool, id: identifyTicket(pool, { sale: toTicketSaleId(formatSaleId(sale), sale.secret), number: tickets[0]! }) };
+}
+
+/** Returns the last entry of a sold ticket, or null if it is unused. `leftAt`, in ms since 1970, is set if its holder has left since. */
+export function findVisit(state: State, sale: Sale, ticketIndex: number): (Admission & { readonly leftAt?: number }) | null {
+  const admission = state.admissions.find({ sale: sale.row, ticketIndex });
+  const last = admission && orderValidScans(state.scans.list(identifySoldTicket(sale, ticketIndex).id)).at(-1);
+  return admission && { ...admission, ...(last?.action === 'out' && { leftAt: last.at }) };
+}
 
 /**
  * Makes an event's used tickets valid again. Afterwards nobody counts as inside, but the pool remembers how many had come, and when.
@@ -83,30 +162,26 @@ export function revalidateTickets(state: State, pool: Pool, slot: Slot): void {
   const { sales, admissions, inventory, now } = state;
   const { id } = pool.spec;
   const counts = new Map(pool.earlierAdmissions.map(({ at, n }) => [at, n]));
-  const remember = (last: LastAdmission | null) => {
+  const remember = (last: Admission | null) => {
     if (last === null) return;
-    const quarter = last.admission.at - (last.admission.at % QUARTER_HOUR_MS);
+    const quarter = last.at - (last.at % QUARTER_HOUR_MS);
     counts.set(quarter, (counts.get(quarter) ?? 0) + 1);
   };
   const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool) });
   for (const sale of sales.search(matcher, sales.count, sales.count, sales.count).sales)
     for (const [ticketIndex, owner] of sale.items.flatMap((item) => item.tickets.map(() => item.pool)).entries()) {
-      const key = { sale: sale.row, ticketIndex };
-      const last = owner === pool ? admissions.find(key) : null;
-      if (last !== null && !sale.returned[ticketIndex]) {
-        remember(last);
-        admissions.clear(key);
-      } else if (last?.presence === 'in') admissions.leave(key, last, now);
+      if (owner !== pool || sale.returned[ticketIndex]) continue;
+      remember(admissions.find({ sale: sale.row, ticketIndex }));
+      admissions.set({ sale: sale.row, ticketIndex }, null);
     }
   const unreportedKeys = admissions.listKeys(deriveUnreportedKey(state, id, 1).sale, deriveUnreportedKey(state, id, MAX_CAPACITY).sale);
   for (const key of unreportedKeys.filter(({ ticketIndex }) => ticketIndex === 0)) {
     remember(admissions.find(key));
-    if (admissions.find(toProofKey(key)) === null) admissions.move(key, toProofKey(key));
-    else admissions.clear(key);
+    admissions.move(key, toProofKey(key));
   }
   pool.insideCount = 0;
   pool.earlierAdmissions = [...counts].map(([at, n]) => ({ at, n }));
-  pool.revalidation = { slot, at: now };
+  pool.revalidation = { slot, at: now, round: (pool.revalidation?.round ?? 0) + 1 };
 }
 
 /** Reports whether an offline gate made a scan before the event's tickets were made valid again. Such a scan must not use a ticket up. */
@@ -116,21 +191,33 @@ function precedesRevalidation({ revalidation }: Pool, { issued, at }: AdmitComma
 
 /**
  * Decides whether an offline gate accepts a scan, without changing the state. The caller must have verified the code's signature.
- *
- * The gate's log may be out of date, so two kinds of unknown ticket are admitted: a ticket that was sold after the last applied slot, and a
- * code with an unknown secret, which may be a replacement that was issued during the outage.
  * @param earlierScans the scans of this event and ticket number that are not in the applied log yet, oldest first
  */
 export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
+  const [found, ownScans] = isOfSale(scan) ? findTicketOffline(state, scan, earlierScans) : [findListCode(state, scan), earlierScans];
+  if (!found.ok) return found;
+  const ticket = { ...found, scans: [...found.scans, ...ownScans.map((own) => toRecordedScan(own, own.issued, own.issued))] };
+  return checkScan(state, ticket, scan) ?? toAdmitResult(ticket, scan, state.applied);
+}
+
+/**
+ * Looks up a ticket at an offline gate, and selects the earlier scans that are of the same ticket.
+ *
+ * The gate's log may be out of date, so two kinds of unknown ticket are admitted: a ticket that was sold after the last applied slot, and a
+ * code with an unknown secret, which may be a replacement that was issued during the outage.
+ */
+function findTicketOffline(
+  state: State,
+  scan: SaleScan,
+  earlierScans: readonly AdmitCommand[],
+): [FoundTicket | Refused, readonly AdmitCommand[]] {
   const { sale, event, number, signer } = scan;
-  const refusal = checkScanSigner(state, scan);
-  if (refusal !== null) return refusal;
   const isNewer = parseSaleSlot(sale) > state.applied && !state.logTags.isLost(sale) && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);
   const isUnknownCode = hasUnknownSecret(state, scan);
-  const lookup = isNewer
-    ? toUnreportedTicket(state, event, number)
-    : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan);
+  const lookup =
+    checkScanSigner(state, scan) ??
+    (isNewer ? toUnreportedTicket(state, scan) : findTicket(state, isUnknownCode ? { ...scan, secret: secrets.at(-1) } : scan));
   // Replacing a ticket gives it a new code. Ignore earlier scans of its older codes, so that they don't lock out the holder of the new one.
   // Those scans raise an alarm when they reach the log. A code with an unknown secret is assumed to be the newest, so each unknown code
   // admits one person.
@@ -141,85 +228,80 @@ export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonl
   const isHeldBack = state.reserves.findHeldBack(event, number) !== undefined && lookup.ok && lookup.resultFields.unreported;
   const isFromRetiredReserve = secrets.length === 0 && signer !== undefined && findSignerStanding(state, signer) === 'retired';
   const isSameTicket = (other: AdmitCommand) =>
-    isFromRetiredReserve ? deriveReserveId(other.sale) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other);
-  const scans = isHeldBack ? earlierScans : earlierScans.filter(isSameTicket);
-  const ticket = checkScan<AdmissionState>(
-    state,
-    lookup.ok ? { ...lookup, lastAdmission: scans.reduce(applyScan, lookup.lastAdmission) } : lookup,
-    scan,
-  );
-  return ticket.ok ? toAdmitResult(ticket, scan, state.applied) : ticket;
+    isFromRetiredReserve ? deriveReserveId(other.sale!) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other);
+  return [lookup, isHeldBack ? earlierScans : earlierScans.filter(isSameTicket)];
 }
 
-function checkScanSigner(state: State, { signer, sale, event, number, secret = 0 }: Scan): Refused | null {
+function isOfSale<S extends Scan>(scan: S): scan is S & SaleScan {
+  return scan.sale !== undefined;
+}
+
+function checkScanSigner(state: State, { signer, sale, event, number, secret = 0 }: SaleScan): Refused | null {
   return signer === undefined ? null : checkSigner(state, { sale, event, number, secret }, signer);
 }
 
-function toAdmitResult({ pool, resultFields }: FoundTicket<AdmissionState>, scan: Scan, slot: Slot): AdmitResult {
-  const { action, sale, event, number } = scan;
-  return { ok: true, op: 'admit', action, sale, event, number, ...resultFields, ...manualField(scan), inside: pool.insideCount, slot };
+function toAdmitResult({ pool, resultFields, scans }: FoundTicket, scan: Scan, slot: Slot): AdmitResult {
+  const { action, sale, list, event, number, manual } = scan;
+  const flags = { ...(manual && { manual }), ...(action === 'out' && countInside(scans) === 0 && { unmatched: true as const }) };
+  const origin = list === undefined ? { sale } : { list };
+  return { ok: true, op: 'admit', action, ...origin, event, number, ...resultFields, ...flags, inside: pool.insideCount, slot };
 }
 
 /**
  * Reports whether a code has a secret that the applied log does not know. Such a code is forged, was issued after the last applied
  * slot, or was lost in a recovery.
  */
-export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<Scan, keyof TicketCode>): boolean {
+export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<SaleScan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
   if (findHeldBackReserve(state, { sale, event, number }) !== undefined) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
 
+/** Returns why a gate must refuse a scan, or null if it may accept it. */
+function checkScan(state: State, ticket: FoundTicket, scan: Scan): Refused | null {
+  const { action, clerk, at, manager } = scan;
+  const { pool, reversalRefusal, scans } = ticket;
+  const last = orderValidScans(scans).at(-1);
+  if (action === 'in') {
+    const entry = last?.action === 'out' && pool.spec.reentry === true ? null : findLastEntry(scans);
+    return checkMayEnter(state, ticket, scan, false) ?? (entry && refuseUsed(pool, entry));
+  }
+  // An exit needs no entry, because a cut-off gate may have made that one.
+  if (action === 'out') return pool.spec.reentry === true ? null : refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
+  // Refuse to undo the admission of a refunded ticket. The refund kept the number off sale because the ticket had been used, and an undo
+  // would contradict that.
+  if (reversalRefusal !== null) return reversalRefusal;
+  if (last?.action !== 'in') return refuse('admit', 'not_inside', 'not_inside', pool.spec.name);
+  if (manager === true) return null;
+  if (Math.abs(at - last.at) > UNDO_WINDOW_MS) return refuse('admit', 'too_late', 'undo_late');
+  // Clerks may undo only their own scans. Otherwise a clerk could mark a friend's used ticket as unused, and then refund it.
+  return last.clerk === clerk ? null : refuse('admit', 'too_late', 'undo_other', last.clerk);
+}
+
 /**
- * Returns a ticket's state at the time when an offline gate scanned it. Suppose that another gate admitted the holder during the outage,
- * and checked them out only after this scan. The holder was then still inside, so this scan is a conflict and not a re-entry.
- */
-function rewindToScan(ticket: FoundTicket | Refused, { kiosk, issued, at }: AdmitCommand): FoundTicket | Refused {
-  if (!ticket.ok || ticket.lastAdmission?.leftAt === undefined) return ticket;
-  const { admission, leftAt } = ticket.lastAdmission;
-  const wasInside = admission.kiosk !== kiosk && admission.slot > issued && at < leftAt;
-  return wasInside ? { ...ticket, lastAdmission: { ...ticket.lastAdmission, presence: 'in' } } : ticket;
-}
-
-/** Returns the state of a ticket's admission after a successful scan. */
-function applyScan(last: AdmissionState | null, scan: AdmitCommand): AdmissionState | null {
-  const { action, issued: slot, at, kiosk, clerk } = scan;
-  if (action === 'in') return { presence: 'in', isReentry: last !== null, admission: { slot, at, kiosk, clerk, ...manualField(scan) } };
-  return last !== null && (action === 'out' || last.isReentry) ? { ...last, presence: 'out' } : null;
-}
-
-function manualField({ manual }: Scan): { manual?: true } {
-  return manual ? { manual } : {};
-}
-
-/**
- * Returns the ticket if the scan is allowed, and otherwise the refusal.
+ * Returns why a ticket does not admit anybody, whatever its own scans are, or null.
  * @param isReport true if an offline gate has already decided the scan
  */
-function checkScan<L extends AdmissionState>(
-  state: State,
-  ticket: FoundTicket<L> | Refused,
-  scan: Scan,
-  isReport = false,
-): FoundTicket<L> | Refused {
-  if (!ticket.ok) return ticket;
-  const { action, event, number, clerk, at, manager } = scan;
-  const { pool, reversalRefusal, lastAdmission } = ticket;
-  if (action === 'in') return checkMayEnter(state, ticket, scan, isReport) ?? ticket;
-  if (action === 'out' && pool.spec.reentry !== true) return refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
-  // Refuse to undo the admission of a refunded ticket. The refund kept the number off sale because the ticket had been used, and an undo
-  // would contradict that. The holder can still be checked out.
-  if (action === 'undo' && reversalRefusal !== null) return reversalRefusal;
-  if (lastAdmission?.presence !== 'in') return refuse('admit', 'not_inside', 'not_inside', number, event);
-  if (action === 'out' || manager === true) return ticket;
-  if (Math.abs(at - lastAdmission.admission.at) > UNDO_WINDOW_MS) return refuse('admit', 'too_late', 'undo_late');
-  // Clerks may undo only their own scans. Otherwise a clerk could mark a friend's used ticket as unused, and then refund it.
-  return lastAdmission.admission.clerk === clerk ? ticket : refuse('admit', 'too_late', 'undo_other', lastAdmission.admission.clerk);
+function checkMayEnter(state: State, ticket: FoundTicket, { event, gate, at }: Scan, isReport: boolean): Refused | null {
+  const { pool, reversalRefusal, otherEntry } = ticket;
+  if (reversalRefusal !== null) return reversalRefusal;
+  const { spec, isCancelled, isPostponed } = pool;
+  if (isCancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
+  // An offline gate went by the schedule that it knew. If that has changed since, the guest is inside all the same, with a valid ticket.
+  const isTimeSettled = isReport && typeof gate !== 'string';
+  if (isPostponed && !isReport) return refuse('admit', 'postponed', 'event_postponed', spec.name);
+  if (!isTimeSettled && !gateAcceptsEvent(gate, spec, state.inventory.schedule, at))
+    return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
+  return otherEntry && refuseUsed(pool, otherEntry);
+}
+
+function refuseUsed({ spec }: Pool, first: Admission): Refused {
+  return { ...refuse('admit', 'already_used', 'used_before', spec.name, first.kiosk), first };
 }
 
 /** Raises an alarm for the manager when the log refuses a scan that an offline gate had already accepted. */
-function raiseAlarm({ reserves, now }: State, { sale, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
-  const fields = { sale, event, number, scan: { kiosk, at } };
+function raiseAlarm({ reserves, now }: State, { sale, list, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
+  const fields = { ...(list === undefined ? { sale } : { list }), event, number, scan: { kiosk, at } };
   const note: ReconciliationNote =
     first === undefined
       ? { kind: 'admitted_invalid', ...fields }
@@ -227,19 +309,39 @@ function raiseAlarm({ reserves, now }: State, { sale, event, number, kiosk, at }
   reserves.alarms.push({ note, at: now });
 }
 
-/** Removes the last alarm about this ticket at this gate. Returns false if there is none. */
-function withdrawAlarm({ reserves: { alarms } }: State, { sale, event, number, kiosk }: AdmitCommand): boolean {
-  const index = alarms.findLastIndex(
-    ({ note }) => 'scan' in note && note.scan.kiosk === kiosk && note.sale === sale && note.event === event && note.number === number,
-  );
+/** Removes the last alarm about this ticket that names all of these entries, if there is one. */
+function withdrawAlarm({ reserves: { alarms } }: State, ticket: AdmitCommand, entries: readonly RecordedScan[]): void {
+  const index = alarms.findLastIndex(({ note }) => {
+    if (!('scan' in note) || (['sale', 'list', 'event', 'number'] as const).some((key) => note[key] !== ticket[key])) return false;
+    const named = 'otherScan' in note ? [note.scan, note.otherScan] : [note.scan];
+    return entries.every((entry) => named.some(({ kiosk, at }) => kiosk === entry.kiosk && at === entry.at));
+  });
   if (index !== -1) alarms.splice(index, 1);
-  return index !== -1;
+}
+
+/** Looks up a code of a guest list. The gate has found its number by its digest, which the log can't check. */
+function findListCode(state: State, scan: Scan): FoundTicket | Refused {
+  const { event, number } = scan;
+  const list = state.lists.get(scan.list!);
+  const isOfList = list?.events.some((other) => other.event === event) && state.lists.hasNumber(list.id, number);
+  if (list === undefined || !isOfList) return refuse('admit', 'bad_code', 'code_not_listed');
+  const pool = state.inventory.get(event)!;
+  const isListed = state.lists.isListed(number) && listEventIds(list).includes(event);
+  return {
+    ok: true,
+    pool,
+    key: null,
+    reversalRefusal: isListed ? null : refuse('admit', 'unlisted', 'code_removed', list.name),
+    resultFields: { check: null, listName: list.name },
+    scans: state.scans.list(identifyScan(pool, scan)),
+    otherEntry: null,
+  };
 }
 
 /** Looks up a scanned ticket, and refuses it if it was never sold or its code was replaced. */
-function findTicket(state: State, scan: Scan): FoundTicket | Refused {
+function findTicket(state: State, scan: SaleScan): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
-  if (findHeldBackReserve(state, scan) !== undefined) return toUnreportedTicket(state, event, number);
+  if (findHeldBackReserve(state, scan) !== undefined) return toUnreportedTicket(state, scan);
   const sale = state.sales.findReported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return findUnreportedTicket(state, scan);
   const ticketIndex = findTicketIndex(sale, event, number);
@@ -253,36 +355,40 @@ function findTicket(state: State, scan: Scan): FoundTicket | Refused {
   }
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
   if (item === undefined) return refuse('admit', 'unknown_sale', 'not_of_sale', id, number, event);
-  const key = { sale: sale.row, ticketIndex };
   const reversalRefusal =
     sale.status !== 'live' ? refuseReversedSale('admit', sale) : sale.returned[ticketIndex] ? refuseRefunded('admit', sale) : null;
-  const details = { check: findIdCheckCategory(item) };
-  return { ok: true, pool: item.pool, key, reversalRefusal, resultFields: details, lastAdmission: state.admissions.find(key) };
+  return {
+    ...readScans(state, scan, { sale: sale.row, ticketIndex }),
+    reversalRefusal,
+    resultFields: { check: findIdCheckCategory(item) },
+  };
 }
 
 /**
  * Looks up a ticket that was sold offline and is not reported yet. Its number must be in the reserve that its sale id refers to. The log
  * does not know the sale's secret yet, so only the code's signature shows that the ticket is genuine.
  */
-function findUnreportedTicket(state: State, { sale, event, number }: Scan): FoundTicket | Refused {
+function findUnreportedTicket(state: State, scan: SaleScan): FoundTicket | Refused {
+  const { sale, event, number } = scan;
   const reserve = state.reserves.get(deriveReserveId(sale));
   if (reserve === undefined || !listEventNumbers(reserve, event).includes(number)) return refuseUnknownSale('admit', sale);
   if (reserve.state === 'stolen') return refuse('admit', 'bad_code', 'ticket_of_thief', reserve.kiosk);
-  return toUnreportedTicket(state, event, number);
+  return toUnreportedTicket(state, scan);
 }
 
 /** Builds the lookup result for a ticket whose sale is not in the applied log. The event must exist. */
-function toUnreportedTicket(state: State, event: string, number: number): FoundTicket {
-  const key = deriveUnreportedKey(state, event, number);
+function toUnreportedTicket(state: State, scan: SaleScan): FoundTicket {
+  const key = deriveUnreportedKey(state, scan.event, scan.number);
+  return { ...readScans(state, scan, key), reversalRefusal: null, resultFields: { check: null, unreported: true } };
+}
+
+function readScans(state: State, scan: SaleScan, key: TicketKey): Omit<FoundTicket, 'reversalRefusal' | 'resultFields'> {
+  const { event, number } = scan;
   const pool = state.inventory.get(event)!;
-  return {
-    ok: true,
-    pool,
-    key,
-    reversalRefusal: null,
-    resultFields: { check: null, unreported: true },
-    lastAdmission: state.admissions.find(key),
-  };
+  const scans = state.scans.list(identifyScan(pool, scan));
+  const findOtherEntry = () =>
+    state.admissions.find(key) ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null);
+  return { ok: true, pool, key, scans, otherEntry: findLastEntry(scans) === null ? findOtherEntry() : null };
 }
 
 /**
@@ -318,42 +424,17 @@ export function listAdmittedUnreported(state: State, event: string): number[] {
 export function listUnreportedAdmissions(state: State): { event: string; number: number; admission: Admission }[] {
   return state.inventory.ids.flatMap((event) =>
     [...new Set(listAdmittedUnreported(state, event))].flatMap((number) => {
-      const last = state.admissions.find(deriveUnreportedKey(state, event, number));
-      return last === null ? [] : { event, number, admission: last.admission };
+      const admission = state.admissions.find(deriveUnreportedKey(state, event, number));
+      return admission === null ? [] : { event, number, admission };
     }),
   );
-}
-
-/** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
-function checkMayEnter(
-  state: State,
-  ticket: FoundTicket<AdmissionState>,
-  { event, number, gate, at }: Scan,
-  isReport: boolean,
-): Refused | null {
-  const { pool, reversalRefusal, lastAdmission } = ticket;
-  if (reversalRefusal !== null) return reversalRefusal;
-  const { spec, isCancelled, isPostponed } = pool;
-  if (isCancelled) return refuse('admit', 'cancelled', 'event_cancelled', spec.name);
-  // An offline gate went by the schedule that it knew. If that has changed since, the guest is inside all the same, with a valid ticket.
-  const isTimeSettled = isReport && typeof gate !== 'string';
-  if (isPostponed && !isReport) return refuse('admit', 'postponed', 'event_postponed', spec.name);
-  if (!isTimeSettled && !gateAcceptsEvent(gate, spec, state.inventory.schedule, at))
-    return { ...refuse('admit', 'wrong_event', 'wrong_event', spec.name), event };
-  if (lastAdmission?.presence === 'out' && spec.reentry === true) return null;
-  const firstAdmission = (lastAdmission ?? (pool.isSoldTwice(number) ? findDuplicateAdmission(state, event, number) : null))?.admission;
-  if (firstAdmission === undefined) return null;
-  return {
-    ...refuse('admit', 'already_used', 'used_before', number, event, firstAdmission.kiosk),
-    first: firstAdmission,
-  };
 }
 
 /**
  * If a ticket number was sold twice, the two tickets together admit only one person. Returns the admission of whichever ticket was used, or
  * null if neither was. Refunded tickets are ignored.
  */
-function findDuplicateAdmission({ reserves, sales, admissions }: State, event: string, number: number): LastAdmission | null {
+function findDuplicateAdmission({ reserves, sales, admissions }: State, event: string, number: number): Admission | null {
   const ids = reserves.alarms.flatMap(({ note }) =>
     note.kind === 'sold_twice' && note.event === event && note.number === number ? [note.sale, note.other] : [],
   );

@@ -4,6 +4,7 @@ import type { ReconciliationNote } from '../../../shared/domain/reserves';
 import { computeRefund } from '../../../shared/domain/takings';
 import { computeTotal, formatSaleId, listValidIndexes, type Sale, selectTickets } from '../sales';
 import { toTransaction } from '../shifts';
+import { identifySoldTicket, recordScan } from './admit';
 import type { State } from './handler';
 import { isUnissued, isUsed } from './reversal';
 
@@ -25,24 +26,20 @@ export function findNewHistory(state: State, sale: Sale, { reversals, admissions
   };
 }
 
-function isNewAdmission(state: State, sale: Sale, admission: HandedInAdmission): boolean {
-  const { ticketIndex, kiosk, at } = admission;
-  const pool = selectTickets(sale, [ticketIndex]).items[0]?.pool;
+function isNewAdmission(state: State, sale: Sale, { ticketIndex, kiosk, at }: HandedInAdmission): boolean {
+  if (ticketIndex >= sale.returned.length) return false;
+  const { pool, id } = identifySoldTicket(sale, ticketIndex);
   // An admission that both logs had may have been undone here since.
-  if (pool === undefined || state.admissions.hasEverHad({ sale: sale.row, ticketIndex }, admission)) return false;
-  if (at < (pool.revalidation?.at ?? 0) || (pool.spec.reentry === true && isUsed(state, sale, ticketIndex))) return false;
-  const conflict = findConflict(state, sale, admission);
-  const isRaised = ({ note }: State['reserves']['alarms'][number]) =>
-    'scan' in note && note.scan.at === at && note.scan.kiosk === kiosk && note.sale === conflict?.sale && note.number === conflict.number;
-  return conflict === null || !state.reserves.alarms.some(isRaised);
+  if (state.scans.list(id).some((scan) => scan.kiosk === kiosk && scan.at === at)) return false;
+  return at >= (pool.revalidation?.at ?? 0) && !(pool.spec.reentry === true && isUsed(state, sale, ticketIndex));
 }
 
 /** Returns the alarm for an admission with a ticket that is used or refunded here, or null if the ticket is valid. */
 function findConflict({ admissions }: State, sale: Sale, { ticketIndex, kiosk, at }: HandedInAdmission) {
   const { pool, tickets } = selectTickets(sale, [ticketIndex]).items[0]!;
   const fields = { sale: formatSaleId(sale), event: pool.spec.id, number: tickets[0]!, scan: { kiosk, at } };
-  const other = admissions.find({ sale: sale.row, ticketIndex })?.admission;
-  if (other !== undefined) return { kind: 'admitted_twice', ...fields, otherScan: { kiosk: other.kiosk, at: other.at } } as const;
+  const other = admissions.find({ sale: sale.row, ticketIndex });
+  if (other !== null) return { kind: 'admitted_twice', ...fields, otherScan: { kiosk: other.kiosk, at: other.at } } as const;
   return sale.returned[ticketIndex] ? ({ kind: 'admitted_invalid', ...fields } as const) : null;
 }
 
@@ -71,16 +68,17 @@ export function recordHistory(
   for (const handedIn of history.admissions) {
     if (!isNewAdmission(state, sale, handedIn)) continue;
     const conflict = findConflict(state, sale, handedIn);
-    if (conflict !== null) {
+    const { ticketIndex, leftAt, manual, ...stamp } = handedIn;
+    const admission = { ...stamp, slot, ...(manual && { manual }) };
+    if (conflict === null) admissions.set({ sale: row, ticketIndex }, admission);
+    else {
       notes.push(conflict);
       reserves.alarms.push({ note: conflict, at: state.now });
-      continue;
     }
-    const { ticketIndex, leftAt, manual, ...stamp } = handedIn;
-    const key = { sale: row, ticketIndex };
-    admissions.add(key, { ...stamp, slot, ...(manual && { manual }) });
-    if (leftAt === undefined) selectTickets(sale, [ticketIndex]).items[0]!.pool.insideCount += 1;
-    else admissions.leave(key, admissions.find(key)!, leftAt);
+    const { pool, id } = identifySoldTicket(sale, ticketIndex);
+    const scan = { ...admission, knownSlot: 0, isValid: conflict === null };
+    recordScan(state, pool, id, { ...scan, action: 'in' });
+    if (leftAt !== undefined) recordScan(state, pool, id, { ...scan, action: 'out', at: leftAt });
   }
   for (const handedIn of history.reversals) {
     const current = sales.read(row);

@@ -9,6 +9,7 @@ import type { EpochRecord, MembershipEntry } from '../../log/snapshot';
 import type { Member } from '../../log/values';
 import type { Admissions } from '../admissions';
 import type { CodeDigests } from '../codeDigests';
+import type { GuestLists } from '../guestLists';
 import type { LogTags } from '../logTags';
 import type { Inventory } from '../pool';
 import type { Reserves } from '../reserves';
@@ -16,6 +17,7 @@ import type { StoredResult } from '../resultTable';
 import type { Reversals } from '../reversals';
 import type { Roster } from '../roster';
 import type { Sale, Sales } from '../sales';
+import type { Scans } from '../scans';
 import type { Shifts } from '../shifts';
 
 /** The tables that commands read and change. */
@@ -30,6 +32,8 @@ export interface State {
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
+  readonly scans: Scans;
+  readonly lists: GuestLists;
   readonly codeDigests: CodeDigests;
   readonly inventory: Inventory;
   /**
@@ -73,7 +77,7 @@ export interface CommandHandler<C> {
   fingerprint(command: C): readonly unknown[];
   /**
    * Changes the state, or refuses the command. A refusal changes nothing, with two exceptions: the refusal `lent` starts a recall of
-   * reserves, and refusing a scan that was made offline may raise or withdraw an alarm.
+   * reserves, and a scan that was made offline is recorded all the same, and may raise or withdraw an alarm.
    * @param index the position of the command in its batch, starting at 1
    */
   apply(state: State, command: C, slot: Slot, index: number): CommandResult;

@@ -6,7 +6,7 @@ import { listEventNumbers } from '../reserves';
 import type { State } from './handler';
 
 /** A command that may have to recall reserves. */
-export type RecallingCommand = Extract<Command, { op: 'buy' | 'hold' | 'change' | 'event' }>;
+export type RecallingCommand = Extract<Command, { op: 'buy' | 'hold' | 'list' | 'change' | 'event' }>;
 
 /** The tickets that a command needs from one event's pool. */
 export interface Demand {
@@ -18,7 +18,11 @@ export interface Demand {
 }
 
 /** Returns a refusal if there are too few tickets even after recalling all reachable reserves, or null if there are enough. */
-export function checkAvailability(state: State, { op, without = [] }: RecallingCommand, { pool, n, available }: Demand): Refused | null {
+export function checkAvailability(
+  state: State,
+  { op, without = [] }: Pick<RecallingCommand, 'op' | 'without'>,
+  { pool, n, available }: Demand,
+): Refused | null {
   if (n <= available) return null;
   const { id, name } = pool.spec;
   const unreachable = listReservesForPools(state, [pool]).filter((reserve) => without.includes(reserve.id));

@@ -2,6 +2,7 @@ import type { ReplaceCommand } from '../../../shared/commands/replace';
 import { sha256 } from '../../hash';
 import { refuse } from '../refusals';
 import { selectTickets, toSoldItems } from '../sales';
+import { findVisit } from './admit';
 import type { CommandHandler } from './handler';
 import { findLiveSale, findValidTickets } from './reversal';
 
@@ -22,9 +23,9 @@ export const replace: CommandHandler<ReplaceCommand> = {
     const tickets = ticketIndexes.map((ticketIndex) => ({ ticketIndex, ...allTickets[ticketIndex]! }));
     for (const { ticketIndex, pool, number } of tickets) {
       if (pool.isCancelled) return refuse('replace', 'cancelled', 'event_cancelled', pool.spec.name);
-      const last = state.admissions.find({ sale: sale.row, ticketIndex });
-      if (last !== null && (last.presence === 'in' || pool.spec.reentry !== true))
-        return refuse('replace', 'already_used', 'used_replace', number, last.admission.kiosk);
+      const last = findVisit(state, sale, ticketIndex);
+      if (last !== null && (last.leftAt === undefined || pool.spec.reentry !== true))
+        return refuse('replace', 'already_used', 'used_replace', number, last.kiosk);
     }
     for (const { ticketIndex, pool, number } of tickets)
       state.sales.replace(sale, { ticketIndex, secret: deriveSecret(seed, pool.spec.id, number), slot, at, kiosk, clerk });

@@ -213,7 +213,7 @@ function recordOfflineSale(
   for (const [ticketIndex, key] of admissionKeys.entries()) {
     if (key === null || released.includes(ticketIndex)) continue;
     state.admissions.move(key, { sale: sale.row, ticketIndex });
-    state.admissions.clear(toProofKey(key));
+    state.admissions.set(toProofKey(key), null);
   }
   shifts.addSale(shift, toTransaction(sale, state.venueSettings!.currency));
   notes.push(...describeChanges(state, sale));

@@ -14,6 +14,7 @@ import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
+import { type ModelScan, ModelVisits } from './modelVisits';
 
 type CommandOf<Op extends Command['op']> = Extract<Command, { op: Op }>;
 
@@ -62,6 +63,19 @@ export interface ModelSale {
   readonly results: ResultVersion[];
 }
 
+interface ModelList {
+  readonly name: string;
+  /** The events that it admits to, and all that it ever has. */
+  events: readonly string[];
+  readonly allEvents: Set<string>;
+  takesPlaces: boolean;
+  /** The number of each digest that it has ever been sent. */
+  readonly numbers: Map<string, number>;
+  listed: ReadonlySet<number>;
+  draft: { readonly id: string; readonly numbers: Set<number> } | null;
+  isErased: boolean;
+}
+
 interface Request {
   /** Null if the request was cancelled before it arrived. */
   readonly fingerprint: string | null;
@@ -82,29 +96,19 @@ export class Model {
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
   members: Pick<ReadonlyMap<number, string>, 'get' | 'keys' | 'size'> = new Map();
-  /** The scans that an offline gate accepted but the log refused, each as "kiosk sale event number". */
-  readonly conflicts: string[] = [];
+  /** The entries that an offline gate accepted but the log refused. Each names its ticket, itself and its rival, as "kiosk time". */
+  readonly conflicts: { readonly ticket: string; readonly scans: readonly string[] }[] = [];
   /** The state of the key that each number stands for. */
   readonly keyStates = new Map<number, KeyState>();
   readonly stolen = new Set<number>();
   /** The kiosks that were paired to vote, and still wait for their first vote. */
   readonly joining = new Set<number>();
   private readonly requests = new Map<string, Request>();
-  /** The last admission with each ticket, by "sale event number". */
-  private readonly admissions = new Map<
-    string,
-    {
-      event: string;
-      inside: boolean;
-      isReentry: boolean;
-      kiosk: number;
-      clerk: string;
-      at: number;
-      slot: number;
-      leftAt?: number;
-      manual?: true | undefined;
-    }
-  >();
+  /** The scans of each ticket, by "sale event number" or "list event number". */
+  private readonly visits = new Map<string, ModelVisits>();
+  readonly lists = new Map<string, ModelList>();
+  /** How many codes of a list admit to an event, by "list event". */
+  private readonly listCounts = new Map<string, number>();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private resetCodeHash: string | undefined;
   private turn: { kiosk: number; package: string; slot: number; at: number } | null = null;
@@ -234,7 +238,9 @@ export class Model {
       case 'confirm':
         return this.print(command);
       case 'admit':
-        return command.offline === undefined ? this.admit(command, this.now) : this.reportScan(command);
+        return this.scan(command);
+      case 'list':
+        return this.manageList(command);
       case 'event':
         return this.manageEvent(command);
       case 'clerk':
@@ -459,9 +465,9 @@ export class Model {
     if (tickets.some(({ returned }) => returned)) return refuse('already_void');
     for (const ticket of tickets) {
       const { status, reentry } = this.event(ticket);
-      const last = this.admissions.get(`${id} ${ticket.event} ${ticket.number}`);
+      const visits = this.findVisits(id, ticket);
       if (status === 'cancelled') return refuse('cancelled');
-      if (last !== undefined && (last.inside || !reentry)) return refuse('already_used');
+      if (visits.lastEntry !== undefined && (visits.valid.at(-1)!.action === 'in' || !reentry)) return refuse('already_used');
     }
     for (const ticket of tickets) {
       ticket.claims ||= 1;
@@ -515,64 +521,137 @@ export class Model {
     return this.succeed({ sale: sale.id });
   }
 
-  /** Applies a scan that a gate has decided offline. An admission that the log refuses counts as a conflict until the gate undoes it. */
-  private reportScan(command: CommandOf<'admit'>): ExpectedResult {
-    const { action, kiosk, sale, event, number } = command;
-    const at = command.at > this.now + 60_000 ? this.now : command.at;
-    const ticket = `${sale} ${event} ${number}`;
-    const last = this.admissions.get(ticket);
-    const conflictIndex = this.conflicts.lastIndexOf(`${kiosk} ${ticket}`);
-    if (action === 'undo' && conflictIndex !== -1 && last?.kiosk !== kiosk) {
-      this.conflicts.splice(conflictIndex, 1);
-      return refuse('not_inside');
+  /** Returns why a scanned ticket does not exist, or else why it is no longer valid and which ID it needs. */
+  private findScanned(command: CommandOf<'admit'>): ExpectedResult | { revoked: ExpectedResult | null; fields: object } {
+    const { event, number } = command;
+    if (command.list !== undefined) {
+      const list = this.lists.get(command.list);
+      if (!list?.allEvents.has(event) || ![...list.numbers.values()].includes(number)) return refuse('bad_code');
+      const isListed = list.listed.has(number) && list.events.includes(event);
+      return { revoked: isListed ? null : refuse('unlisted'), fields: { list: command.list, listName: list.name, check: null } };
     }
-    // A gate may undo an admission or check the visitor out only if it made that admission itself, or knew of it before going offline.
-    const isUnknown = last !== undefined && last.kiosk !== kiosk && last.slot > command.issued;
-    if (action !== 'in' && isUnknown) return refuse('not_inside');
-    const revalidated = this.events.get(event)?.revalidated;
-    const isOutdated = revalidated !== undefined && command.issued < revalidated.slot && at < revalidated.at;
-    const result = this.admit(command, at, isUnknown && at < (last.leftAt ?? 0), isOutdated);
-    if (action === 'in' && !result.ok && result.reason !== 'too_late') this.conflicts.push(`${kiosk} ${ticket}`);
-    return result;
-  }
-
-  /**
-   * @param wasInside true if the ticket's holder was inside at the time of this scan, although they have left since
-   * @param isOutdated true if the event's used tickets were made valid again after this scan
-   */
-  private admit(command: CommandOf<'admit'>, at: number, wasInside = false, isOutdated = false): ExpectedResult {
-    const { action, sale: id, event, number, gate, kiosk, clerk, manager, manual } = command;
-    const sale = this.sales.get(id);
+    const sale = this.sales.get(command.sale!);
     const ticket = sale && findTicket(sale, command);
     // A ticket that was sold offline is valid before its sale is reported.
     const isUnreported = sale === undefined && this.events.get(event)?.lent.has(number) === true;
     if (ticket === undefined && !isUnreported) return refuse('unknown_sale');
     if (ticket?.replaced !== undefined && ticket.replaced.secret !== command.secret) return refuse('replaced');
-    if (isOutdated) return refuse('too_late');
-    const { status, reentry, isPostponed } = this.event(command);
-    const key = `${id} ${event} ${number}`;
-    const last = this.admissions.get(key);
-    if (action !== 'out' && ticket?.returned) return refuseReversedSale(sale);
-    if (action === 'in') {
-      if (status === 'cancelled') return refuse('cancelled');
-      if (isPostponed && command.offline === undefined) return refuse('postponed');
-      if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
-      if (last !== undefined && (last.inside || wasInside || !reentry)) {
-        const first = { slot: last.slot, at: last.at, kiosk: last.kiosk, clerk: last.clerk, manual: true };
-        return { ...refuse('already_used'), ...(last.manual && { first }) };
-      }
-      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, kiosk, clerk, at, slot: this.position.slot, manual });
-    } else {
-      if (action === 'out' && !reentry) return refuse('not_allowed');
-      if (!last?.inside) return refuse('not_inside');
-      if (action === 'undo' && !manager && (Math.abs(at - last.at) > UNDO_WINDOW_MS || last.clerk !== clerk)) return refuse('too_late');
-      if (action === 'out') last.leftAt = at;
-      if (action === 'out' || last.isReentry) last.inside = false;
-      else this.admissions.delete(key);
-    }
-    const inside = [...this.admissions.values()].filter((other) => other.event === event && other.inside).length;
     const check = ticket !== undefined && this.category(ticket).checkId ? this.category(ticket).name : null;
-    return this.succeed({ action, sale: id, event, number, check, manual, inside, unreported: isUnreported || undefined });
+    return {
+      revoked: ticket?.returned ? refuseReversedSale(sale) : null,
+      fields: { sale: command.sale, check, unreported: isUnreported || undefined },
+    };
+  }
+
+  /** Applies a scan. One that a gate has decided offline is recorded whatever the log thinks of it, and may be a conflict. */
+  private scan(command: CommandOf<'admit'>): ExpectedResult {
+    const { action, event, number, gate, kiosk, clerk, manager, manual, issued } = command;
+    const isReport = command.offline !== undefined;
+    const at = !isReport || command.at > this.now + 60_000 ? this.now : command.at;
+    const scan: ModelScan = { action, kiosk, clerk, at, slot: this.position.slot, knew: isReport ? issued : null, manual, isValid: true };
+    const found = this.findScanned(command);
+    const ticket = `${command.sale ?? command.list} ${event} ${number}`;
+    const name = (other: ModelScan) => `${other.kiosk} ${other.at}`;
+    const raise = (refusal: ExpectedResult, ...rivals: ModelScan[]) => {
+      if (isReport && action === 'in') this.conflicts.push({ ticket, scans: [scan, ...rivals].map(name) });
+      return refusal;
+    };
+    const withdraw = (entries: readonly ModelScan[]) => {
+      const index = this.conflicts.findLastIndex(
+        (other) => other.ticket === ticket && entries.every((entry) => other.scans.includes(name(entry))),
+      );
+      if (index !== -1) this.conflicts.splice(index, 1);
+    };
+    if ('ok' in found && (!isReport || !this.events.has(event))) return raise(found);
+    const { status, reentry, isPostponed, revalidated } = this.event(command);
+    if (isReport && issued < revalidated.slot && at < revalidated.at) return 'ok' in found ? raise(found) : refuse('too_late');
+    const visits = this.findVisits(command.sale ?? command.list!, command);
+    const entryRefusal = (revoked: ExpectedResult | null) =>
+      revoked ??
+      (status === 'cancelled' ? refuse('cancelled') : null) ??
+      (isPostponed && !isReport ? refuse('postponed') : null) ??
+      (typeof gate === 'string' && gate !== event ? refuse('wrong_event') : null);
+    const refusal = 'ok' in found ? found : action === 'in' ? entryRefusal(found.revoked) : null;
+    const last = visits.valid.at(-1);
+    const adjacentEntries = visits.findNeighbours(scan).filter((other) => other.action === 'in');
+    const rival = action !== 'in' || refusal !== null ? undefined : reentry ? adjacentEntries[0] : visits.lastEntry;
+    const first = rival?.manual && { first: { slot: rival.slot, at: rival.at, kiosk: rival.kiosk, clerk: rival.clerk, manual: true } };
+    const used = rival && { ...refuse('already_used'), ...first };
+    const revoked = 'ok' in found ? null : found.revoked;
+    if (!isReport) {
+      if (refusal !== null || used !== undefined) return refusal ?? used!;
+      if (action === 'out' && !reentry) return refuse('not_allowed');
+      if (action === 'undo' && (revoked !== null || last?.action !== 'in')) return revoked ?? refuse('not_inside');
+      if (action === 'undo' && !manager && (Math.abs(at - last!.at) > UNDO_WINDOW_MS || last!.clerk !== clerk)) return refuse('too_late');
+    }
+    const unmatched = (action === 'out' && visits.inside === 0) || undefined;
+    if (action === 'undo') {
+      // A ticket that was refunded after it was used stays used.
+      visits.staysUsed ||= revoked !== null && command.sale !== undefined && visits.isUsed;
+      const entry = visits.undo(scan);
+      if (entry === undefined) return refuse('not_inside');
+      if (isReport) withdraw([entry]);
+    } else visits.add({ ...scan, isValid: refusal === null });
+    if (action === 'out' && refusal === null && adjacentEntries.length === 2) withdraw(adjacentEntries);
+    if ('ok' in found || refusal !== null) return raise(refusal!);
+    if (used !== undefined) return raise(used, rival!);
+    const inside = sum([...this.visits.values()], (other) => (other.event === event ? other.inside : 0));
+    return this.succeed({ action, event, number, manual, inside, unmatched, ...found.fields });
+  }
+
+  private findVisits(origin: string, { event, number }: Pick<Ticket, 'event' | 'number'>): ModelVisits {
+    const key = `${origin} ${event} ${number}`;
+    if (!this.visits.has(key)) this.visits.set(key, new ModelVisits(event));
+    return this.visits.get(key)!;
+  }
+
+  /** Events have no dates here, so only a cancelled one keeps its figures when its list changes. */
+  private manageList({ list: id, name, action, without }: CommandOf<'list'>): ExpectedResult {
+    if ('events' in action && action.events.some((event) => !this.events.has(event))) return refuse('unknown_event');
+    const list = this.lists.get(id);
+    if (action.kind === 'create') {
+      if (list !== undefined || [...this.lists.values()].some((other) => !other.isErased && other.name === name))
+        return refuse('not_allowed');
+      const { events, takesPlaces } = action;
+      const codes = { numbers: new Map(), listed: new Set<number>(), draft: null };
+      this.lists.set(id, { name, events, allEvents: new Set(events), takesPlaces, ...codes, isErased: false });
+      return this.succeed({ count: 0 });
+    }
+    if (list === undefined || list.isErased) return refuse('unknown_list');
+    if (action.kind === 'stage') {
+      if (action.isFirst) list.draft = { id: action.draft, numbers: new Set() };
+      if (list.draft?.id !== action.draft) return refuse('not_allowed');
+      for (const digest of action.digests.match(/.{12}/g)!) {
+        if (!list.numbers.has(digest)) list.numbers.set(digest, 1 + sum([...this.lists.values()], ({ numbers }) => numbers.size));
+        list.draft.numbers.add(list.numbers.get(digest)!);
+      }
+    }
+    if (action.kind === 'stage' || action.kind === 'cards') return this.succeed({ count: list.listed.size });
+    const { events = list.events, takesPlaces = list.takesPlaces, draft } = action.kind === 'change' ? action : {};
+    if (draft !== undefined && (draft.id !== list.draft?.id || draft.count !== list.draft.numbers.size)) return refuse('not_allowed');
+    const listed = draft === undefined ? list.listed : list.draft!.numbers;
+    const plans = [...new Set([...list.allEvents, ...events])].map((eventId) => {
+      const event = this.event({ event: eventId });
+      const before = event.listPlaces.get(id) ?? 0;
+      const admits = (number: number) => action.kind === 'change' && events.includes(eventId) && listed.has(number);
+      const isUsed = (number: number) => this.findVisits(id, { event: eventId, number }).isUsed;
+      const places = takesPlaces ? [...list.numbers.values()].filter((number) => admits(number) || isUsed(number)).length : 0;
+      const isFrozen = event.status === 'cancelled' && this.listCounts.get(`${id} ${eventId}`);
+      return { eventId, event, before, places: isFrozen ? before : places, isFrozen };
+    });
+    const shortfall = ({ event, before, places }: (typeof plans)[number]) => places - before - event.available();
+    if (plans.some((plan) => shortfall(plan) > this.countLent(plan.event, without))) return refuse('not_enough');
+    if (plans.some((plan) => shortfall(plan) > 0)) return refuse('lent');
+    for (const { eventId, event, places, isFrozen } of plans) {
+      event.listPlaces.set(id, places);
+      list.allEvents.add(eventId);
+      if (!isFrozen) this.listCounts.set(`${id} ${eventId}`, events.includes(eventId) ? listed.size : 0);
+    }
+    const countMissing = (from: ReadonlySet<number>, others: ReadonlySet<number>) =>
+      [...from].filter((number) => !others.has(number)).length;
+    const changes = { added: countMissing(listed, list.listed), removed: countMissing(list.listed, listed) };
+    Object.assign(list, { events, takesPlaces, listed, isErased: action.kind === 'erase' }, draft && { draft: null });
+    return this.succeed({ count: listed.size, ...changes });
   }
 
   private manageEvent({ action, without }: CommandOf<'event'>): ExpectedResult {
@@ -594,12 +673,13 @@ export class Model {
   /** Forgets an event's admissions, except that a refunded ticket stays used. */
   private revalidate(event: string): void {
     this.event({ event }).revalidated = { slot: this.position.slot, at: this.now };
-    for (const [key, admission] of this.admissions) {
-      if (admission.event !== event) continue;
+    for (const [key, visits] of this.visits) {
+      if (visits.event !== event) continue;
       const [id = '', , number] = key.split(' ');
       const sale = this.sales.get(id);
-      if (sale === undefined || !findTicket(sale, { event, number: Number(number) })?.returned) this.admissions.delete(key);
-      else if (admission.inside) Object.assign(admission, { inside: false, leftAt: this.now });
+      this.visits.delete(key);
+      const ticket = sale && findTicket(sale, { event, number: Number(number) });
+      if (ticket?.returned) this.findVisits(id, ticket).staysUsed = visits.isUsed;
     }
   }
 
@@ -706,9 +786,11 @@ export class Model {
     if (sale === undefined) return;
     for (const { ticketIndex, leftAt, ...scan } of admissions) {
       const ticket = sale.tickets[ticketIndex]!;
-      if (ticket.returned || this.isUsed(sale.id, ticket)) continue;
-      const fields = { event: ticket.event, inside: leftAt === undefined, isReentry: false, slot: this.position.slot };
-      this.admissions.set(`${sale.id} ${ticket.event} ${ticket.number}`, { ...scan, ...fields });
+      const visits = this.findVisits(sale.id, ticket);
+      if (visits.hasScan(scan) || (visits.isUsed && this.event(ticket).reentry)) continue;
+      const fields = { ...scan, slot: this.position.slot, knew: 0, isValid: !ticket.returned && !visits.isUsed };
+      visits.add({ ...fields, action: 'in' });
+      if (leftAt !== undefined) visits.add({ ...fields, action: 'out', at: leftAt });
     }
     for (const { ticketIndexes, status, shift } of reversals) {
       const cash = () => this.cashPart(sale.payment, totalPrice(sale.tickets.filter(({ returned }) => !returned)));
@@ -822,7 +904,7 @@ export class Model {
   }
 
   private isUsed(sale: string, { event, number }: Ticket): boolean {
-    return this.admissions.has(`${sale} ${event} ${number}`);
+    return this.visits.get(`${sale} ${event} ${number}`)?.isUsed ?? false;
   }
 
   private remaining(event: ModelEvent): number {
@@ -858,11 +940,12 @@ export function fingerprint(command: Command): string {
   if (command.op === 'buy') return fingerprintItems(command.items);
   if (command.op === 'hold') return canonicalJson(['hold', { ...command.action, until: undefined }]);
   if (command.op === 'change') return canonicalJson(['change', command.change.kind, command.change.kiosk]);
+  if (command.op === 'list') return canonicalJson([command.list, { ...command.action, draft: 0, digests: 0, isFirst: 0, rules: 0 }]);
   if (command.op === 'enrol') return canonicalJson({ ...command.enrolment, by: undefined, signature: undefined });
   if (command.op === 'stolen') return canonicalJson(command.kiosks);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
-  return canonicalJson([...keys, 'secret', 'hash', 'place', 'timeZone'].map((key) => fields[key] ?? null));
+  return canonicalJson([...keys, 'list', 'secret', 'hash', 'place', 'timeZone'].map((key) => fields[key] ?? null));
 }
 
 export function listTickets(items: readonly TicketNumbers[]): { event: string; number: number }[] {

@@ -27,6 +27,8 @@ export class ModelEvent {
   sellsDownward = false;
   readonly categories: ReadonlyMap<string, ModelCategory>;
   readonly holds = new Map<string, { n: number; readonly until: number }>();
+  /** The places that each guest list has taken. */
+  readonly listPlaces = new Map<string, number>();
   /** The holds that have run out. They may return if the time is set back. */
   readonly lapsed = new Map<string, { n: number; readonly until: number }>();
   /** The end of sales that a manager lifted by opening the event, and when that was. */
@@ -53,13 +55,17 @@ export class ModelEvent {
 
   /** The number of tickets that can be sold without recalling a reserve, to a customer who has `ownHold` tickets on hold. */
   available(ownHold = 0): number {
-    const freeCount = this.capacity - this.sold.size - this.lent.size;
-    return Math.min(freeCount, Math.max(0, this.surplus) + ownHold);
+    const freeCount = this.capacity - this.sold.size - this.lent.size - this.listedCount;
+    return Math.min(Math.max(0, freeCount), Math.max(0, this.surplus) + ownHold);
   }
 
-  /** The number of tickets that are neither sold, lent nor held. It is negative if the holds exceed the free tickets. */
+  /** The number of tickets that are neither sold, lent, held nor taken by a list. It is negative if the event is overbooked. */
   get surplus(): number {
-    return this.capacity - this.sold.size - this.lent.size - this.heldCount;
+    return this.capacity - this.sold.size - this.lent.size - this.heldCount - this.listedCount;
+  }
+
+  private get listedCount(): number {
+    return [...this.listPlaces.values()].reduce((sum, places) => sum + places, 0);
   }
 
   private get heldCount(): number {

@@ -188,11 +188,11 @@ export const errors: Catalogue['errors'] = {
   note_quota_exceeded: (sale, event) =>
     `für ${event} wurde inzwischen ein Kontingent gesetzt; Verkauf ${sale} überschreitet es und ist gültig`,
   note_holds_short: (sale, event) =>
-    `Verkauf ${sale} ist gültig, lässt aber zu wenige Tickets für die Reservierungen für ${event} übrig; verständigen Sie die Leitung`,
+    `Verkauf ${sale} ist gültig, lässt aber zu wenige Tickets für die Reservierungen und Gästelisten für ${event} übrig; verständigen Sie die Leitung`,
   note_capacity_raised: (sale, event) =>
     `die Kapazität von ${event} wurde inzwischen gesenkt und musste für Verkauf ${sale} wieder erhöht werden; senken Sie sie erneut oder erstatten Sie Tickets`,
   holds_short: (event, missing) =>
-    `${event} ist überbucht: die Reservierungen übersteigen die unverkauften Tickets um ${missing}; geben Sie eine Reservierung frei, erstatten Sie Tickets oder erhöhen Sie die Kapazität`,
+    `${event} ist überbucht: die Reservierungen und Gästelisten übersteigen die unverkauften Tickets um ${missing}; geben Sie eine Reservierung frei, erstatten Sie Tickets oder erhöhen Sie die Kapazität`,
   note_clerk_disabled: (sale) => `der Zugang, mit dem Verkauf ${sale} gemacht wurde, wurde inzwischen gesperrt; der Verkauf ist gültig`,
   note_clock_wrong: (sale) =>
     `bei Verkauf ${sale} ging die Uhr des Kiosks falsch, deshalb ist seine Zeit geschätzt; der Verkauf ist gültig`,
@@ -200,6 +200,10 @@ export const errors: Catalogue['errors'] = {
     `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet, ersetzt oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war`,
+  note_guest_twice: (list, event, first, firstAt, second, secondAt) =>
+    `ein Code der Liste ${list} wurde für ${event} zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
+  note_guest_invalid: (list, event, kiosk, at) =>
+    `ein Code der Liste ${list} ist entfernt oder gilt nicht für ${event}, aber Kiosk ${kiosk} hat ihn um ${formatTime(at)} eingelassen, während er getrennt war`,
   note_event_lost: (sale, event) =>
     `Verkauf ${sale} gehört zu ${event}, das der Standort verloren hat oder nie hatte; legen Sie die Veranstaltung an, und starten Sie dann den Kiosk neu, der verkauft hat, oder importieren Sie seine alten Daten`,
 
@@ -218,8 +222,7 @@ export const errors: Catalogue['errors'] = {
   closed: (name) => `${name} ist geschlossen; eine andere Veranstaltung wählen oder sie von der Leitung öffnen lassen`,
   sales_ended: (name) => `der Verkauf für ${name} ist beendet; eine andere Veranstaltung wählen oder die Leitung bitten, sie zu öffnen`,
   event_postponed: (name) => `${name} ist verschoben; verkaufte Tickets gelten für den neuen Termin`,
-  revalidated: (number, event) =>
-    `Ticket ${number} für ${event} wurde nach diesem Scan wieder gültig gemacht; beim nächsten Einlass erneut scannen`,
+  revalidated: (event) => `die Tickets für ${event} wurden nach diesem Scan wieder gültig gemacht; beim nächsten Einlass erneut scannen`,
   event_cancelled: (name) => `${name} ist abgesagt: kein Verkauf und kein Einlass; nachsehen, was noch zu erstatten ist`,
   not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren und das Update abschließen',
   no_turn: () => 'dieser Kiosk ist mit dem Neustart nicht an der Reihe; er fragt von selbst wieder',
@@ -245,9 +248,9 @@ export const errors: Catalogue['errors'] = {
   printed: (sale) => `Tickets oder der Beleg des Verkaufs ${sale} sind ausgestellt; er lässt sich nur noch erstatten`,
   may_be_printed: (sale, kiosk) =>
     `Kiosk ${kiosk} hat Verkauf ${sale} vielleicht ohne Netz gedruckt; brechen Sie ihn an jenem Kiosk ab, oder erstatten Sie ihn`,
-  used_before: (number, event, kiosk) => `Ticket ${number} für ${event} wurde schon an Kiosk ${kiosk} entwertet; kein weiterer Einlass`,
+  used_before: (event, kiosk) => `dieses Ticket für ${event} wurde schon an Kiosk ${kiosk} entwertet; kein weiterer Einlass`,
   no_reentry: (name) => `für ${name} gibt es keinen Wiedereinlass; die Leitung kann ihn erlauben`,
-  not_inside: (number, event) => `mit Ticket ${number} für ${event} ist niemand eingelassen; zuerst den Einlass scannen`,
+  not_inside: (event) => `mit diesem Ticket für ${event} ist niemand eingelassen, also gibt es nichts zurückzunehmen`,
   void_late: () =>
     'nur wer verkauft hat, kann den Verkauf stornieren: am selben Kiosk und innerhalb einer Minute; danach erstattet ihn die Leitung',
   undo_late: () => 'dieser Scan ist über eine Minute alt: nur die Leitung kann ihn zurücknehmen',
@@ -357,6 +360,32 @@ export const errors: Catalogue['errors'] = {
   no_open_shift: () => 'an diesem Kiosk ist keine Schicht offen; bitte eine öffnen',
   drawer_closed: () => 'an diesem Kiosk ist keine Schicht offen; die Kasse zählen und eine öffnen',
   cash_back_drawer: () => 'eine Barerstattung braucht eine offene Schicht an diesem Kiosk; die Kasse zählen und eine öffnen',
+  code_not_listed: () => 'das ist weder ein Ticket dieses Standorts noch steht es auf einer Gästeliste; im Zweifel erneut scannen',
+  code_removed: (list) => `dieser Code steht nicht mehr auf der Liste ${list}; vielleicht wurde er storniert oder erstattet`,
+  list_not_here: (list) =>
+    `diesem Kiosk fehlt der Schlüssel der Liste ${list}; den Gast zu einem anderen Einlass schicken und die Leitung verständigen`,
+  list_key_missing: (list) =>
+    `diesem Kiosk fehlt der Schlüssel der Liste ${list}; an einem Kiosk importieren, der ihn hat, oder, wenn keiner ihn hat, die Liste löschen und die Datei als neue Liste importieren`,
+  unknown_list: (list) => `es gibt keine Gästeliste ${list}`,
+  list_exists: (list) => `es gibt schon eine Gästeliste ${list}; die Datei erneut importieren, um ihre Codes zu ersetzen`,
+  lists_full: (max) => `ein Standort hat höchstens ${max} Gästelisten, gelöschte mitgezählt`,
+  list_needs_events: (list) => `${list} wäre eine neue Liste: angeben, für welche Veranstaltungen sie gilt`,
+  list_needs_majority: () =>
+    'die anderen Kioske haben nicht geantwortet, daher wurde kein Code geändert; die Datei erneut importieren, wenn dieser Kiosk verbunden ist',
+  list_interrupted: (list) => `inzwischen hat ein anderer Import von ${list} begonnen, daher hat dieser nichts geändert`,
+  list_duplicates: (count) => `${count} der Codes kommen mehrfach vor; nichts wurde geändert`,
+  list_unrelated: (list) =>
+    `diese Datei enthält keinen Code von ${list} und gehört wohl zu einem anderen Spiel; als neue Liste mit anderem Namen importieren`,
+  list_of_other_game: (list) =>
+    `das sind die Codes von ${list}, die für ein anderes Spiel gilt; das richtige Spiel exportieren oder dieses Spiel zu jener Liste hinzufügen`,
+  list_large_removal: (list, removed) => `das würde ${removed} Codes von ${list} entfernen und muss bestätigt werden`,
+  list_places_short: (event, needed, remaining) =>
+    `die Liste braucht ${needed} weitere Plätze für ${event}, aber nur ${remaining} sind frei; die Kapazität erhöhen oder die Liste nur zählen lassen`,
+  list_places_lent: (event, needed, remaining) =>
+    `die Liste braucht ${needed} weitere Plätze für ${event}, aber nur ${remaining} sind verfügbar, weil ein Kiosk mit Reserve nicht antwortet; ihn einschalten`,
+  card_lacks_number: () =>
+    'die Karte enthält diese Nummer nicht; die Nummer wie auf der Karte gedruckt eingeben und die Karte erneut durchziehen',
+  card_rules_full: (list) => `${list} kennt zu viele Arten von Karten; sie vergessen lassen und nur die gebräuchlichen neu anlernen`,
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort oder wurde falsch gelesen; erneut scannen, sonst kein Einlass',
   code_forged: () => 'der Code wurde falsch gelesen, oder das Ticket ist gefälscht; erneut scannen, sonst die Leitung rufen',

@@ -152,6 +152,7 @@ export const gate: Catalogue['gate'] = {
     already_void: 'Ticket erstattet',
     replaced: 'Ticket ersetzt',
     cancelled: 'Abgesagt',
+    unlisted: 'Nicht mehr auf der Liste',
     bad_code: 'Code nicht erkannt',
   },
   unconfirmed: 'Nicht bestätigt',

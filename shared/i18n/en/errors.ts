@@ -206,11 +206,11 @@ export const errors = {
   note_quota_exceeded: (sale: string, event: string) =>
     `a quota for ${event} was set meanwhile; sale ${formatId(sale)} exceeds it, and is valid`,
   note_holds_short: (sale: string, event: string) =>
-    `sale ${formatId(sale)} is valid, but leaves too few tickets for the holds of ${event}; tell a manager`,
+    `sale ${formatId(sale)} is valid, but leaves too few tickets for the holds and guest lists of ${event}; tell a manager`,
   note_capacity_raised: (sale: string, event: string) =>
     `the capacity of ${event} was lowered meanwhile, and had to be raised again for sale ${formatId(sale)}; lower it again, or refund tickets`,
   holds_short: (event: string, missing: number) =>
-    `${event} is overbooked: its holds exceed the unsold tickets by ${missing}; release a hold, refund tickets or raise the capacity`,
+    `${event} is overbooked: its holds and guest lists exceed the unsold tickets by ${missing}; release a hold, refund tickets or raise the capacity`,
   note_clerk_disabled: (sale: string) => `the clerk of sale ${formatId(sale)} was disabled meanwhile; the sale is valid`,
   note_clock_wrong: (sale: string) => `the kiosk's clock was wrong at sale ${formatId(sale)}, so its time was estimated; the sale is valid`,
   note_admitted_twice: (
@@ -225,6 +225,10 @@ export const errors = {
     `ticket ${number} of ${event} (sale ${formatId(sale)}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
   note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: ZonedTime) =>
     `ticket ${number} of ${event} (sale ${formatId(sale)}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
+  note_guest_twice: (list: string, event: string, first: number, firstAt: ZonedTime, second: number, secondAt: ZonedTime) =>
+    `a code of the list ${list} was admitted twice to ${event} while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
+  note_guest_invalid: (list: string, event: string, kiosk: number, at: ZonedTime) =>
+    `a code of the list ${list} is removed or not valid for ${event}, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${formatId(sale)} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its old data`,
 
@@ -245,8 +249,7 @@ export const errors = {
   closed: (name: string) => `${name} is closed; choose another event, or ask a manager to open it`,
   sales_ended: (name: string) => `sales for ${name} have ended; choose another event, or ask a manager to open it`,
   event_postponed: (name: string) => `${name} is postponed; sold tickets stay valid for the new date`,
-  revalidated: (number: number, event: string) =>
-    `ticket ${number} of ${event} was made valid again after this scan; scan it again when the guest returns`,
+  revalidated: (event: string) => `the tickets for ${event} were made valid again after this scan; scan it again when the guest returns`,
   event_cancelled: (name: string) => `${name} is cancelled: no tickets are sold, and nobody is admitted; see what is left to refund`,
   not_yet: () => 'this needs the newest program at every kiosk: update the others first, and finish the update',
   no_turn: () => 'this kiosk does not have the turn to restart; it asks again by itself',
@@ -273,10 +276,9 @@ export const errors = {
     `tickets or a receipt of sale ${formatId(sale)} were printed, so it can only be refunded: void ${formatId(sale)}`,
   may_be_printed: (sale: string, kiosk: number) =>
     `kiosk ${kiosk} may have printed sale ${formatId(sale)} offline; cancel it at that kiosk, or refund it: void ${formatId(sale)}`,
-  used_before: (number: number, event: string, kiosk: number) =>
-    `ticket ${number} of ${event} was already used, at kiosk ${kiosk}; don't admit anybody else`,
+  used_before: (event: string, kiosk: number) => `this ticket for ${event} was already used, at kiosk ${kiosk}; don't admit anybody else`,
   no_reentry: (name: string) => `people who leave ${name} can't come back; a manager can allow it`,
-  not_inside: (number: number, event: string) => `nobody is inside with ticket ${number} of ${event}; let its holder in first`,
+  not_inside: (event: string) => `nobody is inside with this ticket for ${event}, so there is no entry to undo`,
   void_late: () => 'only the clerk who sold it can undo a sale, at the same kiosk and within a minute; after that a manager refunds it',
   undo_late: () => 'this scan is more than a minute old: only a manager can undo it',
   undo_other: (clerk: string) => `${clerk} scanned this ticket: only a manager can undo that for somebody else`,
@@ -365,6 +367,29 @@ export const errors = {
   no_open_shift: () => 'no shift is open at this kiosk; open one with: shift open <money>',
   drawer_closed: () => 'no shift is open at this kiosk; count the drawer and open one',
   cash_back_drawer: () => 'a cash refund needs an open shift, and this kiosk has none; count the drawer and open one',
+  code_not_listed: () => 'this is neither a ticket of this site nor on a guest list; if it should be, scan it again',
+  code_removed: (list: string) => `this code is no longer on the list ${list}; it may have been cancelled or refunded`,
+  list_not_here: (list: string) => `this kiosk lacks the key of the list ${list}; send the guest to another gate, and tell a manager`,
+  list_key_missing: (list: string) =>
+    `this kiosk lacks the key of the list ${list}; import it at a kiosk that has the key, or, if none has, erase the list and import the file as a new one`,
+  unknown_list: (list: string) => `there is no guest list ${list}`,
+  list_exists: (list: string) => `there is a guest list ${list} already; import the file again to replace its codes`,
+  lists_full: (max: number) => `a site has at most ${max} guest lists, including erased ones`,
+  list_needs_events: (list: string) => `${list} would be a new list: say which events it admits to`,
+  list_needs_majority: () => 'the other kiosks did not answer, so no code was changed; import the file again when this kiosk is online',
+  list_interrupted: (list: string) => `another import of ${list} has begun meanwhile, so this one changed nothing`,
+  list_duplicates: (count: number) => `${count} of the codes are given more than once; nothing was changed`,
+  list_unrelated: (list: string) =>
+    `this file has none of the codes of ${list}, so it is probably another game's; import it as a new list, with another name`,
+  list_of_other_game: (list: string) =>
+    `these are the codes of ${list}, which is for another game; export the right game, or add this game to that list`,
+  list_large_removal: (list: string, removed: number) => `this would remove ${removed} codes from ${list}, and must be confirmed`,
+  list_places_short: (event: string, needed: number, remaining: number) =>
+    `the list needs ${needed} more places for ${event}, but only ${remaining} are left; raise the capacity, or let the list only be counted`,
+  list_places_lent: (event: string, needed: number, remaining: number) =>
+    `the list needs ${needed} more places for ${event}, but only ${remaining} can be had, because a kiosk that holds a reserve does not answer; switch it on`,
+  card_lacks_number: () => 'the card does not hold this number; type the number as it is printed on the card, and swipe it again',
+  card_rules_full: (list: string) => `${list} knows too many kinds of card; let it forget them, and teach it those that are in use`,
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
   code_of_other_site: () => 'this ticket is from another site, or was misread; scan it again, and admit nobody if it is refused again',
   code_forged: () => 'this code was misread, or the ticket is forged; scan it again, and call a manager if it is refused again',

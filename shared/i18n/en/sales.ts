@@ -152,6 +152,7 @@ export const gate = {
     already_void: 'Refunded ticket',
     replaced: 'Replaced ticket',
     cancelled: 'Cancelled',
+    unlisted: 'No longer on the list',
     bad_code: 'Code not recognised',
   },
   unconfirmed: 'Not confirmed',

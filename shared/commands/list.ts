@@ -1,0 +1,213 @@
+import { z } from 'zod';
+import { CODE_LENGTH_MAX, LIST_CODES_MAX } from '../constants';
+import { LIST_CODE_PATTERN } from '../domain/listCodes';
+import { cardRulesSchema, LIST_DIGEST_LENGTH, type ListView, listEventsSchema, listIdSchema, listNameSchema } from '../domain/lists';
+import { type AppliedResult, type CommandDefinition, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
+import { codeSchema, commandFields, recallFields, requestFields } from './fields';
+import {
+  type Options,
+  ParseError,
+  parseEventId,
+  parseOptional,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  rejectExtraWords,
+  splitFreeText,
+  splitOptions,
+} from './parsing';
+
+/** How many digests one command carries. That is 24 KB, so a sale does not wait long behind it on a slow link. */
+export const DIGESTS_PER_COMMAND = 2_000;
+
+const opSchema = z.literal('list');
+const listCodeSchema = z.string().regex(LIST_CODE_PATTERN, 'must have 5 to 256 letters, digits or punctuation marks');
+/** An existing list keeps what is omitted. A new one needs `events`, and by default is only counted. */
+const settingsFields = { name: listNameSchema, events: listEventsSchema.optional(), takesPlaces: z.boolean().optional() };
+/** The codes replace those of the list with this name, or make a new list. */
+const importFields = {
+  ...settingsFields,
+  codes: z.array(listCodeSchema).min(1).max(LIST_CODES_MAX),
+  /** Set if the file is a ticket shop's export. Its codes then can't belong to another game's list too. */
+  isPresale: z.boolean().optional(),
+};
+const previewRequestSchema = z.strictObject({ op: z.literal('list-preview'), ...importFields });
+const requestSchema = z.strictObject({
+  op: opSchema,
+  action: z.discriminatedUnion('kind', [
+    /** A large removal is refused unless it is `confirmed`. */
+    z.strictObject({ kind: z.literal('import'), ...importFields, confirmed: z.boolean().optional() }),
+    z.strictObject({ kind: z.literal('change'), ...settingsFields }),
+    /** Learns where the `number` is on a card. `readings` has what the reader typed, in each keyboard layout. */
+    z.strictObject({ kind: z.literal('card'), name: listNameSchema, readings: z.array(codeSchema).min(1).max(2), number: listCodeSchema }),
+    z.strictObject({ kind: z.enum(['forget-cards', 'erase']), name: listNameSchema }),
+  ]),
+  ...requestFields,
+});
+const draftIdSchema = z.string().min(1).max(64);
+const commandSchema = z.strictObject({
+  op: opSchema,
+  list: listIdSchema,
+  name: listNameSchema,
+  action: z.discriminatedUnion('kind', [
+    /** Makes a list without codes. */
+    z.strictObject({ kind: z.literal('create'), events: listEventsSchema, takesPlaces: z.boolean() }),
+    /** Adds digests, joined into one string, to a draft, which has no effect yet. The first part gives up any other draft of the list. */
+    z.strictObject({
+      kind: z.literal('stage'),
+      draft: draftIdSchema,
+      isFirst: z.boolean(),
+      digests: z
+        .string()
+        .max(DIGESTS_PER_COMMAND * LIST_DIGEST_LENGTH)
+        .regex(new RegExp(`^(?:[\\w-]{${LIST_DIGEST_LENGTH}})+$`)),
+    }),
+    /** Changes the settings and, if `draft` is complete, replaces the codes with it, all at once. */
+    z.strictObject({
+      kind: z.literal('change'),
+      events: listEventsSchema,
+      takesPlaces: z.boolean(),
+      draft: z.strictObject({ id: draftIdSchema, count: z.int().min(1).max(LIST_CODES_MAX) }).optional(),
+    }),
+    z.strictObject({ kind: z.literal('cards'), rules: cardRulesSchema }),
+    z.strictObject({ kind: z.literal('erase') }),
+  ]),
+  ...commandFields,
+  ...recallFields,
+});
+
+export type ListRequest = z.infer<typeof requestSchema>;
+export type ListCommand = z.infer<typeof commandSchema>;
+export type ListPreviewRequest = z.infer<typeof previewRequestSchema>;
+export interface ListResult extends AppliedResult<'list'> {
+  readonly list: string;
+  readonly name: string;
+  readonly change: ListCommand['action']['kind'];
+  /** How many codes the list has now. */
+  readonly count: number;
+  /** How many codes an import has added and removed. Both are 0 for any other change. */
+  readonly added: number;
+  readonly removed: number;
+}
+
+/** What an import would change. */
+export interface ListPreview {
+  readonly ok: true;
+  readonly op: 'list-preview';
+  readonly name: string;
+  /** False if a list has this name already, and would be replaced. */
+  readonly isNew: boolean;
+  readonly events: readonly string[];
+  readonly takesPlaces: boolean;
+  readonly count: number;
+  readonly added: number;
+  readonly removed: number;
+  /** How many of the removed codes were used at one of the events. They stay counted, and keep their places. */
+  readonly removedUsed: number;
+  /** True if the import must be confirmed, because it removes many codes. */
+  readonly isLargeRemoval: boolean;
+  /** The other lists for one of these events that have `count` of these codes. Such a code admits once for each list. */
+  readonly overlaps: readonly { readonly name: string; readonly count: number }[];
+}
+
+export interface ListsResponse {
+  readonly ok: true;
+  readonly op: 'lists';
+  readonly lists: readonly ListView[];
+}
+
+const RESULT_TEXTS: Readonly<Record<ListResult['change'], (result: ResponseTo<ListResult>) => string>> = {
+  create: () => 'made',
+  stage: () => 'a part of its codes is sent',
+  change: ({ count, added, removed }) => `${count} codes, ${added} added, ${removed} removed`,
+  cards: () => 'its rules for cards are saved',
+  erase: () => 'erased; every kiosk deletes its key, and the counts stay',
+};
+export const LIST_SETTINGS_OPTIONS = ['events', 'places'];
+
+/** Imports, changes or erases a guest list. The codes never enter the log: the kiosk replaces them with keyed digests. */
+export const list = {
+  op: 'list',
+  permission: 'events',
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  help: [
+    { usage: 'list change <name> [--events ID,...] [--places yes|no]', description: 'which events it admits to; whether it takes places' },
+    {
+      usage: 'list card <name> --number N --swipe TEXT',
+      description: "learn the campus's cards from one card and its number; TEXT takes the rest of the line",
+    },
+    { usage: 'list forget-cards <name>', description: 'forget what was learned about cards' },
+    { usage: 'list erase <name>', description: 'delete its key at every kiosk, for good; the counts stay' },
+  ],
+  parse([kind, ...words]): ListRequest {
+    if (kind !== 'change' && kind !== 'card' && kind !== 'forget-cards' && kind !== 'erase')
+      throw new ParseError('say what to do: list import (in the command-line client), change, card, forget-cards or erase');
+    const { before, text: swipe } = kind === 'card' ? splitFreeText(words, 'swipe', CODE_LENGTH_MAX) : { before: words, text: undefined };
+    const ownOptions = kind === 'change' ? LIST_SETTINGS_OPTIONS : kind === 'card' ? ['number'] : [];
+    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...ownOptions]);
+    const name = positional.join(' ');
+    if (!listNameSchema.safeParse(name).success) throw new ParseError(`say which list: list ${kind} <name>; lists shows their names`);
+    const fields = { op: 'list', ...parseRequestOptions(options) } as const;
+    if (kind === 'change') return { ...fields, action: { kind, name, ...parseListSettings(options) } };
+    if (kind !== 'card') return { ...fields, action: { kind, name } };
+    const number = options.get('number') ?? '';
+    if (swipe === undefined || !LIST_CODE_PATTERN.test(number))
+      throw new ParseError('give the number as it is printed on the card, then swipe it: list card <name> --number N --swipe TEXT');
+    return { ...fields, action: { kind, name, number, readings: [swipe] } };
+  },
+  formatResponse: (response: ResponseTo<ListResult>) => `list ${response.name}: ${RESULT_TEXTS[response.change](response)}`,
+  logView: defineLogView({
+    command: ({ list, name, action }: ListCommand) => ({
+      list,
+      name,
+      change: action.kind === 'change' && action.draft !== undefined ? ('import' as const) : action.kind,
+    }),
+    result: ({ count, added, removed }: ListResult) => ({ count, added, removed }),
+  }),
+} as const satisfies LoggedDefinition;
+
+/** Parses the `LIST_SETTINGS_OPTIONS`. @throws ParseError */
+export function parseListSettings(options: Options): Pick<ListPreviewRequest, 'events' | 'takesPlaces'> {
+  const places = options.get('places');
+  if (places !== undefined && places !== 'yes' && places !== 'no') throw new ParseError('--places is yes or no');
+  const events = parseOptional(options.get('events'), (text) => [...new Set(text.split(',').map(parseEventId))]);
+  return { events, takesPlaces: parseOptional(places, (text) => text === 'yes') };
+}
+
+/** Checks an import, and says what it would change. It changes nothing. */
+export const listPreview = {
+  op: 'list-preview',
+  permission: 'events',
+  requestSchema: previewRequestSchema,
+  formatResponse: ({ name, isNew, count, added, removed, removedUsed, overlaps }: ListPreview) =>
+    [
+      isNew ? `new list ${name}: ${count} codes` : `list ${name}: ${count} codes, ${added} to add, ${removed} to remove`,
+      ...(removedUsed === 0 ? [] : [`${removedUsed} of the removed codes were used, and stay counted`]),
+      ...overlaps.map((other) => `warning: ${other.count} of these codes are also on ${other.name}, and admit once for each list`),
+    ].join('\n'),
+} as const satisfies CommandDefinition;
+
+/** Shows the guest lists that are not erased. */
+export const lists = {
+  op: 'lists',
+  permission: 'events',
+  requestSchema: z.strictObject({ op: z.literal('lists') }),
+  help: [{ usage: 'lists', description: 'the guest lists, with their events and numbers of codes' }],
+  parse(words) {
+    rejectExtraWords(words, 'lists takes no arguments');
+    return { op: 'lists' };
+  },
+  formatResponse: (response: ListsResponse) => response.lists.map(formatList).join('\n') || 'there are no guest lists; see help list',
+} as const satisfies CommandDefinition;
+
+function formatList({ name, count, events, takesPlaces, cards, hasKey, isExpired }: ListView): string {
+  const eventIds = events.flatMap(({ event, removed }) => (removed ? [] : event));
+  return [
+    `${name}: ${count} codes for ${eventIds.join(', ')}`,
+    takesPlaces ? 'takes places' : 'only counted',
+    ...(cards.length > 0 ? ['reads cards'] : []),
+    ...(hasKey ? [] : ["can't be checked here, because this kiosk lacks its key"]),
+    ...(isExpired ? ['its last event was over 30 days ago: erase it'] : []),
+  ].join('; ');
+}

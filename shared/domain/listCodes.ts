@@ -1,0 +1,86 @@
+// How a scan is turned into the codes that a guest list may have. The page loads this file at start-up, so it must not import schemas.
+
+import type { CardRule } from './lists';
+
+/** A code has 5 to 256 printable ASCII characters and no space. So a column of names, or of row numbers, is no column of codes. */
+export const LIST_CODE_PATTERN = /^[!-~]{5,256}$/;
+
+/** What scanners put before a code: an AIM symbology identifier such as `]Q1`, and an ECI such as `\000026`. */
+const SCANNER_PREFIX_PATTERN = /^(?:\][A-Za-z][0-9A-Za-z])?(?:\\0000\d\d)?/;
+/** alf.io's code is the ticket's id, a slash and a signature. Its lists have only the id. */
+const ALFIO_PATTERN = /^([0-9a-f-]{36})\/[A-Za-z0-9+/=]{44}$/;
+/** A magnetic track runs from its start sentinel to a question mark (ISO 7811). */
+const TRACK_PATTERN = /[%;+][^?]*\?/g;
+/** A track's start sentinel. On track 1, a format code follows it. */
+const SENTINEL_PATTERN = /^(?:%[A-Z]?|[;+])?/;
+const FIELD_END_PATTERN = /[=^?]/;
+/** The first six digits of a card's number name its issuer (ISO 7812). Later ones may be personal, and stay out of a rule. */
+const ISSUER_LENGTH = 6;
+
+/** Returns the form in which a code is compared. A number loses its leading zeros, as it does in a spreadsheet. Nothing else changes. */
+export function normalizeCode(code: string): string {
+  return /^\d+$/.test(code) ? code.replace(/^0+(?=\d)/, '') : code;
+}
+
+/**
+ * Returns the normalized codes that a scan may stand for: the whole scan, or the number that a rule finds in it.
+ * @param readings the scan in each keyboard layout
+ */
+export function listPossibleCodes(readings: readonly string[], rules: readonly CardRule[]): string[] {
+  const codes = readings.flatMap((reading) => {
+    const text = reading.replace(SCANNER_PREFIX_PATTERN, '');
+    const numbers = splitTracks(text).flatMap((track) => rules.flatMap((rule) => applyRule(rule, track) ?? []));
+    return [reading, ALFIO_PATTERN.exec(text)?.[1] ?? text, ...numbers];
+  });
+  return [...new Set(codes.map(normalizeCode))];
+}
+
+/**
+ * Derives the rules for a campus's cards from one card and its number. There is one for each track that has the number, and none if the
+ * reader types only the number. Returns null if no track has it.
+ */
+export function learnCardRules(readings: readonly string[], number: string): CardRule[] | null {
+  const texts = readings.map((reading) => reading.replace(SCANNER_PREFIX_PATTERN, ''));
+  if (texts.some((text) => normalizeCode(text) === normalizeCode(number))) return [];
+  // The wrong keyboard layout garbles the sentinels.
+  const swipes = texts.filter(isSwipe);
+  for (const text of swipes.length > 0 ? swipes : texts) {
+    const rules = splitTracks(text).flatMap((track) => deriveRule(track, number) ?? deriveRule(track, normalizeCode(number)) ?? []);
+    if (rules.length > 0) return rules;
+  }
+  return null;
+}
+
+function isSwipe(text: string): boolean {
+  return /^[%;+].*\?/s.test(text);
+}
+
+/** A barcode counts as one track without a sentinel. */
+function splitTracks(text: string): string[] {
+  return isSwipe(text) ? text.match(TRACK_PATTERN)! : [text];
+}
+
+function splitFields(track: string): string[] {
+  return track.replace(SENTINEL_PATTERN, '').split(FIELD_END_PATTERN);
+}
+
+function applyRule({ prefix, field, part }: CardRule, track: string): string | null {
+  // A rule for a barcode must not read a track.
+  const isSameKind = isSwipe(track) === /^[%;+]/.test(prefix);
+  const text = isSameKind && track.startsWith(prefix) ? splitFields(track)[field] : undefined;
+  if (text === undefined || part === undefined) return text ?? null;
+  return text.length === part.length ? text.slice(part.start, part.end) : null;
+}
+
+function deriveRule(track: string, number: string): CardRule | null {
+  const fields = splitFields(track);
+  const field = fields.findIndex((text) => text.includes(number));
+  const text = fields[field];
+  if (text === undefined) return null;
+  const end = text.indexOf(number) + number.length;
+  // Zeros that pad the number to the start of its field belong to it: another student's number may be longer.
+  const start = /^0*$/.test(text.slice(0, end - number.length)) ? 0 : end - number.length;
+  const lengthBefore = fields.slice(0, field).reduce((sum, { length }) => sum + length + 1, start);
+  const prefix = track.slice(0, SENTINEL_PATTERN.exec(track)![0].length + Math.min(lengthBefore, ISSUER_LENGTH));
+  return start === 0 && end === text.length ? { prefix, field } : { prefix, field, part: { start, end, length: text.length } };
+}
