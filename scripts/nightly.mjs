@@ -17,7 +17,7 @@ Long versions of the tests and the benches, one after another. They take up to 2
   fuzz        1,000,000 malformed frames and messages to a running kiosk
   clicks      15 minutes of random clicks and keys in a kiosk's window
   demo        the demo without pauses
-  benches     next to etcd, a log with 1,000,000 sales, the window, and half-broken kiosks; with their bounds
+  benches     next to etcd, a log with 1,000,000 sales, the window, a sell-out, and half-broken kiosks; with their bounds
 `;
 
 /**
@@ -41,6 +41,7 @@ function listParts(minutes) {
     ['bench against etcd', builtProgramPath('bench'), 'compare'],
     ['bench of a long history', builtProgramPath('bench'), 'growth'],
     ['bench of the window', builtProgramPath('bench'), 'window'],
+    ['bench of a sell-out', builtProgramPath('bench'), 'gate'],
     ['bench of gray failures', builtProgramPath('bench'), 'gray'],
   ];
 }

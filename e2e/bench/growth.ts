@@ -1,5 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { MANY_CLIENTS, sell } from './load';
+import { MANY_CLIENTS, sell, watchPauses } from './load';
 import type { Options } from './options';
 import { Page } from './page';
 import { readMemoryMb } from './processes';
@@ -23,13 +22,13 @@ export async function measureGrowth(folder: string, { count, passes }: Options):
       rows.push({ what: `${totalSales} sales: ${what}`, unit, samples, ...bound });
     const page = await Page.open(site, KIOSK);
     const sales = totalSales - (await site.countSoldTickets());
-    const salesPhase = await watchPauses(site, () => sell(site, KIOSK, MANY_CLIENTS, { sales }));
+    const salesPhase = await watchPauses(site.files, [KIOSK], () => sell(site, KIOSK, MANY_CLIENTS, { sales }));
     addRow('rate on the way there', '/s', [salesPhase.result.perSecond]);
     addRow('longest pause on the way there', 'ms', [salesPhase.pauseMs], { atMost: 100 });
     addRow('memory of the main process', 'MB', [readMemoryMb(page.app.pid)], { atMost: 300 });
     addRow('memory of all processes', 'MB', [page.app.readMemoryMb()]);
 
-    const queryPhase = await watchPauses(site, async () => ({
+    const queryPhase = await watchPauses(site.files, [KIOSK], async () => ({
       searches: await measureInterleaved(QUERIES, passes, (query) => page.evaluate(timeCall, 'search', { ...query, limit: 50 })),
       reportMs: await page.evaluate(timeCall, 'report', {}),
     }));
@@ -49,27 +48,6 @@ export async function measureGrowth(folder: string, { count, passes }: Options):
     await site.kill();
   }
   return rows;
-}
-
-/**
- * Runs `work` while asking the kiosk for its status every few ms. The slowest response shows how long the kiosk's event loop was blocked.
- */
-async function watchPauses<T>(site: Site, work: () => Promise<T>): Promise<{ result: T; pauseMs: number }> {
-  const connection = await site.files.connect(KIOSK);
-  let pauseMs = 0;
-  let done = false;
-  const poller = (async () => {
-    for (; !done; await sleep(5)) {
-      const start = performance.now();
-      await connection.execute({ op: 'status' });
-      pauseMs = Math.max(pauseMs, performance.now() - start);
-    }
-  })();
-  const result = await work();
-  done = true;
-  await poller;
-  connection.close();
-  return { result, pauseMs };
 }
 
 /** Runs in the page. Returns how many ms a call to the main process takes. */

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Site } from '../harness/site';
 import type { Program } from './processes';
 import { waitFor } from './system';
 
@@ -84,4 +85,27 @@ export async function measureOutage(cluster: Cluster, leader: number, signal: No
   const ms = await waitFor('a sale without the old leader', () => outageMs ?? probe(), PROBE_INTERVAL_MS);
   for (const client of clients) client.close();
   return ms;
+}
+
+/** Runs `work` while asking each kiosk for its help text every few ms. The slowest response shows how long an event loop was blocked. */
+export async function watchPauses<T>(
+  site: Site,
+  kiosks: readonly number[],
+  work: () => Promise<T>,
+): Promise<{ result: T; pauseMs: number }> {
+  let pauseMs = 0;
+  let done = false;
+  const pollers = kiosks.map(async (kiosk) => {
+    const connection = await site.connect(kiosk);
+    for (; !done; await sleep(PROBE_INTERVAL_MS)) {
+      const start = performance.now();
+      await connection.execute({ op: 'help' });
+      pauseMs = Math.max(pauseMs, performance.now() - start);
+    }
+    connection.close();
+  });
+  const result = await work();
+  done = true;
+  await Promise.all(pollers);
+  return { result, pauseMs };
 }

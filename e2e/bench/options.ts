@@ -33,6 +33,7 @@ Benches and their parts:
   growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
   flapping    how many of --rounds customers per kiosk get a printed ticket in time while links come and go; needs root
+  gate        a sell-out: 17,000 guests with tickets, presale codes and cards at nine gates; needs root
   gray        the slowest sale at a healthy kiosk while others are half broken; needs root
               hung      fsync hangs, next to etcd
               slow      fsync takes 3 s
@@ -53,7 +54,7 @@ The status is 1 if a bound is missed. The figures depend on the machine and its 
 export function defineProgram(benches: readonly string[], run: (options: Options) => Promise<void>) {
   return createProgram('npm run bench --')
     .description(
-      'The benches run the Electron app on this machine, each kiosk with its window open on a virtual display; gray and flood have no windows. ' +
+      'The benches run the Electron app on this machine, each kiosk with its window open on a virtual display; gate, gray and flood have no windows. ' +
         'They need Linux.',
     )
     .addHelpText('after', BENCHES_HELP)

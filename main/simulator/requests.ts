@@ -1,6 +1,7 @@
 import type { CommandBody } from '../engine';
 import { deriveSecret } from '../tickets/commands/replace';
 import { PIN } from '../tickets/fixtures';
+import { drawListCommand } from '../tickets/testing/lists';
 import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
 import type { ClientRequest, Site } from './site';
@@ -10,6 +11,7 @@ const SALE_LOOKBACK = 20;
 const SHIFT_HOLD_LOOKBACK = 100;
 /** Randomly chosen deadlines, such as the end of sales or the expiry of a hold, lie at most this far in the future. */
 const DEADLINE_MAX_MS = 10_000;
+const LIST_CODE_COUNT = 60;
 const CAPACITY = { min: 1, max: 2_000 };
 /** An event that is created and cancelled during a run. */
 const SHORT_LIVED_EVENT = { id: 'short', name: 'Short', capacity: 50, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
@@ -25,13 +27,16 @@ export function randomBuy(site: Site, random: Random, ids: readonly number[], re
   return site.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }], payment, shift });
 }
 
-/** Sends a random request other than a buy. It usually refers to an earlier sale, and sometimes to a shift, an event or a clerk. */
+/** Sends a random request other than a buy. It usually refers to an earlier sale, and sometimes to a shift, an event, a list or a clerk. */
 export function randomRequest(site: Site, random: Random, ids: readonly number[], requests: readonly ClientRequest[]): ClientRequest {
   const kiosk = random.pick(ids);
   const shift = pickShift(random, requests);
   if (random.chance(0.2))
     return site.submit(kiosk, random.chance(0.6) ? randomShiftAction(random, shift) : randomManagerAction(random, site.now));
   if (random.chance(0.1)) return site.submit(kiosk, randomHoldAction(random, site.now, requests));
+  const known = site.kiosk(kiosk).engine?.tickets;
+  if (known !== undefined && random.chance(0.15))
+    return site.submit(kiosk, drawListCommand(random, known, ['demo', 'demo', 'demo', SHORT_LIVED_EVENT.id], LIST_CODE_COUNT));
   const earlierRequest = random.pick(requests.slice(-SALE_LOOKBACK));
   const { command, result } = earlierRequest;
   if (result?.ok && result.op === 'buy' && random.chance(0.8)) {

@@ -48,7 +48,7 @@ export class ReserveChecker {
 
   onRequest(command: Command): void {
     if (command.op === 'confirm' && command.missing !== undefined) this.repeatableActions.add(`print ${command.sale}`);
-    if (command.op === 'admit' && command.action !== 'in') this.repeatableActions.add(`admit ${command.sale}`);
+    if (command.op === 'admit' && command.action !== 'in') this.repeatableActions.add(`admit ${command.sale ?? command.list}`);
   }
 
   onLedger(kiosk: SimulatedKiosk): void {
@@ -68,8 +68,8 @@ export class ReserveChecker {
     }
     if (command.op === 'print' && result.op === 'print' && !this.repeatableActions.has(`print ${command.sale}`))
       this.onPrinted(command, result);
-    if (command.op !== 'admit' || this.repeatableActions.has(`admit ${command.sale}`)) return;
-    const ticket = `${kiosk.member.incarnation} ${command.sale} ${command.event} ${command.number}`;
+    if (command.op !== 'admit' || this.repeatableActions.has(`admit ${command.sale ?? command.list}`)) return;
+    const ticket = `${kiosk.member.incarnation} ${command.sale ?? command.list} ${command.event} ${command.number}`;
     // Check only admissions that were decided offline. A result from the log may be for a request that was first made at another gate, and
     // may arrive after this gate has admitted the same ticket offline.
     const requestIds = this.admissions.get(ticket) ?? new Set([requestId]);
@@ -114,6 +114,10 @@ export class ReserveChecker {
     );
     const stolenReserve = reserves.open.find(({ kiosk }) => this.model.stolen.has(kiosk));
     assertRule(stolenReserve === undefined, 'stolen', `reserve ${stolenReserve?.id} is open, but its kiosk is stolen`);
+    for (const { spec, listPlaces } of inventory.pools) {
+      const places = [...this.model.events.get(spec.id)!.listPlaces.values()].reduce((sum, n) => sum + n, 0);
+      assertRule(listPlaces === places, 'pool', `the lists of ${spec.id} take ${listPlaces} places, not ${places}`);
+    }
     if (this.newestReserves.size === 0) return;
     for (const pool of inventory.pools) {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();

@@ -10,6 +10,7 @@ import { NO_OP } from '../paxos';
 import { Random } from '../simulator/random';
 import { batch, bootstrap, event, fakeEnrolment, fakeKey, PIN, setTime } from './fixtures';
 import { Tickets } from './index';
+import { drawListCommand } from './testing/lists';
 import { listTickets, Model } from './testing/model';
 
 const SEEDS = Array.from({ length: byDepth({ quick: 10, all: 200, nightly: 200 }) }, (_, seed) => seed);
@@ -28,7 +29,8 @@ const OUTCOMES = {
   print: 'ok unknown_sale already_void sale_cancelled ticket_refunded',
   confirm: 'ok unknown_sale not_claimed',
   admit: `ok unknown_sale not_of_sale already_void ticket_refunded event_cancelled wrong_event used_before no_reentry not_inside undo_late
-    undo_other ticket_replaced event_postponed`,
+    undo_other ticket_replaced event_postponed code_removed code_not_listed`,
+  list: 'ok list_exists unknown_list unknown_event list_interrupted list_places_short',
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
   shift: 'ok shift_open_already shift_closed drawer_short float_spent',
@@ -137,11 +139,12 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
       },
     ),
   );
+  const body = random.chance(0.15) ? drawListCommand(random, tickets, ['match', 'match', 'gala', pickEvent()], 5) : contents;
   // Some commands are retries, and some reuse the id of another request.
   const request =
     earlierCommands.length > 0 && random.chance(0.1)
       ? random.pick(earlierCommands)
-      : { ...contents, requestId: sometimes(0.05, nearbyId) ?? toRequestId(earlierCommands.length) };
+      : { ...body, requestId: sometimes(0.05, nearbyId) ?? toRequestId(earlierCommands.length) };
   return commandSchema.parse(
     throughJson({ ...request, kiosk: pick(1, 1, 2), clerk: pick('ann', 'ann', 'bob'), issued: 0, at: random.int(0, 1e9) }),
   );
@@ -195,6 +198,7 @@ function readState(tickets: Tickets) {
     tickets.memberships,
     tickets.roster.state(),
     tickets.sales.replacements,
+    tickets.lists.all,
     [...tickets.clerks.values()],
     tickets.shifts.list(null, 99),
   ];

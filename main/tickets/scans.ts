@@ -130,7 +130,7 @@ export function orderValidScans(scans: readonly RecordedScan[]): RecordedScan[] 
 }
 
 /** Returns where a new scan belongs: after all that its gate knew of. Clocks decide only among the scans that it did not know. */
-export function findPosition(ordered: readonly RecordedScan[], scan: RecordedScan): number {
+function findPosition(ordered: readonly RecordedScan[], scan: RecordedScan): number {
   let position = ordered.findLastIndex((other) => isKnownTo(scan, other)) + 1;
   while (position < ordered.length && ordered[position]!.at <= scan.at) position += 1;
   return position;
@@ -152,6 +152,14 @@ function isKnownTo({ knownSlot, kiosk }: RecordedScan, other: RecordedScan): boo
 export function findLastEntry(scans: readonly RecordedScan[]): Admission | null {
   const entry = orderValidScans(scans).findLast(({ action }) => action === 'in');
   return entry === undefined ? null : toAdmission(entry);
+}
+
+/** Returns each two valid entries that follow one another, and so were two people. If guests may return, an exit separates them. */
+export function listConflicts(scans: readonly RecordedScan[], { spec }: Pool): [RecordedScan, RecordedScan][] {
+  const ordered = orderValidScans(scans).filter(({ action }) => action === 'in' || spec.reentry === true);
+  return ordered.flatMap((scan, index) =>
+    scan.action === 'in' && ordered[index - 1]?.action === 'in' ? [[ordered[index - 1]!, scan]] : [],
+  );
 }
 
 export function toAdmission({ slot, at, kiosk, clerk, manual }: RecordedScan): Admission {

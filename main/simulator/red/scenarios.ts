@@ -2,6 +2,7 @@
  * Everything that a red variant runs. This module is bundled with the patched code. Each scenario passes on the true code, and throws
  * if the checker, or an expectation of its own, finds a broken rule.
  */
+
 import { expect } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Value } from '../../log/values';
@@ -10,6 +11,7 @@ import { BOOTSTRAP_RECORD, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_P
 import { ballot, command, configuration } from '../../paxos/fixtures';
 import { Tickets } from '../../tickets';
 import { batch, bootstrap, buy, event, fakeEnrolment } from '../../tickets/fixtures';
+import { fakeDigests, fakeList } from '../../tickets/testing/lists';
 import { Model } from '../../tickets/testing/model';
 import { checkIdle } from '../idle';
 import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
@@ -228,7 +230,7 @@ export function scanAtTwoGates(): void {
   scan(2);
 }
 
-/** Scans a ticket that was sold offline, before and after its sale is reported. */
+/** Scans a ticket that was sold offline, before and after its sale is reported, and then tries to refund it. */
 export function scanAroundReport(): void {
   const site = isolateWithReserve();
   const { sale, tickets } = sell(site, 3);
@@ -237,6 +239,7 @@ export function scanAroundReport(): void {
   expect(scan()).toMatchObject({ ok: true, unreported: true });
   reconnect(site);
   scan();
+  awaitResult(site, site.void(1, sale));
 }
 
 /** An offline gate admits a visitor and checks them out, while another gate admits the same ticket. */
@@ -246,6 +249,34 @@ export function checkOutOffline(): void {
   site.isolate(3);
   expect([scan(3), scan(3, 1, 'out'), scan(1)]).toMatchObject(Array(3).fill({ ok: true }));
   reconnect(site);
+  scan(1);
+}
+
+/** Two gates admit one ticket while one of them is offline. The next guest's result has the number of people inside. */
+export function admitCopyOffline(): void {
+  const { site, scan } = sellThree(1);
+  site.isolate(3);
+  scan(3);
+  scan(1);
+  reconnect(site);
+  expect(scan(1, 2)).toMatchObject({ inside: 3 });
+}
+
+/** Sells between the steps of a list that takes places: an import that lacks a part, a whole one, and one that removes a used code. */
+export function sellAroundList(): void {
+  const site = openSite(1);
+  const list = fakeList('a');
+  const settings = { events: ['demo'], takesPlaces: true };
+  const importCodes = (codes: readonly number[], count = codes.length) => {
+    execute(site, 1, { ...list, action: { kind: 'stage', draft: 'one', isFirst: true, digests: fakeDigests(codes) } });
+    awaitResult(site, site.submit(1, { ...list, action: { kind: 'change', ...settings, draft: { id: 'one', count } } }));
+    sell(site, 2);
+  };
+  execute(site, 1, { ...list, action: { kind: 'create', ...settings } });
+  importCodes([1], 3);
+  importCodes([1, 2, 3]);
+  execute(site, 3, { op: 'admit', action: 'in', list: list.list, event: 'demo', number: 1, gate: 'demo' });
+  importCodes([3]);
 }
 
 /** Another log has refunded ticket 1 of a sale that both have, sold and refunded it again, and admitted ticket 2. The reference model watches. */

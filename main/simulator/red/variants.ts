@@ -12,6 +12,9 @@ const OFFLINE = 'main/engine/offlineHandler.ts';
 const DISK = 'main/simulator/kiosk.ts';
 const LEDGER = 'main/log/ledger.ts';
 const ADMISSIONS = 'main/tickets/admissions.ts';
+const ADMIT = 'main/tickets/commands/admit.ts';
+const SCANS = 'main/tickets/scans.ts';
+const LISTS = 'main/tickets/commands/list.ts';
 const HAND_IN = 'main/tickets/commands/handIn.ts';
 const HOLDS = 'main/tickets/holds.ts';
 const POOL = 'main/tickets/pool.ts';
@@ -140,7 +143,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'admits two people with one ticket',
-    patches: [patch(ADMISSIONS, 'if (row === null) return null', 'return null')],
+    patches: [patch(ADMIT, '(entry && refuseUsed(pool, entry))', 'null')],
     scenario: (scenarios) => scenarios.scanAtTwoGates(),
     caughtBy: USED_TWICE,
   },
@@ -362,14 +365,14 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lists no conflicts between gates',
-    patches: [patch('main/tickets/commands/admit.ts', 'reserves.alarms.push({ note, at: now });', '')],
+    patches: [patch(ADMIT, 'reserves.alarms.push({ note, at: now });', '')],
     caughtBy: /conflicts listed/,
   },
   {
     name: 'forgets who was admitted before the report',
-    patches: [patch(ADMISSIONS, 'if (last !== null) this.supersede(last, to, last);', '')],
+    patches: [patch(ADMISSIONS, 'if (admission !== null) this.set(to, admission);', '')],
     scenario: (scenarios) => scenarios.scanAroundReport(),
-    caughtBy: USED_TWICE,
+    caughtBy: /void should be refused/,
   },
   {
     name: 'sends two scans of one ticket at once',
@@ -379,9 +382,33 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: "checks out another gate's visitor",
-    patches: [patch(ADMISSIONS, 'isReentry: previous !== null, admission', '$&: { ...admission, slot: 0 }')],
+    patches: [patch(SCANS, 'other.slot <= knownSlot', 'true')],
     scenario: (scenarios) => scenarios.checkOutOffline(),
-    caughtBy: /admit should be refused as not_inside/,
+    caughtBy: /model: admit/,
+  },
+  {
+    name: 'does not count whom an offline gate has let in with a copy',
+    patches: [patch(SCANS, 'else inside += 1;', 'else inside = 1;')],
+    scenario: (scenarios) => scenarios.admitCopyOffline(),
+    caughtBy: /model: admit/,
+  },
+  {
+    name: 'sells the places of a guest list',
+    patches: [patch(POOL, 'this.holds.ticketCount + this.listPlaces', 'this.holds.ticketCount')],
+    scenario: (scenarios) => scenarios.sellAroundList(),
+    caughtBy: /model: buy/,
+  },
+  {
+    name: 'sells the place of a used code that was removed from its list',
+    patches: [patch(LISTS, 'listed + kept.length', 'listed')],
+    scenario: (scenarios) => scenarios.sellAroundList(),
+    caughtBy: /model: buy|the lists of/,
+  },
+  {
+    name: 'puts half an import into effect',
+    patches: [patch(LISTS, 'action.draft.count !== draft.count', 'false')],
+    scenario: (scenarios) => scenarios.sellAroundList(),
+    caughtBy: /list should be refused/,
   },
 ];
 

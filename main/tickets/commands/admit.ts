@@ -24,9 +24,9 @@ import {
 import {
   countInside,
   findLastEntry,
-  findPosition,
   findUndoneEntry,
   identifyTicket,
+  listConflicts,
   orderScans,
   orderValidScans,
   type RecordedScan,
@@ -87,7 +87,7 @@ function applyReport(state: State, command: AdmitCommand, ticket: FoundTicket | 
   const scan = toRecordedScan(command, slot, command.issued);
   const isOutdated = pool !== undefined && precedesRevalidation(pool, command);
   const refusal = ticket.ok ? (action === 'in' && !isOutdated ? checkMayEnter(state, ticket, command, true) : null) : ticket;
-  if (refusal !== null && action === 'in') raiseAlarm(state, command, refusal);
+  if (refusal !== null && action === 'in') raiseAlarm(state, command, scan, refusal.first);
   if (pool === undefined) return refusal!;
   const id = identifyScan(pool, command);
   if (isOutdated) {
@@ -95,26 +95,26 @@ function applyReport(state: State, command: AdmitCommand, ticket: FoundTicket | 
     return refusal ?? refuse('admit', 'too_late', 'revalidated', pool.spec.name);
   }
   const scans = state.scans.list(id);
-  const valid = orderValidScans(scans);
-  const position = findPosition(valid, scan);
-  const adjacentEntries = [valid[position - 1], valid[position]].filter((other): other is RecordedScan => other?.action === 'in');
   if (action === 'undo') {
     const entry = findUndoneEntry(orderScans(scans), scan);
     if (entry === null) return refuse('admit', 'not_inside', 'not_inside', pool.spec.name);
-    withdrawAlarm(state, command, [entry]);
+    if (entry.isValid && !ticket.ok) return ticket;
+    if (!entry.isValid) withdrawAlarm(state, command, [entry]);
   }
-  // Two entries looked like two people, but the guest had left in between.
-  if (action === 'out' && ticket.ok && adjacentEntries.length === 2) withdrawAlarm(state, command, adjacentEntries);
+  const recorded = refusal === null ? scan : { ...scan, isValid: false };
+  // A report can also end a conflict: an exit shows that two entries were one guest, and an undo takes one of them back.
+  const [before, after] = [listConflicts(scans, pool), listConflicts([...scans, recorded], pool)];
+  const isIn = (pairs: typeof before, [a, b]: (typeof before)[number]) => pairs.some((pair) => pair[0] === a && pair[1] === b);
+  for (const pair of before) if (!isIn(after, pair)) withdrawAlarm(state, command, pair);
+  for (const pair of after)
+    if (!isIn(before, pair)) raiseAlarm(state, command, ...(pair[0] === scan ? pair : ([pair[1], pair[0]] as const)));
   if (!ticket.ok || refusal !== null) {
-    recordScan(state, pool, id, { ...scan, isValid: false });
+    recordScan(state, pool, id, recorded);
     return refusal!;
   }
   const result = acceptScan(state, ticket, command, scan);
-  const rival = pool.spec.reentry === true ? adjacentEntries[0] : valid.findLast((other) => other.action === 'in');
-  if (action !== 'in' || rival === undefined) return result;
-  const conflict = refuseUsed(pool, toAdmission(rival));
-  raiseAlarm(state, command, conflict);
-  return conflict;
+  const rival = after.find((pair) => pair.includes(scan))?.find((entry) => entry !== scan);
+  return rival === undefined ? result : refuseUsed(pool, toAdmission(rival));
 }
 
 function acceptScan(state: State, ticket: FoundTicket, command: AdmitCommand, scan: RecordedScan): AdmitResult {
@@ -299,13 +299,12 @@ function refuseUsed({ spec }: Pool, first: Admission): Refused {
   return { ...refuse('admit', 'already_used', 'used_before', spec.name, first.kiosk), first };
 }
 
-/** Raises an alarm for the manager when the log refuses a scan that an offline gate had already accepted. */
-function raiseAlarm({ reserves, now }: State, { sale, list, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
-  const fields = { ...(list === undefined ? { sale } : { list }), event, number, scan: { kiosk, at } };
+/** Raises an alarm about an entry that an offline gate should not have accepted. Without another entry, the ticket was invalid. */
+function raiseAlarm({ reserves, now }: State, { sale, list, event, number }: AdmitCommand, entry: Admission, other?: Admission): void {
+  const toNote = ({ kiosk, at }: Admission) => ({ kiosk, at });
+  const fields = { ...(list === undefined ? { sale } : { list }), event, number, scan: toNote(entry) };
   const note: ReconciliationNote =
-    first === undefined
-      ? { kind: 'admitted_invalid', ...fields }
-      : { kind: 'admitted_twice', ...fields, otherScan: { kiosk: first.kiosk, at: first.at } };
+    other === undefined ? { kind: 'admitted_invalid', ...fields } : { kind: 'admitted_twice', ...fields, otherScan: toNote(other) };
   reserves.alarms.push({ note, at: now });
 }
 

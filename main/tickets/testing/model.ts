@@ -552,8 +552,8 @@ export class Model {
     const found = this.findScanned(command);
     const ticket = `${command.sale ?? command.list} ${event} ${number}`;
     const name = (other: ModelScan) => `${other.kiosk} ${other.at}`;
-    const raise = (refusal: ExpectedResult, ...rivals: ModelScan[]) => {
-      if (isReport && action === 'in') this.conflicts.push({ ticket, scans: [scan, ...rivals].map(name) });
+    const raise = (refusal: ExpectedResult) => {
+      if (isReport && action === 'in') this.conflicts.push({ ticket, scans: [name(scan)] });
       return refusal;
     };
     const withdraw = (entries: readonly ModelScan[]) => {
@@ -573,8 +573,7 @@ export class Model {
       (typeof gate === 'string' && gate !== event ? refuse('wrong_event') : null);
     const refusal = 'ok' in found ? found : action === 'in' ? entryRefusal(found.revoked) : null;
     const last = visits.valid.at(-1);
-    const adjacentEntries = visits.findNeighbours(scan).filter((other) => other.action === 'in');
-    const rival = action !== 'in' || refusal !== null ? undefined : reentry ? adjacentEntries[0] : visits.lastEntry;
+    const rival = action !== 'in' || refusal !== null ? undefined : visits.findRival(scan, reentry);
     const first = rival?.manual && { first: { slot: rival.slot, at: rival.at, kiosk: rival.kiosk, clerk: rival.clerk, manual: true } };
     const used = rival && { ...refuse('already_used'), ...first };
     const revoked = 'ok' in found ? null : found.revoked;
@@ -585,16 +584,22 @@ export class Model {
       if (action === 'undo' && !manager && (Math.abs(at - last!.at) > UNDO_WINDOW_MS || last!.clerk !== clerk)) return refuse('too_late');
     }
     const unmatched = (action === 'out' && visits.inside === 0) || undefined;
+    const pairsBefore = visits.listDoubleEntries(reentry);
     if (action === 'undo') {
+      const entry = visits.findUndone(scan);
+      if (entry === undefined) return refuse('not_inside');
+      if (entry.isValid && 'ok' in found) return found;
       // A ticket that was refunded after it was used stays used.
       visits.staysUsed ||= revoked !== null && command.sale !== undefined && visits.isUsed;
-      const entry = visits.undo(scan);
-      if (entry === undefined) return refuse('not_inside');
-      if (isReport) withdraw([entry]);
+      visits.remove(entry);
+      if (isReport && !entry.isValid) withdraw([entry]);
     } else visits.add({ ...scan, isValid: refusal === null });
-    if (action === 'out' && refusal === null && adjacentEntries.length === 2) withdraw(adjacentEntries);
+    const pairs = isReport ? visits.listDoubleEntries(reentry) : pairsBefore;
+    const lacks = (others: ModelScan[][]) => (pair: ModelScan[]) => !others.some(([a, b]) => a === pair[0] && b === pair[1]);
+    pairsBefore.filter(lacks(pairs)).forEach(withdraw);
+    this.conflicts.push(...pairs.filter(lacks(pairsBefore)).map((pair) => ({ ticket, scans: pair.map(name) })));
     if ('ok' in found || refusal !== null) return raise(refusal!);
-    if (used !== undefined) return raise(used, rival!);
+    if (used !== undefined) return used;
     const inside = sum([...this.visits.values()], (other) => (other.event === event ? other.inside : 0));
     return this.succeed({ action, event, number, manual, inside, unmatched, ...found.fields });
   }

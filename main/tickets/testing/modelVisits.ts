@@ -52,10 +52,18 @@ export class ModelVisits {
     return this.logged.some((scan) => scan.kiosk === kiosk && scan.at === at);
   }
 
-  /** Returns the valid scans that would come right before and after a new one. */
-  findNeighbours(scan: ModelScan): ModelScan[] {
-    const position = findPosition(this.valid, scan);
-    return this.valid.slice(Math.max(0, position - 1), position + 1);
+  /** Returns the entry that would come right before a new one, or else right after it. Exits count only if guests may return. */
+  findRival(scan: ModelScan, mayReturn: boolean): ModelScan | undefined {
+    const position = findPosition(this.timeline, scan);
+    const counts = ({ isValid, action }: ModelScan) => isValid && (mayReturn || action === 'in');
+    const neighbours = [this.timeline.slice(0, position).findLast(counts), this.timeline.slice(position).find(counts)];
+    return neighbours.find((other) => other?.action === 'in');
+  }
+
+  /** Returns each entry with its predecessor, if that is an entry too. */
+  listDoubleEntries(mayReturn: boolean): ModelScan[][] {
+    const scans = this.valid.filter(({ action }) => mayReturn || action === 'in');
+    return scans.map((_, index) => scans.slice(index, index + 2)).filter((pair) => pair.map(({ action }) => action).join() === 'in,in');
   }
 
   add(scan: ModelScan): void {
@@ -63,13 +71,17 @@ export class ModelVisits {
     this.logged.push(scan);
   }
 
-  /** Takes back the entry that the gate means, and returns it. */
-  undo(scan: ModelScan): ModelScan | undefined {
+  remove(entry: ModelScan): void {
+    this.timeline.splice(this.timeline.indexOf(entry), 1);
+  }
+
+  /** Returns the entry that a gate means by an undo. */
+  findUndone(scan: ModelScan): ModelScan | undefined {
     const seen = this.timeline.filter(
       (other) => knows(scan, other) && (other.isValid || (scan.knew !== null && other.kiosk === scan.kiosk)),
     );
     const last = seen.at(-1);
-    return last?.action === 'in' ? this.timeline.splice(this.timeline.indexOf(last), 1)[0] : undefined;
+    return last?.action === 'in' ? last : undefined;
   }
 }
 
