@@ -203,7 +203,7 @@ export const errors: Catalogue['errors'] = {
   note_guest_twice: (list, event, first, firstAt, second, secondAt) =>
     `ein Code der Liste ${list} wurde für ${event} zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
   note_guest_invalid: (list, event, kiosk, at) =>
-    `ein Code der Liste ${list} ist entfernt oder gilt nicht für ${event}, aber Kiosk ${kiosk} hat ihn um ${formatTime(at)} eingelassen, während er getrennt war`,
+    `ein Code der Liste ${list} ist entfernt oder gilt nicht für ${event}, aber Kiosk ${kiosk} hat ihn um ${formatTime(at)} eingelassen, während er getrennt war; der Gast ist gezählt`,
   note_event_lost: (sale, event) =>
     `Verkauf ${sale} gehört zu ${event}, das der Standort verloren hat oder nie hatte; legen Sie die Veranstaltung an, und starten Sie dann den Kiosk neu, der verkauft hat, oder importieren Sie seine alten Daten`,
 
@@ -250,7 +250,7 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} hat Verkauf ${sale} vielleicht ohne Netz gedruckt; brechen Sie ihn an jenem Kiosk ab, oder erstatten Sie ihn`,
   used_before: (event, kiosk) => `dieses Ticket für ${event} wurde schon an Kiosk ${kiosk} entwertet; kein weiterer Einlass`,
   no_reentry: (name) => `für ${name} gibt es keinen Wiedereinlass; die Leitung kann ihn erlauben`,
-  not_inside: (event) => `mit diesem Ticket für ${event} ist niemand eingelassen, also gibt es nichts zurückzunehmen`,
+  not_inside: (event) => `mit diesem Ticket für ${event} ist niemand eingelassen; es gibt nichts zurückzunehmen`,
   void_late: () =>
     'nur wer verkauft hat, kann den Verkauf stornieren: am selben Kiosk und innerhalb einer Minute; danach erstattet ihn die Leitung',
   undo_late: () => 'dieser Scan ist über eine Minute alt: nur die Leitung kann ihn zurücknehmen',
@@ -366,19 +366,22 @@ export const errors: Catalogue['errors'] = {
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; den Gast zu einem anderen Einlass schicken und die Leitung verständigen`,
   list_key_missing: (list) =>
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; an einem Kiosk importieren, der ihn hat, oder, wenn keiner ihn hat, die Liste löschen und die Datei als neue Liste importieren`,
-  unknown_list: (list) => `es gibt keine Gästeliste ${list}`,
+  unknown_list: (list) => `es gibt keine Gästeliste ${list}; den Namen prüfen oder ihre Datei importieren`,
   list_exists: (list) => `es gibt schon eine Gästeliste ${list}; die Datei erneut importieren, um ihre Codes zu ersetzen`,
-  lists_full: (max) => `ein Standort hat höchstens ${max} Gästelisten, gelöschte mitgezählt`,
+  lists_full: (max) =>
+    `ein Standort hat höchstens ${max} Gästelisten, gelöschte mitgezählt; die Datei in eine bestehende Liste importieren`,
   list_needs_events: (list) => `${list} wäre eine neue Liste: angeben, für welche Veranstaltungen sie gilt`,
   list_needs_majority: () =>
     'die anderen Kioske haben nicht geantwortet, daher wurde kein Code geändert; die Datei erneut importieren, wenn dieser Kiosk verbunden ist',
-  list_interrupted: (list) => `inzwischen hat ein anderer Import von ${list} begonnen, daher hat dieser nichts geändert`,
+  list_interrupted: (list) =>
+    `inzwischen hat ein anderer Import von ${list} begonnen, daher hat dieser nichts geändert; die Liste ansehen und bei Bedarf erneut importieren`,
   list_duplicates: (count) => `${count} der Codes kommen mehrfach vor; nichts wurde geändert`,
   list_unrelated: (list) =>
     `diese Datei enthält keinen Code von ${list} und gehört wohl zu einem anderen Spiel; als neue Liste mit anderem Namen importieren`,
   list_of_other_game: (list) =>
     `das sind die Codes von ${list}, die für ein anderes Spiel gilt; das richtige Spiel exportieren oder dieses Spiel zu jener Liste hinzufügen`,
-  list_large_removal: (list, removed) => `das würde ${removed} Codes von ${list} entfernen und muss bestätigt werden`,
+  list_large_removal: (list, removed) =>
+    `das würde ${removed} Codes von ${list} entfernen; prüfen, ob die Datei vollständig ist, und bestätigen`,
   list_places_short: (event, needed, remaining) =>
     `die Liste braucht ${needed} weitere Plätze für ${event}, aber nur ${remaining} sind frei; die Kapazität erhöhen oder die Liste nur zählen lassen`,
   list_places_lent: (event, needed, remaining) =>

@@ -228,7 +228,7 @@ export const errors = {
   note_guest_twice: (list: string, event: string, first: number, firstAt: ZonedTime, second: number, secondAt: ZonedTime) =>
     `a code of the list ${list} was admitted twice to ${event} while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
   note_guest_invalid: (list: string, event: string, kiosk: number, at: ZonedTime) =>
-    `a code of the list ${list} is removed or not valid for ${event}, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
+    `a code of the list ${list} is removed or not valid for ${event}, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline; the guest is counted`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${formatId(sale)} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its old data`,
 
@@ -278,7 +278,7 @@ export const errors = {
     `kiosk ${kiosk} may have printed sale ${formatId(sale)} offline; cancel it at that kiosk, or refund it: void ${formatId(sale)}`,
   used_before: (event: string, kiosk: number) => `this ticket for ${event} was already used, at kiosk ${kiosk}; don't admit anybody else`,
   no_reentry: (name: string) => `people who leave ${name} can't come back; a manager can allow it`,
-  not_inside: (event: string) => `nobody is inside with this ticket for ${event}, so there is no entry to undo`,
+  not_inside: (event: string) => `nobody is inside with this ticket for ${event}; there is no entry to undo`,
   void_late: () => 'only the clerk who sold it can undo a sale, at the same kiosk and within a minute; after that a manager refunds it',
   undo_late: () => 'this scan is more than a minute old: only a manager can undo it',
   undo_other: (clerk: string) => `${clerk} scanned this ticket: only a manager can undo that for somebody else`,
@@ -372,18 +372,20 @@ export const errors = {
   list_not_here: (list: string) => `this kiosk lacks the key of the list ${list}; send the guest to another gate, and tell a manager`,
   list_key_missing: (list: string) =>
     `this kiosk lacks the key of the list ${list}; import it at a kiosk that has the key, or, if none has, erase the list and import the file as a new one`,
-  unknown_list: (list: string) => `there is no guest list ${list}`,
+  unknown_list: (list: string) => `there is no guest list ${list}; check its name, or import its file`,
   list_exists: (list: string) => `there is a guest list ${list} already; import the file again to replace its codes`,
-  lists_full: (max: number) => `a site has at most ${max} guest lists, including erased ones`,
+  lists_full: (max: number) => `a site has at most ${max} guest lists, including erased ones; import the file into an existing list`,
   list_needs_events: (list: string) => `${list} would be a new list: say which events it admits to`,
   list_needs_majority: () => 'the other kiosks did not answer, so no code was changed; import the file again when this kiosk is online',
-  list_interrupted: (list: string) => `another import of ${list} has begun meanwhile, so this one changed nothing`,
+  list_interrupted: (list: string) =>
+    `another import of ${list} has begun meanwhile, so this one changed nothing; look at the list, and import again if needed`,
   list_duplicates: (count: number) => `${count} of the codes are given more than once; nothing was changed`,
   list_unrelated: (list: string) =>
     `this file has none of the codes of ${list}, so it is probably another game's; import it as a new list, with another name`,
   list_of_other_game: (list: string) =>
     `these are the codes of ${list}, which is for another game; export the right game, or add this game to that list`,
-  list_large_removal: (list: string, removed: number) => `this would remove ${removed} codes from ${list}, and must be confirmed`,
+  list_large_removal: (list: string, removed: number) =>
+    `this would remove ${removed} codes from ${list}; check that the file is complete, and confirm it`,
   list_places_short: (event: string, needed: number, remaining: number) =>
     `the list needs ${needed} more places for ${event}, but only ${remaining} are left; raise the capacity, or let the list only be counted`,
   list_places_lent: (event: string, needed: number, remaining: number) =>
