@@ -18,7 +18,7 @@ import { buildAppCommand, launchApp } from './harness/launch';
 import { execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
-import { createManager, goToScreen, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
+import { createManager, goToScreen, HUMAN_PACE, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
 import { enterManagerPin, openFlowFromNotice } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
@@ -174,7 +174,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
         await tapButtons(page, 'Tomorrow');
         await expect(page.getByLabel('Starts')).toHaveValue(/T19:00$/);
         // The year field must take only four digits, so that the following digits go into the hour field.
-        await page.getByLabel('Starts').pressSequentially('122620990730P');
+        await page.getByLabel('Starts').pressSequentially('122620990730P', HUMAN_PACE);
         await expect(page.getByLabel('Starts')).toHaveValue('2099-12-26T19:30');
         await page.getByLabel('Starts').clear();
       }

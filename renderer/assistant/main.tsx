@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { queryClient } from '../api/queries';
 import { applySettings } from '../api/useSettings';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
+import { interceptScans } from '../input/useScan';
 import { Assistant } from './Assistant';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
@@ -13,6 +14,7 @@ import '../ui/page.css';
 import './assistant.css';
 
 applySettings();
+interceptScans();
 createRoot(document.getElementById('root')!).render(
   <StrictMode>
     <QueryClientProvider client={queryClient}>

@@ -7,6 +7,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
+import { messageFields } from '../../shared/i18n/messages';
 import { send } from '../api/call';
 import { getSiteTime } from '../api/clock';
 import { routeQuery } from '../api/queries';
@@ -17,7 +18,7 @@ import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { useResumedChoice } from '../features/useResumedChoice';
 import { ignoreDoubleTap } from '../input/touch';
-import { useScan, useScannerField } from '../input/useScan';
+import { useGateScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -37,6 +38,7 @@ const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
 const REPEAT_WINDOW_MS = 3_000;
 /** Each repeat extends the window. Their number is limited, so that a ticket can't be handed back again and again. */
 const REPEATS_MAX = 3;
+const INCOMPLETE_SCAN: Response = { ok: false, op: 'admit', reason: 'bad_code', ...messageFields('code_incomplete') };
 
 interface Scan {
   readonly key: number;
@@ -163,10 +165,9 @@ export function GateScreen({ view }: { view: KioskView }) {
     if (parseTicketNumber(text) !== null) resetInput(text);
     else if (text.trim() !== '') scan({ code: text.trim() });
   };
-  useScan((code) => scan({ code }), {
-    numbersOnly: true,
-    takesHeads: true,
-    onScanningChange(isNowReading) {
+  useGateScan(
+    (code) => (code === null ? void showOutcome({}, false, Promise.resolve(INCOMPLETE_SCAN)) : scan(code)),
+    (isNowReading) => {
       setReading(isNowReading);
       const last = lastPassage.current;
       if (isNowReading) {
@@ -177,7 +178,7 @@ export function GateScreen({ view }: { view: KioskView }) {
         last.readAt = performance.now();
       }
     },
-  });
+  );
   /** Undoes a scan. A check-out is undone by checking in again. */
   const undo = ({ ticket, response }: Scan) => {
     const wasCheckOut = response.ok && response.op === 'admit' && response.action === 'out';

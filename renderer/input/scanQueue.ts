@@ -1,11 +1,22 @@
+import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
-import { BARCODE_LENGTH, type ScannedText, sliceText } from './scanner';
+import { matches, type ScannedText, sliceText } from './layouts';
+import { BARCODE_LENGTH, listTicketCodes, type RawScan, TICKET_PATTERN } from './scanner';
+
+export interface Scan extends ScannedText {
+  /**
+   * - `ticket`: a ticket code of this program, in capitals and without what the scanner has added.
+   * - `foreign`: anything else that ended with Enter or Tab, exactly as it was typed.
+   * - `incomplete`: it may lack its end. Only a ticket's signature can prove that it is whole, so this must admit nobody.
+   */
+  readonly kind: 'ticket' | 'foreign' | 'incomplete';
+}
 
 interface ScanReceiver {
   onScanningChange(isReading: boolean): void;
   /** Offers the head of a code. Resolves with the length of the whole code if the head is enough and has been taken, or else with null. */
   takeHead(head: string): Promise<number | null>;
-  takeScan(reading: ScannedText): Promise<void>;
+  takeScan(scan: Scan): Promise<void>;
 }
 
 /** Delivers what a `ScanReader` reads, in order, and each code once: either its head, or all of it. */
@@ -31,17 +42,9 @@ export class ScanQueue {
     });
   }
 
-  end(readings: readonly ScannedText[]): void {
+  end(scan: RawScan): void {
     this.enqueue(async () => {
-      const { takenLength } = this;
-      for (const [index, reading] of readings.entries()) {
-        if (index > 0 || takenLength === null) await this.receiver.takeScan(reading);
-        else {
-          // What runs on after the code is another guest's barcode, which must not pass under the verdict for this one.
-          const rest = sliceText(reading, takenLength);
-          if (Math.max(rest.usLayout.length, rest.localLayout.length) >= BARCODE_LENGTH.min) await this.receiver.takeScan(rest);
-        }
-      }
+      for (const part of splitScan(scan, this.takenLength)) await this.receiver.takeScan(part);
       this.receiver.onScanningChange(false);
     });
   }
@@ -49,4 +52,18 @@ export class ScanQueue {
   private enqueue(step: () => void | Promise<void>): void {
     this.deliveries = this.deliveries.then(step);
   }
+}
+
+/** Returns what is left to deliver of a scan. There are several parts if only other characters separate its ticket codes. */
+function splitScan(scan: RawScan, takenLength: number | null): Scan[] {
+  const toScan = (text: ScannedText, kind: Scan['kind']) => ({ ...sliceText(text, 0, CODE_LENGTH_MAX), kind });
+  if (takenLength === null && !matches(scan, TICKET_PATTERN))
+    return [toScan(scan, scan.isTerminated && scan.localLayout.trim() !== '' ? 'foreign' : 'incomplete')];
+  return listTicketCodes(scan).flatMap((code, index) => {
+    const isTaken = index === 0 && takenLength !== null;
+    // What runs on after the code is another guest's barcode, which must not pass under the verdict for this one.
+    const text = isTaken ? sliceText(code, takenLength) : code;
+    if (isTaken && Math.max(text.usLayout.length, text.localLayout.length) < BARCODE_LENGTH.min) return [];
+    return toScan(text, matches(text, TICKET_PATTERN) ? 'ticket' : 'incomplete');
+  });
 }

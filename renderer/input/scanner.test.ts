@@ -1,7 +1,15 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
-import { type ExpectedInput, INITIAL_TYPING_STATE, type ScannedText, ScanReader, type TypingState, trackTyping } from './scanner';
+import {
+  type ExpectedInput,
+  INITIAL_TYPING_STATE,
+  listTicketCodes,
+  type RawScan,
+  ScanReader,
+  type TypingState,
+  trackTyping,
+} from './scanner';
 import { ScanQueue } from './scanQueue';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
@@ -19,7 +27,7 @@ function keyPress(character: string, timeStamp: number, layout: string = US_LAYO
   const kind = /\d/.test(character) ? 'Digit' : 'Key';
   return character.length > 1
     ? { key: character, code: character, timeStamp }
-    : { key: layout[US_LAYOUT.indexOf(character)]!, code: kind + character, timeStamp };
+    : { key: layout[US_LAYOUT.indexOf(character)]!, code: kind + character, shiftKey: kind === 'Key', timeStamp };
 }
 
 /** Types the keys at a fixed interval, and returns for each whether it is attributed to a scanner. */
@@ -93,14 +101,15 @@ describe('the reader', () => {
 
   /** Presses the keys, and waits. Returns what was read, and the keys that got through to the page. */
   function type(keys: readonly string[], pace: readonly number[], expected: ExpectedInput = 'anything', layout?: string) {
-    const readings: ScannedText[] = [];
-    const reader = new ScanReader({ onBurst() {}, onStart() {}, onHead() {}, onEnd: (more) => readings.push(...more) });
+    const scans: RawScan[] = [];
+    const reader = new ScanReader({ onBurst() {}, onStart() {}, onHead() {}, onEnd: (scan) => scans.push(scan) });
     const passed = keys.filter((key, index) => {
       vi.advanceTimersByTime(pace[index % pace.length]!);
       if (/^[A-Z]$/.test(key)) reader.read(toEvent('Shift'), expected);
       return !reader.read(toEvent(key, layout), expected);
     });
     vi.runAllTimers();
+    const readings = scans.flatMap((scan) => (listTicketCodes(scan).length > 0 ? listTicketCodes(scan) : scan));
     return { readings, codes: readings.map(({ usLayout }) => usLayout), passed: passed.join(' ') };
   }
 
@@ -155,6 +164,9 @@ describe('the reader', () => {
     ['a code', CODE, 150, 'anything'],
     ['a ticket number', '1000000', 60, 'numbers'],
     ['a sale number', '104233.1001', 60, 'numbers'],
+    ['a sale number with a dash', '34-1', 60, 'numbers'],
+    ['a student’s number', '912345678', 150, 'numbers'],
+    ['a reason', '50% off; 20 tickets;3 kids? call +18055550123', 60, 'anything'],
     ['a stray word', 'hello', 150, 'numbers'],
   ] as const)('leaves a person alone who types %s', (_, text, pauseMs, expected) => {
     const keys = [...text, 'Tab', 'Enter'];
@@ -192,7 +204,7 @@ describe('the reader', () => {
         onBurst() {},
         onStart: () => queue.start(),
         onHead: (head) => queue.addHead(head),
-        onEnd: (readings) => queue.end(readings),
+        onEnd: (scan) => queue.end(scan),
       });
       const wasReading: boolean[] = [];
       for (const event of events) {
@@ -214,7 +226,10 @@ describe('the reader', () => {
       const keys = [...known, 'Enter', ...unknown, 'Enter'];
       // A scanner that is set to the machine's layout presses whichever key has the character.
       const findKey = (key: string) => (key.length === 1 ? toEvent(US_LAYOUT[layout.indexOf(key)] ?? ';').code : key);
-      for (const events of [keys.map((key) => toEvent(key, layout)), keys.map((key) => ({ key, code: findKey(key) }))])
+      for (const events of [
+        keys.map((key) => toEvent(key, layout)),
+        keys.map((key) => ({ key, code: findKey(key), shiftKey: /^[A-Z]$/.test(key) })),
+      ])
         expect((await scanAtGate(events)).taken).toEqual([
           { texts: [toHead(known)], keys: CODE_HEAD_LENGTH },
           { texts: expect.arrayContaining([unknown]), keys: keys.length },

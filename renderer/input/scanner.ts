@@ -1,5 +1,6 @@
-import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../../shared/domain/codes';
+import { decodeKeys, hasControl, isCharacter, type Key, matches, type ScannedText, sliceText } from './layouts';
 
 /** A pause this long ends a burst of key presses. Only a person pauses this long: a scanner sends a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
@@ -24,12 +25,23 @@ const CODE_LENGTH_MIN = 120;
 /** The number of leading characters that all of a site's ticket codes share: `CODE_PREFIX` and part of the site's hash. */
 const SITE_PREFIX_LENGTH = 6;
 const CODE_PATTERN = new RegExp(`${CODE_PREFIX}[A-Z\\d]*`, 'g');
-/** Matches a complete or partly typed ticket number (12) or sale number (34.1). */
-const NUMBER_PATTERN = /^\d{0,7}([.,]\d{0,5})?$/;
+/** What follows the prefix in a whole ticket code: Crockford's base32. */
+const CODE_BODY = `[0-9A-HJKMNP-TV-Z]{${CODE_LENGTH_MIN - CODE_PREFIX.length}}`;
+/** Matches a whole ticket code, all in one case. Another shop's code may contain the prefix, but it is shorter, or has mixed case. */
+export const TICKET_PATTERN = new RegExp(`${CODE_PREFIX}${CODE_BODY}|${(CODE_PREFIX + CODE_BODY).toLowerCase()}`);
+/** Matches a complete or partly typed ticket number (12) or sale number (34-1). */
+const NUMBER_PATTERN = /^\d{0,7}([-.,]\d{0,5})?$/;
+/** Magnetic tracks (ISO 7811) begin with `%`, `;` or `+`, and end with `?`. The third never comes alone, and looks like a phone number. */
+const TRACK_PATTERNS = {
+  /** The beginning of a track, which a person types only into a text. */
+  start: /(?:%[A-Z]?|;)\d/,
+  /** Enough of a track to tell it from a text: the digits that name a card's issuer, a whole track, or a reader's mark for an error. */
+  certain: /(?:%[A-Z]?|;)\d[\d=^]{5}|[%;][\dA-Z][^a-z?]{4,}\?|[%;+]E\?/,
+  /** A line of whole tracks. */
+  line: /^[%;].*\?$/,
+};
 /** How many extra terminator keys may follow the one that ends a scan. For example, a scanner may send CR and then LF. */
 const EXTRA_TERMINATORS_MAX = 2;
-
-type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'> & Partial<Pick<KeyboardEvent, 'ctrlKey' | 'repeat'>>;
 
 /** Returns the letter or digit on this physical key in the US layout, or an empty string if it has neither. */
 function getUsLayoutCharacter({ key, code }: Key): string {
@@ -62,35 +74,36 @@ export function trackTyping(state: TypingState, key: Key): TypingState {
 }
 
 /**
- * Scanned text, decoded with both the US and the machine's keyboard layout. Both are needed, because most scanners emulate a US keyboard
- * but some are set to the machine's layout. With the wrong layout, characters change: US and German swap Y and Z, for example.
+ * The kind of input that the page expects from a person. The more restricted the input, the sooner a scan can be recognised. `keys` is for
+ * shortcuts, amounts and PINs, and `numbers` for the numbers of tickets and sales.
  */
-export interface ScannedText {
-  readonly usLayout: string;
-  readonly localLayout: string;
-}
+export type ExpectedInput = 'numbers' | 'date' | 'keys' | 'anything';
 
-/** The kind of input that the focused element expects from a person. The more restricted the input, the sooner a scan can be recognised. */
-export type ExpectedInput = 'numbers' | 'date' | 'anything';
+/** All that a scanner or a card reader has typed for one guest. The lines of a swipe are joined. */
+export interface RawScan extends ScannedText {
+  /** True if it ended with Enter or Tab. */
+  readonly isTerminated: boolean;
+}
 
 export interface ScanListener {
   /** Called on the first character of a burst of keys, before it is known whether a person or a scanner is typing. */
   onBurst(): void;
   /** Called when the burst is recognised as a scan, and whenever another ticket of the site follows with no terminator before it. */
   onStart(): void;
-  /** Called at most once between `onStart` and `onEnd`, as soon as the head of the scan's first code has arrived. */
+  /** Called at most once between `onStart` and `onEnd`, as soon as what may be the head of a ticket code has arrived. */
   onHead(head: ScannedText): void;
-  /** Called when the scan ends. There are several readings if only other characters separate its codes. */
-  onEnd(readings: readonly ScannedText[]): void;
+  onEnd(scan: RawScan): void;
 }
 
-/** Detects barcode scanner input in the page's stream of key presses. */
+/** Detects the input of barcode scanners and card readers in the page's stream of key presses. */
 export class ScanReader {
   /** Whether a scan has been recognised and is not over yet. */
   isReading = false;
-  /** The characters of the current burst, and when each arrived. */
-  private burst = { usLayout: '', localLayout: '', times: [] as number[] };
+  /** The keys of the current burst that type characters. */
+  private burst: Key[] = [];
   private hasHead = false;
+  /** When the last line of a swipe ended, as long as another track may follow it. */
+  private lineEndedAt: number | null = null;
   /** Used to swallow extra terminator keys after a scan. Up to `keysLeft` of them are ignored until the time `until`. */
   private trailingKeys = { until: 0, keysLeft: 0 };
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -100,107 +113,144 @@ export class ScanReader {
   /** Processes a key press, and returns true if it belongs to a scan. Returns false for the first few keys, before a scan is recognised. */
   read(key: Key, expected: ExpectedInput): boolean {
     if (key.repeat || MODIFIERS.has(key.key)) return this.isReading;
-    if (isTerminator(key) && this.isReading) {
-      this.finish(key.timeStamp);
+    if (isCharacter(key)) {
+      this.addCharacter(key, expected);
+      return this.isReading;
+    }
+    const at = key.timeStamp;
+    // The shortest code of a guest list is recognised only together with its Enter.
+    if (!this.isReading && isLineEnd(key) && isFasterThan([...this.burst, key], BARCODE_LENGTH.min, FAST_PAUSE_MS)) this.start();
+    if (this.isReading) {
+      const text = decodeKeys(this.burst);
+      if (isLineEnd(key) && matches(text, TRACK_PATTERNS.line)) {
+        this.lineEndedAt = at;
+        this.finishAfter(at, this.isFast() ? HUMAN_PAUSE_MS : SCAN_TIMEOUT_MS);
+      } else if (isLineEnd(key) || (isControlCharacter(key) && matches(text, TICKET_PATTERN))) this.finish(at, isLineEnd(key));
       return true;
     }
-    if (isTerminator(key) && key.timeStamp < this.trailingKeys.until && this.trailingKeys.keysLeft > 0) {
+    if ((isLineEnd(key) || isControlCharacter(key)) && at < this.trailingKeys.until && this.trailingKeys.keysLeft > 0) {
       this.trailingKeys.keysLeft -= 1;
       return true;
     }
-    if (!key.ctrlKey && (key.key.length === 1 || key.key === 'Dead')) this.addCharacter(key, expected);
-    else if (!this.isReading) this.clear();
-    return this.isReading;
+    this.burst = [];
+    return false;
   }
 
   private addCharacter(key: Key, expected: ExpectedInput): void {
     const at = key.timeStamp;
-    const mayBeCode = [this.burst.usLayout, this.burst.localLayout].some(
-      (text) => /QK?$/i.test(text) || extractTicketCodes(text).length > 0,
-    );
-    const pauseMs = at - (this.burst.times.at(-1) ?? Number.NEGATIVE_INFINITY);
-    if (!this.isReading && pauseMs >= (mayBeCode ? SCAN_TIMEOUT_MS : HUMAN_PAUSE_MS)) {
-      this.clear();
+    if (this.lineEndedAt !== null && !this.beginsNextTrack(key)) this.finish(at, true);
+    this.lineEndedAt = null;
+    if (!this.isReading && !this.continuesBurst(at, expected)) {
+      this.burst = [];
       this.listener.onBurst();
     }
-    const { burst } = this;
-    burst.usLayout += getUsLayoutCharacter(key) || ' ';
-    burst.localLayout += key.key === 'Dead' ? ' ' : key.key;
-    burst.times.push(at);
+    this.burst.push(key);
     this.trailingKeys.keysLeft = 0;
+    const text = decodeKeys(this.burst);
     if (!this.isReading) {
-      if (!this.isScan(expected)) return;
-      this.isReading = true;
-      this.listener.onStart();
+      if (!this.isScan(text, expected)) return;
+      this.start();
     }
-    if (endsWithNextCode(burst.usLayout) || endsWithNextCode(burst.localLayout)) {
-      this.report(sliceText(burst, 0, -SITE_PREFIX_LENGTH));
-      this.burst = { ...sliceText(burst, -SITE_PREFIX_LENGTH), times: burst.times.slice(-SITE_PREFIX_LENGTH) };
-      this.listener.onStart();
-    }
-    if (!this.hasHead) this.reportHead();
-    // Use a shorter timeout if a fast scanner has already sent enough characters for a whole code, so that the guest is not kept waiting.
-    const quietMs = this.isFasterThan(CODE_LENGTH_MIN, FAST_PAUSE_MS) ? HUMAN_PAUSE_MS : SCAN_TIMEOUT_MS;
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.finish(at + quietMs), quietMs);
+    if (endsWithNextCode(text)) {
+      const next = this.burst.splice(-SITE_PREFIX_LENGTH);
+      this.report(false);
+      this.burst = next;
+      this.start();
+    } else if (!this.hasHead) this.reportHead(text);
+    // Use a shorter timeout if a fast scanner has already sent a whole ticket code, so that the guest is not kept waiting.
+    const isWhole = matches(text, TICKET_PATTERN) && isFasterThan(this.burst, CODE_LENGTH_MIN, FAST_PAUSE_MS);
+    this.finishAfter(at, isWhole ? HUMAN_PAUSE_MS : SCAN_TIMEOUT_MS);
   }
 
-  private reportHead(): void {
-    const [code] = listReadings(this.burst);
+  /** A stall must not cut off what may be the beginning of a code or a track. The rest of a student's number may be another student's. */
+  private continuesBurst(at: number, expected: ExpectedInput): boolean {
+    const pauseMs = at - (this.burst.at(-1)?.timeStamp ?? Number.NEGATIVE_INFINITY);
+    if (pauseMs < HUMAN_PAUSE_MS) return true;
+    return pauseMs < SCAN_TIMEOUT_MS && (expected === 'numbers' || matches(decodeKeys(this.burst), /QK?$|QK3|[%;](?! )/i));
+  }
+
+  /** A slow reader may still be typing when the next guest swipes, so there a track like the first one belongs to another card. */
+  private beginsNextTrack(key: Key): boolean {
+    const [first, next] = [decodeKeys(this.burst.slice(0, 1)), decodeKeys([key])];
+    return matches(next, /[;+]/) && (this.isFast() || first.usLayout !== next.usLayout);
+  }
+
+  private reportHead(text: ScannedText): void {
+    const [code] = listTicketCodes(text);
     if (code === undefined || Math.max(code.usLayout.length, code.localLayout.length) < CODE_HEAD_LENGTH) return;
     this.hasHead = true;
     this.listener.onHead(sliceText(code, 0, CODE_HEAD_LENGTH));
   }
 
-  private isScan(expected: ExpectedInput): boolean {
-    const { usLayout, localLayout } = this.burst;
-    if (this.isFasterThan(BARCODE_LENGTH.min, FAST_PAUSE_MS)) return true;
-    if (expected === 'numbers') return !NUMBER_PATTERN.test(localLayout) && this.isFasterThan(CODE_PREFIX.length, SLOW_PAUSE_MS);
-    if (extractTicketCodes(usLayout).length + extractTicketCodes(localLayout).length > 0)
-      return this.isFasterThan(SITE_PREFIX_LENGTH, SLOW_PAUSE_MS);
-    return (
-      expected !== 'date' && /^\d+$/.test(usLayout.slice(-BARCODE_LENGTH.usual)) && this.isFasterThan(BARCODE_LENGTH.usual, SLOW_PAUSE_MS)
-    );
-  }
-
-  /** Reports whether the last `count` characters came with an average pause below `pauseMs`. */
-  private isFasterThan(count: number, pauseMs: number): boolean {
-    const { times } = this.burst;
-    return times.length >= count && times.at(-1)! - times.at(-count)! < pauseMs * (count - 1);
-  }
-
-  private finish(at: number): void {
+  private isScan(text: ScannedText, expected: ExpectedInput): boolean {
     const { burst } = this;
+    if (this.isFast() || matches(text, TRACK_PATTERNS.certain)) return true;
+    if (expected !== 'anything' && matches(text, TRACK_PATTERNS.start)) return true;
+    if (expected === 'numbers') {
+      // A person may type a student's number, and is not that fast throughout.
+      const count = matches(text, /^\d+$/) ? Math.min(burst.length, BARCODE_LENGTH.usual) : CODE_PREFIX.length;
+      return !NUMBER_PATTERN.test(text.localLayout) && isFasterThan(burst, count, SLOW_PAUSE_MS);
+    }
+    if (listTicketCodes(text).length > 0) return isFasterThan(burst, SITE_PREFIX_LENGTH, SLOW_PAUSE_MS);
+    const isBarcode = matches(sliceText(text, -BARCODE_LENGTH.usual), /^\d+$/);
+    return expected !== 'date' && isBarcode && isFasterThan(burst, BARCODE_LENGTH.usual, SLOW_PAUSE_MS);
+  }
+
+  private isFast(): boolean {
+    return isFasterThan(this.burst, BARCODE_LENGTH.min, FAST_PAUSE_MS);
+  }
+
+  private start(): void {
+    this.isReading = true;
+    this.listener.onStart();
+  }
+
+  private finishAfter(at: number, quietMs: number): void {
     clearTimeout(this.timer);
-    this.clear();
+    this.timer = setTimeout(() => this.finish(this.lineEndedAt ?? at + quietMs, this.lineEndedAt !== null), quietMs);
+  }
+
+  private finish(at: number, isTerminated: boolean): void {
+    clearTimeout(this.timer);
     this.isReading = false;
+    this.lineEndedAt = null;
     this.trailingKeys = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
-    this.report(burst);
+    this.report(isTerminated);
   }
 
-  private report(scan: ScannedText): void {
-    const readings = listReadings(scan);
-    const text = scan.localLayout.slice(0, CODE_LENGTH_MAX);
+  private report(isTerminated: boolean): void {
+    const text = decodeKeys(this.burst);
+    this.burst = [];
     this.hasHead = false;
-    this.listener.onEnd(readings.length > 0 ? readings : [{ usLayout: text, localLayout: text }]);
-  }
-
-  private clear(): void {
-    this.burst = { usLayout: '', localLayout: '', times: [] };
+    this.listener.onEnd({ ...text, isTerminated });
   }
 }
 
-const MODIFIERS = new Set(['Shift', 'Control', 'CapsLock', 'NumLock', 'AltGraph']);
+const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'CapsLock', 'NumLock', 'AltGraph']);
 
-/**
- * Whether a key can end a scan. Scanners send CR as Enter or Ctrl-M. They send LF as Enter, Ctrl-J or the down arrow. Other control
- * characters arrive as Ctrl plus a letter.
- */
-function isTerminator(key: Key): boolean {
-  return ['Enter', 'Tab', 'ArrowDown'].includes(key.key) || (key.ctrlKey === true && /^[a-z]$/i.test(key.key));
+/** Reports whether the last `count` keys came with an average pause below `pauseMs`. */
+function isFasterThan(keys: readonly Key[], count: number, pauseMs: number): boolean {
+  return keys.length >= count && keys.at(-1)!.timeStamp - keys.at(-count)!.timeStamp < pauseMs * (count - 1);
 }
 
-/** Extracts the ticket codes from scanned text. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */
+/** Scanners send CR as Enter or Ctrl-M, LF as Enter, Ctrl-J or the down arrow, and a tab as Tab or Ctrl-I. */
+function isLineEnd(key: Key): boolean {
+  // After a dead key, only `code` may tell which key it is.
+  const isNamed = [key.key, key.code].some((name) => ['Enter', 'Tab', 'ArrowDown'].includes(name));
+  return isNamed || (hasControl(key) && /^[ijm]$/i.test(key.key));
+}
+
+/** Control characters, such as STX and ETX, arrive as Ctrl plus a letter. */
+function isControlCharacter(key: Key): boolean {
+  return hasControl(key) && /^[a-z]$/i.test(key.key);
+}
+
+/** Reports whether a scan contains a magnetic track, or a part of one. */
+export function hasTrack(text: ScannedText): boolean {
+  return matches(text, TRACK_PATTERNS.start) || matches(text, /[%;+].*\?/);
+}
+
+/** Extracts what may be ticket codes. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */
 function extractTicketCodes(text: string): string[] {
   return text.toUpperCase().match(CODE_PATTERN) ?? [];
 }
@@ -209,21 +259,24 @@ function extractTicketCodes(text: string): string[] {
  * Reports whether a text ends with the start of a second code, which is where the first `SITE_PREFIX_LENGTH` characters recur. Looking for
  * `CODE_PREFIX` alone would not work, because about one code in a hundred also contains it by chance.
  */
-function endsWithNextCode(text: string): boolean {
-  const [code = ''] = extractTicketCodes(text.slice(0, -SITE_PREFIX_LENGTH));
-  return code.length >= SITE_PREFIX_LENGTH && text.toUpperCase().endsWith(code.slice(0, SITE_PREFIX_LENGTH));
+function endsWithNextCode({ usLayout, localLayout }: ScannedText): boolean {
+  return [usLayout, localLayout].some((text) => {
+    const [first, next] = [text.slice(0, -SITE_PREFIX_LENGTH), text.slice(-SITE_PREFIX_LENGTH).toUpperCase()];
+    if (!next.startsWith(CODE_PREFIX) || !extractTicketCodes(first)[0]?.startsWith(next)) return false;
+    // Another shop's code has small letters, and must not be cut.
+    return TICKET_PATTERN.test(first) || !/[a-z]/.test(usLayout);
+  });
 }
 
-/** Pairs the codes in the two layouts. The layout with the longest code says how many there are, because a wrong one breaks codes apart. */
-function listReadings(text: ScannedText): ScannedText[] {
+/**
+ * Returns what may be ticket codes, in capitals. The layout with the longest code says how many there are, because a wrong one breaks codes
+ * apart.
+ */
+export function listTicketCodes(text: ScannedText): ScannedText[] {
   const [usLayout, localLayout] = [extractTicketCodes(text.usLayout), extractTicketCodes(text.localLayout)];
   const measure = (codes: readonly string[]) => Math.max(0, ...codes.map(({ length }) => length));
   return (measure(usLayout) >= measure(localLayout) ? usLayout : localLayout).map((code, index) => ({
     usLayout: usLayout[index] ?? code,
     localLayout: localLayout[index] ?? code,
   }));
-}
-
-export function sliceText({ usLayout, localLayout }: ScannedText, start: number, end?: number): ScannedText {
-  return { usLayout: usLayout.slice(start, end), localLayout: localLayout.slice(start, end) };
 }

@@ -2,44 +2,62 @@ import type { RefObject } from 'react';
 import { call, send } from '../api/call';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { type ExpectedInput, INITIAL_TYPING_STATE, type ScannedText, ScanReader, trackTyping } from './scanner';
-import { ScanQueue } from './scanQueue';
+import { type ExpectedInput, hasTrack, INITIAL_TYPING_STATE, ScanReader, trackTyping } from './scanner';
+import { type Scan, ScanQueue } from './scanQueue';
 import { writeField } from './writeField';
 
-interface ScanOptions {
-  /** True if only ticket and sale numbers are typed by hand on this screen. This allows even a short or slow scan to be recognised. */
-  readonly numbersOnly?: boolean;
-  /** True if `onCode` should get only the head of a code that the kiosk knows, without waiting for the rest, which is swallowed. */
-  readonly takesHeads?: boolean;
-  /** Called when a scan has been recognised, and again when it has been delivered. */
+/** A scan as the requests `admit` and `verify` take it. */
+export interface ScannedCode {
+  readonly code: string;
+  readonly otherLayout?: string;
+}
+
+/** Gets every scan, or null for one that is incomplete. It may be a bank card, so it must not be shown or kept. */
+type CardHandler = (scan: ScannedCode | null) => void;
+
+interface Receiver {
+  readonly onCode?: (code: string) => void;
+  readonly onCard?: CardHandler;
   readonly onScanningChange?: (isReading: boolean) => void;
 }
 
-let screen: (ScanOptions & { readonly onCode: (code: string) => void }) | null = null;
-let dialogHandler: ((code: string) => void) | null = null;
+const receivers: Record<'screen' | 'dialog', Receiver | null> = { screen: null, dialog: null };
 let ignoredHandler: ((isBlockedByDialog: boolean) => void) | null = null;
 
-/**
- * Calls `onCode` with the text of each scan, regardless of which element has the focus. The text may be any barcode, not only a ticket
- * code. While a dialog is open, `onCode` is not called; the dialog can receive scans with `useDialogScan`.
- */
-export function useScan(onCode: (code: string) => void, options: ScanOptions = {}): void {
+function useReceiver(place: keyof typeof receivers, receiver: Receiver): void {
   useEffect(() => {
-    screen = { ...options, onCode };
+    receivers[place] = receiver;
     return () => {
-      screen = null;
+      receivers[place] = null;
     };
   });
+}
+
+/**
+ * Calls `onCode` with the text of each scan, regardless of which element has the focus. The text may be any barcode, but is never a
+ * magnetic track. While a dialog is open, `onCode` is not called; the dialog can receive scans with `useDialogScan`.
+ */
+export function useScan(onCode: (code: string) => void): void {
+  useReceiver('screen', { onCode });
 }
 
 /** Like `useScan`, but for use in a dialog. */
 export function useDialogScan(onCode: (code: string) => void): void {
-  useEffect(() => {
-    dialogHandler = onCode;
-    return () => {
-      dialogHandler = null;
-    };
-  });
+  useReceiver('dialog', { onCode });
+}
+
+/**
+ * Receives the scans and swipes at the gate. Only numbers are typed by hand there, so even a short or slow scan is recognised. Of a ticket
+ * that the kiosk knows, `onCard` gets only the head, without waiting for the rest, which is swallowed.
+ * @param onScanningChange called when a scan has been recognised, and again when it has been delivered
+ */
+export function useGateScan(onCard: CardHandler, onScanningChange: (isReading: boolean) => void): void {
+  useReceiver('screen', { onCard, onScanningChange });
+}
+
+/** Receives the scans and swipes in a dialog. */
+export function useCardScan(onCard: CardHandler): void {
+  useReceiver('dialog', { onCard });
 }
 
 /** Calls `onIgnored` for each scan that neither the screen nor a dialog takes, so that the clerk can be told. */
@@ -56,7 +74,7 @@ export function useIgnoredScan(onIgnored: (isBlockedByDialog: boolean) => void):
 let fieldSnapshot: { readonly element: Element; readonly value: string | null } | null = null;
 
 const queue = new ScanQueue({
-  onScanningChange: (isReading) => screen?.onScanningChange?.(isReading),
+  onScanningChange: (isReading) => receivers.screen?.onScanningChange?.(isReading),
   takeHead,
   takeScan: dispatchScan,
 });
@@ -73,7 +91,7 @@ const reader = new ScanReader({
     queue.start();
   },
   onHead: (head) => queue.addHead(head),
-  onEnd: (readings) => queue.end(readings),
+  onEnd: (scan) => queue.end(scan),
 });
 
 /** Reports whether a scanner is typing right now. */
@@ -81,13 +99,27 @@ export function isScanning(): boolean {
   return reader.isReading;
 }
 
-/** Intercepts a scanner's key presses, so that they type nothing, submit nothing, press no button and leave the focus where it is. */
+/**
+ * Intercepts the key presses of scanners and card readers, so that they type nothing, submit nothing, press no button and leave the focus
+ * where it is. Every page must call this: it is what keeps a bank card's tracks out of all fields.
+ */
 export function interceptScans(): void {
   let typing = INITIAL_TYPING_STATE;
+  /** On Windows, a scanner may type each character as Alt and a number on the numpad. Only `keypress` then tells the character. */
+  let isAltCode = false;
+  document.addEventListener(
+    'keypress',
+    (event) => {
+      const key = { key: event.key, code: '', timeStamp: event.timeStamp };
+      if (isAltCode && reader.read(key, getExpectedInput(document.activeElement))) event.preventDefault();
+    },
+    true,
+  );
   document.addEventListener(
     'keydown',
     (event) => {
-      if (event.metaKey || event.altKey) return;
+      isAltCode = event.altKey && !event.ctrlKey && /^Numpad\d$/.test(event.code);
+      if (event.metaKey || isAltCode) return;
       const { activeElement: element } = document;
       if (reader.read(event, getExpectedInput(element))) {
         typing = INITIAL_TYPING_STATE;
@@ -95,7 +127,7 @@ export function interceptScans(): void {
         event.stopPropagation();
         return;
       }
-      if (event.ctrlKey || event.repeat) return;
+      if (event.ctrlKey || event.altKey || event.repeat) return;
       // Nobody types text while a button has the focus, so any letter or long number must come from a scanner. This check stops a scan from
       // pressing the button even if the scan is too short or too slow for `reader` to recognise.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : INITIAL_TYPING_STATE;
@@ -107,27 +139,34 @@ export function interceptScans(): void {
 
 function getExpectedInput(element: Element | null): ExpectedInput {
   if (element instanceof HTMLInputElement && element.type.startsWith('date')) return 'date';
-  return screen?.numbersOnly && !isDialogOpen() ? 'numbers' : 'anything';
+  if (findGate() !== undefined) return 'numbers';
+  return isTextField(element) && element.type !== 'password' ? 'anything' : 'keys';
+}
+
+function findGate(): CardHandler | undefined {
+  return isDialogOpen() ? undefined : receivers.screen?.onCard;
 }
 
 async function takeHead(head: string): Promise<number | null> {
-  const findHandler = () => (screen?.takesHeads && !isDialogOpen() ? screen.onCode : null);
   // If the kiosk refuses to answer, the whole code is delivered as usual, and the clerk is told why.
-  const length = findHandler() && (await call('codeLength', head).catch(() => null));
-  const handler = findHandler();
-  if (length === null || handler === null) return null;
-  handler(head);
+  const length = findGate() === undefined ? null : await call('codeLength', head).catch(() => null);
+  const onCard = findGate();
+  if (length === null || onCard === undefined) return null;
+  onCard({ code: head });
   return length;
 }
 
-async function dispatchScan({ usLayout, localLayout }: ScannedText): Promise<void> {
-  const findHandler = () => (isDialogOpen() ? dialogHandler : (screen?.onCode ?? null));
-  if (findHandler() === null) return ignoredHandler?.(screen !== null);
-  // If the two keyboard layouts yield different codes, check the signature to find out which one is right.
-  const verification = usLayout === localLayout ? null : await send({ op: 'verify', code: localLayout });
-  const handler = findHandler();
-  if (handler === null) return ignoredHandler?.(screen !== null);
-  handler(verification === null || (!verification.ok && verification.reason === 'bad_code') ? usLayout : localLayout);
+async function dispatchScan(scan: Scan): Promise<void> {
+  const { kind, usLayout, localLayout } = scan;
+  const findReceiver = () => receivers[isDialogOpen() ? 'dialog' : 'screen'];
+  const ignore = () => ignoredHandler?.(isDialogOpen() && receivers.screen !== null);
+  const { onCard, onCode } = findReceiver() ?? {};
+  const differs = usLayout !== localLayout;
+  if (onCard !== undefined) return onCard(kind === 'incomplete' ? null : { code: localLayout, ...(differs && { otherLayout: usLayout }) });
+  if (onCode === undefined || hasTrack(scan)) return ignore();
+  // If the two keyboard layouts yield different ticket codes, check the signature to find out which one is right.
+  const verification = kind === 'ticket' && differs ? await send({ op: 'verify', code: localLayout }) : null;
+  (findReceiver()?.onCode ?? ignore)(verification?.ok === false && verification.reason === 'bad_code' ? usLayout : localLayout);
 }
 
 /** Returns the value of a field, or null if the element is not a field. */
@@ -155,6 +194,6 @@ export function useScannerField(field: RefObject<HTMLInputElement | null>): void
 
 const NON_TEXT_INPUT_TYPES = new Set(['radio', 'checkbox', 'button']);
 
-function isTextField(target: EventTarget | null): boolean {
+function isTextField(target: EventTarget | null): target is HTMLInputElement | HTMLTextAreaElement {
   return target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && !NON_TEXT_INPUT_TYPES.has(target.type));
 }

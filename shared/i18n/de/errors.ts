@@ -386,6 +386,8 @@ export const errors: Catalogue['errors'] = {
   card_lacks_number: () =>
     'die Karte enthält diese Nummer nicht; die Nummer wie auf der Karte gedruckt eingeben und die Karte erneut durchziehen',
   card_rules_full: (list) => `${list} kennt zu viele Arten von Karten; sie vergessen lassen und nur die gebräuchlichen neu anlernen`,
+  code_incomplete: () =>
+    'der Scanner hat vor Enter oder Tab aufgehört; erneut scannen, und wenn das jedes Mal passiert, den Scanner so einstellen, dass er mit Enter endet',
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort oder wurde falsch gelesen; erneut scannen, sonst kein Einlass',
   code_forged: () => 'der Code wurde falsch gelesen, oder das Ticket ist gefälscht; erneut scannen, sonst die Leitung rufen',

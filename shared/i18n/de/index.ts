@@ -1,3 +1,4 @@
+export * from './cards';
 export * from './clerks';
 export { errors, formatMessage, notSelling } from './errors';
 export * from './events';

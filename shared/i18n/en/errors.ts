@@ -390,6 +390,8 @@ export const errors = {
     `the list needs ${needed} more places for ${event}, but only ${remaining} can be had, because a kiosk that holds a reserve does not answer; switch it on`,
   card_lacks_number: () => 'the card does not hold this number; type the number as it is printed on the card, and swipe it again',
   card_rules_full: (list: string) => `${list} knows too many kinds of card; let it forget them, and teach it those that are in use`,
+  code_incomplete: () =>
+    'the scanner stopped before Enter or Tab; scan it again, and if this happens every time, set the scanner to end with Enter',
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
   code_of_other_site: () => 'this ticket is from another site, or was misread; scan it again, and admit nobody if it is refused again',
   code_forged: () => 'this code was misread, or the ticket is forged; scan it again, and call a manager if it is refused again',

@@ -1,3 +1,4 @@
+export * from './cards';
 export * from './clerks';
 export * from './events';
 export * from './flows';

@@ -1,0 +1,144 @@
+import fc from 'fast-check';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
+import { LAYOUT_NAMES, listScannerKeys, type ScannerKey, type ScannerSetup } from '../../shared/testing/scanner';
+import { type ExpectedInput, hasTrack, ScanReader } from './scanner';
+import { type Scan, ScanQueue } from './scanQueue';
+
+beforeEach(() => void vi.useFakeTimers());
+
+/** Presses the keys, and waits. Returns the scans that are delivered, and the keys that get through to the page. */
+async function read(keys: readonly ScannerKey[], pauseMs: number | ((index: number) => number), expected: ExpectedInput = 'numbers') {
+  const scans: Scan[] = [];
+  const queue = new ScanQueue({ onScanningChange() {}, takeHead: async () => null, takeScan: async (scan) => void scans.push(scan) });
+  const reader = new ScanReader({
+    onBurst() {},
+    onStart: () => queue.start(),
+    onHead: (head) => queue.addHead(head),
+    onEnd: (scan) => queue.end(scan),
+  });
+  const passed = keys.filter((key, index) => {
+    vi.advanceTimersByTime(typeof pauseMs === 'number' ? pauseMs : pauseMs(index));
+    return !reader.read({ ...key, timeStamp: Date.now() }, expected);
+  });
+  await vi.runAllTimersAsync();
+  return { scans, passed };
+}
+const listReadings = ({ localLayout, usLayout }: Scan) => [localLayout, usLayout];
+
+const text = (characters: string, minLength: number, maxLength = minLength) =>
+  fc.string({ unit: fc.constantFrom(...characters), minLength, maxLength });
+const join = (...parts: readonly (string | fc.Arbitrary<string>)[]) =>
+  fc.tuple(...parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part))).map((texts) => texts.join(''));
+const [DIGITS, LOWER] = ['0123456789', 'abcdefghijklmnopqrstuvwxyz'];
+const [PRETIX, BASE64] = [`${LOWER}23456789`, `${LOWER}${LOWER.toUpperCase()}${DIGITS}+/`];
+const OUR_PREFIX = fc.constantFrom('qk3', 'QK3', 'Qk3');
+const foreignCode = fc.oneof(
+  text(PRETIX, 12, 64),
+  join(text(PRETIX, 0, 9), 'qk3', text(PRETIX, 9, 52)),
+  join('qk3abc', text(PRETIX, 0, 20), 'qk3abc'),
+  join(text(BASE64, 0, 9), OUR_PREFIX, 'aB', text(BASE64, 186), '=='),
+  join('A-', text(LOWER.toUpperCase() + DIGITS, 7)),
+  join(fc.uuid(), '/', text(BASE64, 43), '='),
+  text(DIGITS, 5, 21),
+);
+const ticketCode = join('QK3A7Y', text('0123456789ABCDEFGHJKMNPQRSTVWXYZ', 138));
+const setup = fc.record({
+  machine: fc.constantFrom(...LAYOUT_NAMES),
+  isLocal: fc.boolean(),
+  capsLock: fc.boolean(),
+  numLock: fc.constantFrom(undefined, true, false),
+});
+const prefix = fc.constantFrom('', '\x02', ']Q1', '\\000026', ']Q2\\000026');
+const ending = fc.constantFrom('\r', '\t', '\r\r', '\r\n', '\n', '\x03\r');
+const RUNS = { numRuns: 200 };
+
+describe('another shop’s code', () => {
+  it('is delivered whole, once and in order, in any layout and with any prefix and ending', async () => {
+    const property = fc.asyncProperty(
+      fc.array(foreignCode, { minLength: 1, maxLength: 2 }),
+      setup,
+      prefix,
+      ending,
+      async (codes, ...rest) => {
+        const [scanner, before, after] = rest;
+        // Five digits are recognised only by the Enter that follows them.
+        fc.pre(after !== '\x03\r' || codes.every(({ length }) => length > 5));
+        const { scans, passed } = await read(listScannerKeys(codes.map((code) => before + code + after).join(''), scanner), 5);
+        expect(scans.map(({ kind }) => kind)).toEqual(codes.map(() => 'foreign'));
+        for (const [index, code] of codes.entries()) {
+          expect(listReadings(scans[index]!)).toContain(before.replace('\x02', '') + code);
+          expect(listPossibleCodes(listReadings(scans[index]!), [])).toContain(normalizeCode(code.replace(/^(.{36})\/.{44}$/, '$1')));
+        }
+        expect(passed.filter(({ key }) => key === 'Enter' || key === 'Tab')).toEqual([]);
+      },
+    );
+    await fc.assert(property, RUNS);
+  });
+
+  it('is incomplete if it just stops', async () => {
+    const property = fc.asyncProperty(foreignCode, setup, prefix, fc.constantFrom('', '\x03'), async (code, scanner, before, after) => {
+      fc.pre(code.length > 5);
+      const { scans } = await read(listScannerKeys(before + code + after, scanner), 5);
+      expect(scans.map(({ kind }) => kind)).toEqual(['incomplete']);
+    });
+    await fc.assert(property, RUNS);
+  });
+
+  it.each([1, 2, 3, 5, 8])('keeps its beginning if the scanner stalls before key %i', async (stalled) => {
+    const { scans } = await read(listScannerKeys('9123456789012345\r'), (index) => (index === stalled ? 900 : 5));
+    expect(scans).toMatchObject([{ kind: 'foreign', usLayout: '9123456789012345' }]);
+  });
+
+  it('has its case if the scanner types capitals with Caps Lock', async () => {
+    const keys = [...'aBcDeFg'].flatMap((key) => [
+      { key: 'CapsLock', code: 'CapsLock' },
+      { key, code: `Key${key.toUpperCase()}` },
+    ]);
+    const { scans } = await read([...keys, ...listScannerKeys('\r')], 5);
+    expect(scans.flatMap(listReadings)).toContain('aBcDeFg');
+  });
+});
+
+it('a ticket code is delivered without what the scanner adds, and needs no ending', async () => {
+  const property = fc.asyncProperty(ticketCode, setup, prefix, fc.oneof(ending, fc.constant('')), async (code, scanner, before, after) => {
+    const { scans } = await read(listScannerKeys(before + code + after, scanner), 5);
+    expect(scans.map(({ kind }) => kind)).toEqual(['ticket']);
+    expect(listReadings(scans[0]!)).toContain(code);
+  });
+  await fc.assert(property, { numRuns: 100 });
+});
+
+describe('a swipe', () => {
+  const [ONE, TWO, THREE] = ['%B4111111111111111^DOE/JO ANN^2806120?', ';4111111111111111=28061208303?', '+0123456789=00?'];
+  const tracks = fc.constantFrom([ONE, TWO], [ONE, TWO, THREE], [ONE], [TWO], [TWO, THREE], ['%E?', TWO], [';1570=912345678=00=6017?']);
+  const expected = fc.constantFrom<ExpectedInput>('numbers', 'date', 'keys', 'anything');
+
+  it('is one scan at any speed and in any number of lines, of which at most five digits reach a text field', async () => {
+    const separator = fc.constantFrom('', '\r', '\r\n', '\t');
+    const pause = fc.constantFrom(2, 30, 80, 200, 450, 900);
+    const property = fc.asyncProperty(tracks, separator, setup, pause, expected, async (lines, between, scanner, pauseMs, input) => {
+      const { scans, passed } = await read(listScannerKeys(`${lines.join(between)}\r`, scanner), pauseMs, input);
+      expect(scans.map(({ kind }) => kind)).toEqual(['foreign']);
+      expect(listReadings(scans[0]!)).toContain(lines.join(''));
+      expect(hasTrack(scans[0]!)).toBe(true);
+      // The sentinel and the format code come first.
+      expect(passed.length).toBeLessThanOrEqual(input === 'anything' ? 7 : 2);
+    });
+    await fc.assert(property, { numRuns: 300 });
+  });
+
+  it.each<[string, number, ScannerSetup]>([
+    [ONE + TWO, 5, {}],
+    [TWO, 80, { machine: 'German' }],
+    ['912345678', 5, {}],
+  ])('is not joined with the next guest’s %s', async (next, pauseMs, scanner) => {
+    const { scans } = await read(listScannerKeys(`${TWO}\r${next}\r`, scanner), pauseMs);
+    expect(scans.map(({ usLayout }) => usLayout)).toEqual([TWO, next]);
+  });
+
+  it('is incomplete, and still a swipe, if it breaks off', async () => {
+    const { scans } = await read(listScannerKeys(`${ONE}\r;41111111`), 5);
+    expect(scans.map((scan) => [scan.kind, hasTrack(scan)])).toEqual([['incomplete', true]]);
+  });
+});
