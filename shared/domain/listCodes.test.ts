@@ -1,0 +1,82 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { LIST_CODE_PATTERN, learnCardRules, listPossibleCodes, normalizeCode } from './listCodes';
+import { cardRulesSchema } from './lists';
+
+const digits = (length: number) => fc.string({ unit: fc.constantFrom(...'0123456789'), minLength: length, maxLength: length });
+
+it('a number loses its leading zeros, and nothing else changes', () => {
+  expect(['0912345678', '000', '0a12', 'Ab+/='].map(normalizeCode)).toEqual(['912345678', '0', '0a12', 'Ab+/=']);
+});
+
+describe('a shop’s code', () => {
+  const ALFIO_ID = '3f2b8c1e-7a4d-4e0b-9c55-0d6e1f2a3b4c';
+  it.each([
+    ['pretix', 'x7qk3mw9tzr4ybn2e5hd8acv6fgj3kpu', null],
+    ['pretix, signed', `AQk3+/${'aB9'.repeat(64)}==`, null],
+    ['Hi.Events', 'A-7KQ2ZXY', null],
+    ['alf.io', `${ALFIO_ID}/${'aB+/'.repeat(10)}xyz=`, ALFIO_ID],
+    ['Eventbrite', '752327123456789012001', null],
+  ])('is found after each prefix, and never by a part or in another case: %s', (_, scan, listed) => {
+    const code = listed ?? scan;
+    expect(code).toMatch(LIST_CODE_PATTERN);
+    for (const prefix of ['', ']Q1', '\\000026', ']Q2\\000026']) expect(listPossibleCodes(['other', prefix + scan], [])).toContain(code);
+    const others = [scan.slice(1), scan.slice(0, -1), `x${scan}`, `${scan}1`, scan.toUpperCase(), code.toLowerCase()];
+    for (const other of others.filter((text) => text !== scan && text !== code)) expect(listPossibleCodes([other], [])).not.toContain(code);
+  });
+});
+
+describe('a campus’s cards', () => {
+  /** What a reader types for a student's number. `serial` is 7 more digits that differ from card to card. */
+  const FORMS: Readonly<Record<string, (number: string, serial: string) => string>> = {
+    'two tracks': (number, serial) =>
+      `%B6397${number}${serial.slice(4)}^CARDHOLDER/UNIVERSITY^2806120?;6397${number}${serial.slice(4)}=2806${serial}?`,
+    'the second field': (number, serial) => `;1570=${number}=00=601770000${serial}?`,
+    'a leading zero': (number) => `;0${number}=?`,
+    'a barcode': (number) => number,
+    'a barcode with more digits': (number, serial) => `21${number}${serial.slice(6)}`,
+  };
+  const student = fc.record({ number: fc.integer({ min: 100_000_000, max: 999_999_999 }).map(String), serial: digits(7) });
+  const toBankCards = (pan: string) => [`%B${pan}^DOE/JOHN^2806101?;${pan}=28061010000?`, `;${pan}=28061010000?`];
+
+  it.each(Object.entries(FORMS))('are all read by the rule of one, which admits no stranger: %s', (_, swipe) => {
+    const property = fc.property(student, student, fc.constantFrom('4111', '5500', '6011', '6398'), (teacher, other, issuer) => {
+      const card = swipe(teacher.number, teacher.serial);
+      // A number such as 111111111 may also be read one digit further left. Trying a second card shows that.
+      fc.pre(card.indexOf(teacher.number) === swipe('#'.repeat(9), teacher.serial).indexOf('#'));
+      const rules = cardRulesSchema.parse(learnCardRules([card], teacher.number));
+      const find = (scan: string) => listPossibleCodes([scan], rules).filter((code) => code !== scan || scan === other.number);
+
+      // So a stranger's card yields only the stranger's number, whatever else is on it.
+      expect(find(swipe(other.number, other.serial))).toEqual([other.number]);
+      // Every card teaches the same rule, so it holds nothing about any of them.
+      expect(rules).toEqual(learnCardRules([swipe('912345678', '7654321')], '912345678'));
+      for (const bankCard of toBankCards(`${issuer}${other.number}${other.serial.slice(4)}`))
+        expect(find(bankCard)).not.toContain(other.number);
+    });
+    fc.assert(property, { numRuns: 200 });
+  });
+
+  it('need no rule if the reader types only the number', () => {
+    for (const scan of ['912345678', '0912345678', ']C0912345678']) expect(learnCardRules([scan], '912345678')).toEqual([]);
+  });
+
+  it('teach nothing if the number is not on the card', () => {
+    expect(learnCardRules([';1570=912345678=00?'], '912345679')).toBeNull();
+  });
+
+  it('are learned in the layout that has their sentinels', () => {
+    const rules = learnCardRules(['ö1570´912345678´00_', ';1570=912345678=00?'], '912345678')!;
+    expect(listPossibleCodes([';1570=900000001=00?'], rules)).toContain('900000001');
+  });
+
+  it('are read from one track if the other is unreadable', () => {
+    const rules = learnCardRules([FORMS['two tracks']!('912345678', '0000012')], '912345678')!;
+    expect(listPossibleCodes(['%E?;6397900000001555=28061208303?'], rules)).toContain('900000001');
+  });
+
+  it('may have shorter and longer numbers in a field that is padded with zeros', () => {
+    const rules = learnCardRules([';0001234567=?'], '1234567')!;
+    expect(listPossibleCodes([';0912345678=?'], rules)).toEqual([';0912345678=?', '912345678']);
+  });
+});
