@@ -41,9 +41,9 @@ export function mightBeOffline(view: KioskView, kiosk: number): boolean {
   return kiosk === view.kiosk.id ? isOffline(view) : mayBeSellingOffline(view, kiosk);
 }
 
-/** Whether a warning is about a ticket that an offline gate admitted in error. */
+/** Whether a warning is about a ticket, or a code of a guest list, that an offline gate admitted in error. */
 export function isGateConflict({ code }: KioskView['warnings'][number]): boolean {
-  return code.startsWith('note_admitted_');
+  return code.startsWith('note_admitted_') || code.startsWith('note_guest_');
 }
 
 /** Counts an event's unsold tickets that are in lost reserves or in the reserves of unreachable kiosks. Also returns those kiosks' ids. */

@@ -17,6 +17,7 @@ import { isGateConflict } from '../features/offline';
 import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { useResumedChoice } from '../features/useResumedChoice';
+import { TICKET_PATTERN } from '../input/scanner';
 import { ignoreDoubleTap } from '../input/touch';
 import { useGateScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
@@ -28,7 +29,17 @@ import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { type GateMode, ManualEntry, parseTicketNumber, type TicketInput } from './ManualEntry';
-import { findIdPrompt, findTicket, formatVerdictTitle, getVerdictTone, isUndoable, ResponseVerdict, Verdict } from './Verdict';
+import {
+  findIdPrompt,
+  findTicket,
+  formatTicket,
+  formatVerdictTitle,
+  getVerdictTone,
+  isUndoable,
+  isUnmatchedExit,
+  ResponseVerdict,
+  Verdict,
+} from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 const HISTORY_LENGTH = 12;
@@ -43,6 +54,7 @@ const INCOMPLETE_SCAN: Response = { ok: false, op: 'admit', reason: 'bad_code', 
 interface Scan {
   readonly key: number;
   readonly at: number;
+  /** It has no code unless the kiosk has found that code. Anything else may be a bank card. */
   readonly ticket: TicketInput;
   /** False for a check-out or an undo. */
   readonly isEntry: boolean;
@@ -53,14 +65,16 @@ interface Scan {
 
 /** The last scan, if it checked a guest in or out. */
 interface Passage {
-  readonly code: string | undefined;
+  /** The code in each keyboard layout. Of a ticket it is only the head, because one reading may be the whole code and the next its head. */
+  readonly readings: readonly string[];
+  readonly isTicket: boolean;
   readonly action: string;
   /** When the scanner last typed this code, by `performance.now()`. */
   readAt: number;
   repeatCount: number;
 }
 
-/** Keeps the list of recent scans while the clerk is on another screen, or the kiosk is locked. */
+/** Keeps the list of recent scans, without their codes, while the clerk is on another screen or the kiosk is locked. */
 let keptScans: readonly Scan[] = [];
 
 /** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
@@ -74,7 +88,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   const [earlierScans] = useState(keptScans);
   const recentScans = [...scans, ...earlierScans].slice(0, HISTORY_LENGTH);
   useEffect(() => {
-    keptScans = recentScans;
+    keptScans = recentScans.map(dropCode);
   });
   /** The key of the last scan whose result has been cleared. */
   const [clearedKey, setClearedKey] = useState(0);
@@ -97,14 +111,14 @@ export function GateScreen({ view }: { view: KioskView }) {
   const result = lastScan !== undefined && lastScan.key > clearedKey && !action.busy && !isReading ? lastScan : undefined;
   const shownTicket = result && findTicket(result.response);
   const { data: matches } = useQuery({
-    ...routeQuery('gateTickets', { ticket: shownTicket ?? {}, action: 'in', ...gateField }),
-    enabled: shownTicket !== undefined,
+    ...routeQuery('gateTickets', { ticket: shownTicket?.sale === undefined ? {} : shownTicket, action: 'in', ...gateField }),
+    enabled: shownTicket?.sale !== undefined,
   });
-  const category = matches?.find(({ sale, number }) => sale === shownTicket?.sale && number === shownTicket.number)?.category;
+  const category = matches?.find(({ sale, number }) => sale === shownTicket?.sale && number === shownTicket?.number)?.category;
   const clearResult = () => setClearedKey(scanSequence.current.shown);
   useEffect(() => {
     if (result === undefined) return undefined;
-    const isPlain = result.response.ok && 'check' in result.response && result.response.check === null;
+    const isPlain = result.response.ok && 'check' in result.response && result.response.check === null && !isUnmatchedExit(result.response);
     const timer = setTimeout(() => setClearedKey(result.key), isPlain ? RESULT_DISPLAY_MS.plain : RESULT_DISPLAY_MS.other);
     return () => clearTimeout(timer);
   }, [result]);
@@ -126,18 +140,20 @@ export function GateScreen({ view }: { view: KioskView }) {
     const response = await outcome;
     if (response === null) return;
     sequence.shown = Math.max(sequence.shown, key);
-    if (key === sequence.shown && response.ok && response.op === 'admit')
-      lastPassage.current = { code: ticket.code, action: response.action, readAt: performance.now(), repeatCount: 0 };
+    if (key === sequence.shown && response.ok && response.op === 'admit') {
+      const isTicket = response.sale !== undefined;
+      const readings = listReadings(ticket, isTicket);
+      lastPassage.current = { readings, isTicket, action: response.action, readAt: performance.now(), repeatCount: 0 };
+    }
     const tone = getVerdictTone(response);
     if (tone !== 'wait' && key === sequence.shown) playSound(SOUNDS[tone]);
-    setScans((old) =>
-      [{ key, at: getSiteTime(), ticket, isEntry, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH),
-    );
+    const newScan = { key, at: getSiteTime(), ticket, isEntry, response };
+    const keptScan = findTicket(response) === undefined ? dropCode(newScan) : newScan;
+    setScans((old) => [keptScan, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY_LENGTH));
   };
-  const isRepeat = ({ code }: TicketInput) => {
+  const isRepeat = (ticket: TicketInput) => {
     const last = lastPassage.current;
-    // The first reading may have been the whole code, and the second only its head.
-    const isSameCode = code !== undefined && last?.code?.slice(0, CODE_HEAD_LENGTH) === code.slice(0, CODE_HEAD_LENGTH);
+    const isSameCode = last !== null && listReadings(ticket, last.isTicket).some((reading) => last.readings.includes(reading));
     const startedAt = isReading ? readingStartedAt.current : performance.now();
     return isSameCode && last?.action === mode && startedAt - last.readAt < REPEAT_WINDOW_MS && last.repeatCount < REPEATS_MAX;
   };
@@ -156,14 +172,20 @@ export function GateScreen({ view }: { view: KioskView }) {
   const scan = (ticket: TicketInput, scanMode = mode, scope = gateField) => {
     if (isRepeat(ticket)) return showRepeat();
     if (scanMode === 'verify') action.detach();
-    const fields = { ...ticket, ...scope };
-    const outcome = scanMode === 'verify' ? send({ op: scanMode, ...fields }) : action.run({ op: 'admit', action: scanMode, ...fields });
+    const { manual, ...fields } = { ...ticket, ...scope };
+    const outcome =
+      scanMode === 'verify'
+        ? send({ op: scanMode, ...fields })
+        : action.run({ op: 'admit', action: scanMode, ...fields, ...(manual && { manual }) });
     void showOutcome(ticket, scanMode !== 'out', outcome);
   };
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
+    const code = text.trim();
+    // A ticket's code proves itself, however slowly it was typed. Without guest lists, nothing else can admit anybody.
+    const isTyped = view.lists.length > 0 && !TICKET_PATTERN.test(code);
     if (parseTicketNumber(text) !== null) resetInput(text);
-    else if (text.trim() !== '') scan({ code: text.trim() });
+    else if (code !== '') scan({ code, ...(isTyped && { manual: true }) });
   };
   useGateScan(
     (code) => (code === null ? void showOutcome({}, false, Promise.resolve(INCOMPLETE_SCAN)) : scan(code)),
@@ -182,7 +204,10 @@ export function GateScreen({ view }: { view: KioskView }) {
   /** Undoes a scan. A check-out is undone by checking in again. */
   const undo = ({ ticket, response }: Scan) => {
     const wasCheckOut = response.ok && response.op === 'admit' && response.action === 'out';
-    const request: AdmitRequest = { op: 'admit', action: wasCheckOut ? 'in' : 'undo', ...ticket, ...gateField };
+    // A list's code may admit to several events.
+    const found = findTicket(response);
+    const scope = found?.list === undefined ? gateField : { gate: found.event };
+    const request: AdmitRequest = { op: 'admit', action: wasCheckOut ? 'in' : 'undo', ...ticket, ...scope };
     const runAsClerkOrManager = async () => {
       const firstResponse = await action.run(request);
       return firstResponse?.ok === false && firstResponse.reason === 'too_late' ? action.run({ ...request, manager: true }) : firstResponse;
@@ -293,7 +318,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                 )}
                 <ConflictsButton view={view} />
               </div>
-              <DelayedScans />
+              <DelayedScans view={view} />
               <h3>
                 {messages.gate.recentScans}
                 {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
@@ -301,16 +326,19 @@ export function GateScreen({ view }: { view: KioskView }) {
               {recentScans.length === 0 && <p className="empty">{messages.gate.noScans}</p>}
               <ul>
                 {recentScans.map(({ key, at, ticket, response }) => {
-                  const number = findTicket(response)?.number ?? ticket.ticket?.number;
+                  const name = formatTicket(findTicket(response) ?? ticket.ticket);
                   const idPrompt = findIdPrompt(response);
                   return (
                     <li
                       key={`${at} ${key}`}
                       className={`gate-row flex-row semibold gate-row-${idPrompt === null ? getVerdictTone(response) : 'warn'}`}
                     >
-                      {number !== undefined && <span className="gate-number numeric">{messages.result.numbers(String(number))}</span>}
+                      {name !== undefined && <span className="gate-number numeric truncate">{name}</span>}
                       <span className="gate-outcome fill">
-                        {messages.gate.markManual(formatVerdictTitle(response), !response.ok && ticket.ticket !== undefined)}
+                        {messages.gate.markManual(
+                          formatVerdictTitle(response),
+                          !response.ok && (ticket.ticket ?? ticket.manual) !== undefined,
+                        )}
                         {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
                       </span>
                       <span className="gate-time quiet">{formatTime(new Date(at), view.site.timeZone)}</span>
@@ -325,6 +353,18 @@ export function GateScreen({ view }: { view: KioskView }) {
       {action.approval}
     </div>
   );
+}
+
+function dropCode(scan: Scan): Scan {
+  const { code: _, otherLayout: __, ...ticket } = scan.ticket;
+  return { ...scan, ticket };
+}
+
+function listReadings({ code, otherLayout }: TicketInput, isTicket: boolean): string[] {
+  const readings = [code, otherLayout].filter((text) => text !== undefined);
+  if (!isTicket) return readings;
+  // The wrong layout may cut all tickets down to the same few characters.
+  return readings.filter(({ length }) => length >= CODE_HEAD_LENGTH).map((text) => text.slice(0, CODE_HEAD_LENGTH).toUpperCase());
 }
 
 /** Returns the title and text to show while there is no scan result. */
@@ -347,8 +387,9 @@ interface UndoButtonProps {
 function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
   const [scanToConfirm, setScanToConfirm] = useState<Scan | null>(null);
   const checkIn = scan?.response.ok === false ? scan.response.first : undefined;
-  const number = scan && findTicket(scan.response)?.number;
-  const label = checkIn === undefined || number === undefined ? messages.gate.undo : messages.gate.undoEarlier(number);
+  const ticket = scan && findTicket(scan.response);
+  const earlierLabel = ticket?.sale === undefined ? messages.gate.lists.undoEarlier : messages.gate.undoEarlier(ticket.number);
+  const label = checkIn === undefined ? messages.gate.undo : earlierLabel;
   const close = () => setScanToConfirm(null);
   return (
     <>
@@ -410,17 +451,26 @@ function ConflictsButton({ view }: { view: KioskView }) {
 }
 
 /** Lists the scans that were still waiting for a response when the next ticket was scanned. */
-function DelayedScans() {
+function DelayedScans({ view }: { view: KioskView }) {
   const scans = useUnwatchedActions().flatMap(({ command, response }) => (command.op === 'admit' ? [{ command, response }] : []));
   if (scans.length === 0) return null;
   return (
     <>
       <h3>{messages.gate.delayed}</h3>
       <ul data-testid="delayed-scans">
-        {scans.map(({ command: { requestId, number }, response }) => (
+        {scans.map(({ command: { requestId, number, list }, response }) => (
           <li key={requestId} className={`gate-row flex-row semibold gate-row-${response === null ? 'warn' : getVerdictTone(response)}`}>
             <span>
-              {response === null ? messages.actions.checking : formatVerdictTitle(response)} · {messages.result.numbers(String(number))}
+              {response === null ? messages.actions.checking : formatVerdictTitle(response)} ·{' '}
+              {formatTicket({
+                number,
+                listName:
+                  list &&
+                  findName(
+                    view.events.flatMap(({ lists = [] }) => lists),
+                    list,
+                  ),
+              })}
               {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}
             </span>
             {response !== null && <Button onClick={ignoreDoubleTap(() => void acknowledge(requestId))}>{messages.common.ok}</Button>}

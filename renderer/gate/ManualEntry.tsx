@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { findName } from '../../shared/api/orderText';
 import type { GateTicket, KioskView } from '../../shared/api/service';
 import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
+import { LIST_CODE_PATTERN } from '../../shared/domain/listCodes';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery } from '../api/queries';
 import { isOffline } from '../features/offline';
@@ -14,7 +15,7 @@ import { findRefusalTitle } from './Verdict';
 
 export type GateMode = 'in' | 'out' | 'verify';
 /** Identifies a ticket, either by its scanned code or by its sale and ticket number. */
-export type TicketInput = Pick<AdmitRequest, 'code' | 'ticket'>;
+export type TicketInput = Pick<AdmitRequest, 'code' | 'otherLayout' | 'manual' | 'ticket'>;
 
 const TYPED_NUMBER = new RegExp(`^0*([1-9]\\d{0,6})(?:[-.,]([1-9]\\d{0,6})(?:[-.,](${LOG_TAG_PATTERN}))?)?$`);
 
@@ -50,6 +51,8 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
     }),
     enabled: ticket !== null,
   });
+  const code = text.trim();
+  const mayBeListed = view.lists.length > 0 && ticket?.sale === undefined && LIST_CODE_PATTERN.test(code);
   const noneHint = ticket?.sale === undefined ? texts.noneHint : texts.noSaleHint;
   return (
     <div className="gate-manual">
@@ -60,8 +63,19 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
         cornerKey={{ label: '-', isCharacter: true, onPress: () => onTextChange(/^\d+$/.test(text) ? `${text}-` : text) }}
       />
       <ScrollRegion className="gate-tickets scroll" aria-label={texts.title} data-testid="gate-tickets">
-        {ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}
-        {tickets?.length === 0 && <EmptyState title={texts.none} hint={isOffline(view) ? texts.offlineHint : noneHint} />}
+        {mayBeListed && (
+          <div className="gate-ticket flex-row">
+            <div>
+              <h3 className="gate-ticket-title">{messages.gate.lists.typed}</h3>
+              <span>{messages.gate.lists.typedHint}</span>
+            </div>
+            <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ code, manual: true }, mode))}>
+              {messages.gate.modes[mode]}
+            </Button>
+          </div>
+        )}
+        {!mayBeListed && ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}
+        {!mayBeListed && tickets?.length === 0 && <EmptyState title={texts.none} hint={isOffline(view) ? texts.offlineHint : noneHint} />}
         {tickets !== undefined && tickets.length > 0 && (
           <>
             <p className="hint">{texts.compare}</p>

@@ -39,3 +39,19 @@ it('makes the ID check the headline, but not for a guest who leaves', () => {
   expect(render(admission)).toMatch(/verdict-warn.*<h2>Student: check ID/);
   expect(render({ ...admission, action: 'out' })).not.toContain('check ID');
 });
+
+it('names the list of a code, and never the number that the log has given it', () => {
+  const code = { list: '0123456789abcdef', listName: 'Students', event: 'match', number: 791 };
+  const said = { code: 'code_removed', values: ['Students'] };
+  const exit = render({ ok: true, op: 'admit', action: 'out', check: null, unmatched: true, ...code });
+  const refusal = render({ ok: false, op: 'admit', reason: 'unlisted', ticket: code, said });
+  expect(exit).toMatch(/data-tone="warn".*Checked out.*Students.*No entry is known/);
+  expect(refusal).toMatch(/data-tone="bad".*No longer on the list.*Do not admit.*Students/);
+  expect(exit + refusal).not.toContain('791');
+});
+
+it('does not refuse a guest whose list it can’t check', () => {
+  const html = render({ ok: false, op: 'admit', reason: 'cannot_check', said: { code: 'list_not_here', values: ['Students'] } });
+  expect(html).toMatch(/data-tone="warn".*Can’t check here.*another gate/);
+  expect(html).not.toContain('list_not_here');
+});

@@ -41,11 +41,23 @@ function isUnconfirmed({ reason, said }: Refusal): boolean {
   return reason === 'timeout' || (reason === 'no_majority' && said?.code !== 'not_yet');
 }
 
+/** Returns the title for a scan that was not checked, and so says nothing about the guest, or null for any other refusal. */
+function findUncheckedTitle({ reason, said }: Refusal): string | null {
+  if (reason === 'cannot_check') return messages.gate.lists.cannotCheck;
+  return said?.code === 'code_incomplete' ? messages.gate.lists.incomplete : null;
+}
+
+/** Whether an exit was recorded although nobody is known to be inside with the ticket. */
+export function isUnmatchedExit(response: Response): boolean {
+  return response.ok && response.op === 'admit' && response.unmatched === true;
+}
+
 /** Returns `good` for admitted, `warn` for an unknown outcome, `bad` for refused, and `wait` for an undone scan. */
 export function getVerdictTone(response: Response): Tone {
   if (response.ok && response.op === 'admit' && response.action === 'undo') return 'wait';
+  if (isUnmatchedExit(response)) return 'warn';
   if (response.ok) return response.op === 'verify' && response.checked === 'signature' ? 'warn' : 'good';
-  return isUnconfirmed(response) ? 'warn' : 'bad';
+  return isUnconfirmed(response) || findUncheckedTitle(response) !== null ? 'warn' : 'bad';
 }
 
 export function formatVerdictTitle(response: Response): string {
@@ -53,14 +65,24 @@ export function formatVerdictTitle(response: Response): string {
     if (response.op === 'admit') return messages.gate.markManual(messages.gate.done[response.action], response.manual);
     return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.valid;
   }
-  return isUnconfirmed(response) ? messages.gate.unconfirmed : (findRefusalTitle(response.reason) ?? messages.gate.refused);
+  if (isUnconfirmed(response)) return messages.gate.unconfirmed;
+  return findUncheckedTitle(response) ?? findRefusalTitle(response.reason) ?? messages.gate.refused;
 }
 
 /** Returns the ticket that a response refers to, or undefined if its code could not be read. */
 export function findTicket(response: Response): Refusal['ticket'] {
   if (!response.ok) return response.ticket;
   if (response.op !== 'admit' && response.op !== 'verify') return undefined;
-  return { sale: response.sale, event: response.event, number: response.number };
+  const { sale, list, listName, event, number } = response;
+  return list === undefined ? { sale, event, number } : { list, listName, event, number };
+}
+
+/** Names a ticket by its number, and a code of a guest list by its list, because the number of such a code means nothing to people. */
+export function formatTicket(ticket?: {
+  readonly number?: number | undefined;
+  readonly listName?: string | undefined;
+}): string | undefined {
+  return ticket?.listName ?? (ticket?.number === undefined ? undefined : messages.result.numbers(String(ticket.number)));
 }
 
 /** Returns the text that tells the clerk to check the guest's ID, or null if no check is needed. */
@@ -77,6 +99,8 @@ export function findRefusalTitle(reason: Refusal['reason']): string | null {
 
 /** Whether there is something to undo: either this scan or, if the ticket was already used, the earlier scan that used it. */
 export function isUndoable(response: Response): boolean {
+  // An exit is undone by an entry, which would use up a ticket that nobody has used.
+  if (isUnmatchedExit(response)) return false;
   return response.ok ? response.op === 'admit' && response.action !== 'undo' : response.reason === 'already_used';
 }
 
@@ -98,14 +122,14 @@ export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, 
   const title = isRepeat ? messages.gate.repeated[isEntry ? 'in' : 'out'] : formatVerdictTitle(response);
   const idPrompt = findIdPrompt(response);
   const ticket = findTicket(response);
-  const isDenied = isEntry && !response.ok && findRefusalTitle(response.reason) !== null;
+  const isDenied = isEntry && !response.ok && findRefusalTitle(response.reason) !== null && findUncheckedTitle(response) === null;
   return (
     <Verdict tone={getVerdictTone(response)} title={idPrompt ?? title} needsId={idPrompt !== null}>
       {isDenied && <p className="verdict-order">{messages.gate.doNotAdmit}</p>}
       {isRepeat && isEntry && <p className="verdict-ticket">{messages.gate.oneGuest}</p>}
       {ticket !== undefined && (
         <p className="verdict-ticket">
-          {messages.result.numbers(String(ticket.number))}
+          {formatTicket(ticket)}
           {idPrompt === null ? category !== undefined && ` · ${category}` : ` · ${title}`}
         </p>
       )}
@@ -122,8 +146,10 @@ function AdmissionDetails({ response, view }: Pick<ResponseVerdictProps, 'respon
   return (
     <>
       <p>
-        {findName(view.events, response.event)} · {response.listName ?? messages.result.sale(response.sale!)}
+        {findName(view.events, response.event)}
+        {response.sale !== undefined && ` · ${messages.result.sale(response.sale)}`}
       </p>
+      {isUnmatchedExit(response) && <p>{messages.gate.lists.unmatched}</p>}
       {note && <p className="verdict-detail">{note}</p>}
     </>
   );
@@ -147,7 +173,9 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
     // An invalid ticket is not a technical error, so don't show an error code for it.
     return (
       <p>
-        <ErrorText error={findRefusalTitle(response.reason) === null ? error : { ...error, code: null }} />
+        <ErrorText
+          error={(findUncheckedTitle(response) ?? findRefusalTitle(response.reason)) === null ? error : { ...error, code: null }}
+        />
       </p>
     );
   }

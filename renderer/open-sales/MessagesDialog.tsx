@@ -139,6 +139,7 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
     case 'admit':
       return (
         messages.gate.markManual(messages.gate.done[response.action], response.manual) +
+        (response.unmatched ? ` · ${messages.gate.lists.unmatched}` : '') +
         (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`)
       );
     case 'shift':
