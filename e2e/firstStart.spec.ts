@@ -18,7 +18,17 @@ import { buildAppCommand, launchApp } from './harness/launch';
 import { execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { call } from './helpers/api';
-import { createManager, goToScreen, HUMAN_PACE, openShift, resultPanel, sell, sellAndDismiss, signIn } from './helpers/clerk';
+import {
+  createManager,
+  goToScreen,
+  HUMAN_PACE,
+  openShift,
+  resultPanel,
+  sell,
+  sellAndDismiss,
+  signIn,
+  typeAsScanner,
+} from './helpers/clerk';
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
 import { enterManagerPin, openFlowFromNotice } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
@@ -168,6 +178,8 @@ test('a site is created by touch and sells, and its backup is restored by touch 
         await tapButtons(page, /^Time zone/);
         await page.screenshot({ path: test.info().outputPath('picker.png') });
         await typeByTouch(page.getByLabel('Search'), 'zur');
+        await typeAsScanner(page, ';4111111111111111=28061010000?\r');
+        await expect(page.getByLabel('Search')).toHaveValue('zur');
         await tapButtons(page, 'Zurich, Europe', /^Currency/, 'Australian Dollar (AUD)');
       }
       if (heading === 'The first event') {

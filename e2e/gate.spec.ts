@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import type { ElectronApplication, Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { HOUR_MS } from '../shared/constants';
@@ -5,8 +7,19 @@ import { CODE_HEAD_LENGTH } from '../shared/domain/codes';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, test } from './harness/cluster';
 import { call, execute, executeOk } from './helpers/api';
-import { enterPin, goToScreen, lockScreen, openKioskWithShift, press, resize, scanBarcode, scanWithGermanLayout } from './helpers/clerk';
-import { auditScreen } from './helpers/looks';
+import {
+  enterPin,
+  goToScreen,
+  lockScreen,
+  openKioskWithShift,
+  press,
+  resize,
+  SCREEN_NAMES,
+  scanBarcode,
+  scanWithGermanLayout,
+  typeAsScanner,
+} from './helpers/clerk';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { middayArgs } from './helpers/timeZone';
 
 test.use({ site: ['--event', 'match=5:1200', ...middayArgs()] });
@@ -116,6 +129,141 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
     await expect(selected).toContainText(MEN);
     await press(page, '1', /Women's/, '2');
     await expect(page.locator('.cart-event')).toHaveText([MEN, /^Women's.*Fullerton Not today: [A-Z][a-z]{2} \d+$/]);
+  });
+});
+
+test('the gate admits the codes and cards of guest lists, and a bank card leaves no trace', async ({ soloSite }) => {
+  const { app, page } = await openKioskWithShift(soloSite);
+  const event = { id: 'men', name: MEN, capacity: 800, categories: CATEGORIES, starts: inHours(0), reentry: true };
+  await executeOk(page, { op: 'event', action: { kind: 'create', event } });
+  const importList = (name: string, codes: string[]) =>
+    executeOk(page, { op: 'list', action: { kind: 'import', name, events: ['men'], codes, confirmed: true } });
+  const [secret, twin] = ['qk3mw9tzr4ybn2e5hd8acv6fgj3kpux7', 'qk3mw9tzr4ybn2e5hd8acv6fgj3kzzzz'];
+  const [signed, alfio] = [`QK3a+/${'yZ9'.repeat(64)}==`, '3f2b8c1e-7a4d-4e0b-9c55-0d6e1f2a3b4c'];
+  const presale = [secret, twin, signed, alfio, 'A-7KQ2ZXY'];
+  await importList('Presale', [...presale, 'A-REFUND1']);
+  await importList('Presale', presale);
+  const STUDENTS = 'Students of the University, fall quarter';
+  await importList(STUDENTS, ['912345678', '900000001', '900000002', '900000003', '91234', '91235']);
+  const swipe = (number: string) => `%B6397${number}012^CARDHOLDER/UNIVERSITY^2806120?\r;6397${number}012=28061208303?\r`;
+  const readings = [swipe('912345678').replaceAll('\r', '')];
+  await executeOk(page, { op: 'list', action: { kind: 'card', name: STUDENTS, readings, number: '912345678' } });
+
+  await goToScreen(page, 'Gate');
+  const [verdict, rows, field] = [page.getByTestId('verdict'), page.locator('.gate-row'), page.getByRole('textbox')];
+  let [count, inside] = [0, 0];
+  /** Expects one more verdict, and returns when it shows. */
+  const expectVerdict = async (text: string | RegExp, tone: string) => {
+    count += 1;
+    await expect(page.getByTestId('gate-events')).toContainText(`${inside} inside`);
+    await expect(rows).toHaveCount(Math.min(count, 12));
+    await expect(verdict).toContainText(text);
+    await expect(verdict).toHaveAttribute('data-tone', tone);
+    await expect(field).toHaveValue('');
+  };
+  const expectEntry = (text: string | RegExp) => {
+    inside += 1;
+    return expectVerdict(text, 'good');
+  };
+
+  await test.step('codes of shops', async () => {
+    for (const [text, setup] of [
+      [`${secret}\r`, { machine: 'German' }],
+      [`\\000026${twin}\t`, { capsLock: true }],
+      [`]Q1${signed}\r`, { machine: 'German' }],
+      [`${alfio}/${'aB+/'.repeat(10)}xyz=\r\n`, { machine: 'German', isLocal: true }],
+      ['A-7KQ2ZXY\r', { machine: 'French' }],
+    ] as const) {
+      await typeAsScanner(page, text, setup);
+      await expectEntry(`Checked inPresale${MEN}`);
+    }
+    await scanBarcode(page, secret);
+    await expectVerdict('Already usedDo not admitPresale', 'bad');
+    await press(page, /^Undo earlier check-in/, 'Undo scan');
+    inside -= 1;
+    await expectVerdict('UndonePresale', 'wait');
+    await scanBarcode(page, 'A-REFUND1');
+    await expectVerdict('No longer on the listDo not admit', 'bad');
+  });
+
+  await test.step('student cards', async () => {
+    await scanBarcode(page, '91234567', []);
+    await expectVerdict('Incomplete, scan again', 'warn');
+    await typeAsScanner(page, swipe('900000001'), { machine: 'German' });
+    await expectEntry(`Checked in${STUDENTS}`);
+    await scanBarcode(page, '91234');
+    await expectEntry(`Checked in${STUDENTS}`);
+    await expect(page.locator('.gate')).not.toContainText('No. ');
+    await resize(app, page, 1024, 600);
+    await field.fill('900000002');
+    await field.press('Enter');
+    await expectEntry('Checked in (manual)');
+    await press(page, 'By number', ...'91235');
+    await expectCleanLayout(page, 'student-by-number');
+    await press(page, 'Check in');
+    await expectEntry('Checked in (manual)');
+    await page.getByText('Check out', { exact: true }).click();
+    await typeAsScanner(page, swipe('900000003'));
+    await expectVerdict(/Checked out.*No entry is known/, 'warn');
+    await expect(page.getByRole('button', { name: 'Undo scan' })).toBeDisabled();
+    await auditScreen(page, 'unmatched-exit');
+    await goToScreen(page, 'Log');
+    await expect(page.getByText(`Check-out: a guest on ${STUDENTS}`)).toBeVisible();
+  });
+
+  await test.step('a bank card', async () => {
+    const NUMBER = '4539148803436467';
+    // At most five digits may ever reach a field.
+    const ISSUER = NUMBER.slice(0, 6);
+    await page.evaluate(() => {
+      const record = ({ target }: Event) =>
+        sessionStorage.setItem('typed', `${sessionStorage.typed} ${(target as HTMLInputElement).value}`);
+      document.addEventListener('input', record, true);
+    });
+    const readPage = () =>
+      page.evaluate(() => {
+        const values = [...document.querySelectorAll('input')].map(({ value }) => value);
+        return JSON.stringify([document.body.outerHTML, values, sessionStorage, localStorage]);
+      });
+    const swipeBankCard = async () => {
+      await typeAsScanner(page, `;${NUMBER}=28061010000?\r`, { machine: 'German' }, 400);
+      await typeAsScanner(page, `%B${NUMBER}^DOE/JO^2806101?\r;${NUMBER}=2806?\r`, { machine: 'German', isLocal: true });
+      expect(await readPage()).not.toContain(ISSUER);
+    };
+    await goToScreen(page, 'Sales');
+    await swipeBankCard();
+    await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
+    await expect(page.getByRole('textbox')).toHaveValue('');
+    for (const screen of SCREEN_NAMES) {
+      await goToScreen(page, screen);
+      if (screen === 'Console') await expect(page.getByRole('textbox')).toBeFocused();
+      if (screen === 'Log') await page.getByRole('textbox').first().focus();
+      await swipeBankCard();
+      if (screen === 'Sell') await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
+      if (screen === 'Gate') await expect(verdict).toContainText('Code not recognised');
+    }
+    await expect(page.locator('.console-entry')).toHaveCount(0);
+    await goToScreen(page, 'Shift');
+    await press(page, 'Pay in');
+    for (const target of [page.getByRole('dialog').getByRole('textbox'), page.getByRole('spinbutton')]) {
+      await target.focus();
+      await swipeBankCard();
+    }
+    await expect(page.getByRole('spinbutton')).toHaveAttribute('aria-valuenow', '0');
+    await press(page, 'Cancel');
+    await lockScreen(page, 'Maria');
+    await expect(page.getByLabel('PIN for Maria')).toBeFocused();
+    await swipeBankCard();
+    await expect(page.getByRole('alert')).toContainText('Ticket not checked');
+    await expect(page.getByLabel('PIN for Maria')).toHaveValue('');
+    await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
+    expect(await readPage()).not.toContain(ISSUER);
+
+    await soloSite.close(1);
+    const files = readdirSync(soloSite.folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+    const contents = files.map(({ parentPath, name }) => readFileSync(path.join(parentPath, name)));
+    expect(contents.some((bytes) => bytes.includes('Presale'))).toBe(true);
+    expect(files.filter((_, index) => contents[index]!.includes(NUMBER) || contents[index]!.includes(NUMBER, 0, 'utf16le'))).toEqual([]);
   });
 });
 

@@ -1,5 +1,6 @@
 import type { ElectronApplication, Locator, Page } from '@playwright/test';
 import { formatId } from '../../shared/i18n/ticketText';
+import { listScannerKeys, type ScannerSetup } from '../../shared/testing/scanner';
 import { type Cluster, expect } from '../harness/cluster';
 
 export const SCREEN_NAMES = [
@@ -236,40 +237,38 @@ export async function openKioskWithShift(cluster: Cluster) {
 }
 
 /** The keys that scanners send after a code. */
-const SCAN_ENDINGS = {
-  Enter: { code: 'Enter', key: 'Enter', text: '\r', windowsVirtualKeyCode: 13 },
-  Tab: { code: 'Tab', key: 'Tab', windowsVirtualKeyCode: 9 },
-  'Control+j': { code: 'KeyJ', key: 'j', modifiers: 2, windowsVirtualKeyCode: 74 },
-} as const;
+const SCAN_ENDINGS = { Enter: '\r', Tab: '\t', 'Control+j': '\n' } as const;
 
 export type ScanEnding = keyof typeof SCAN_ENDINGS;
 
-/**
- * Simulates a US-layout barcode scanner. All keys are sent at once, because the page treats a short pause as the end of the code.
- * @param layout maps a scanner's key to the character that it types on this machine, if the two differ
- */
-export async function scanBarcode(
-  page: Page,
-  code: string,
-  ending: readonly ScanEnding[] = ['Enter'],
-  layout: Readonly<Record<string, string>> = {},
-): Promise<void> {
-  const keyboard = await page.context().newCDPSession(page);
-  const keystrokes = [...code].map((letter) => ({
-    code: `${/\d/.test(letter) ? 'Digit' : 'Key'}${letter}`,
-    key: layout[letter] ?? letter,
-  }));
-  const keys = [...keystrokes.map((key) => ({ ...key, text: key.key })), ...ending.map((name) => SCAN_ENDINGS[name])];
-  await Promise.all(
-    keys.flatMap((key) => [
-      keyboard.send('Input.dispatchKeyEvent', { type: 'keyDown', ...key }),
-      keyboard.send('Input.dispatchKeyEvent', { type: 'keyUp', code: key.code, key: key.key }),
-    ]),
-  );
-  await keyboard.detach();
+/** Simulates a US-layout barcode scanner. */
+export function scanBarcode(page: Page, code: string, ending: readonly ScanEnding[] = ['Enter']): Promise<void> {
+  return typeAsScanner(page, code + ending.map((name) => SCAN_ENDINGS[name]).join(''));
 }
 
 /** Simulates a US-layout barcode scanner on a machine with a German keyboard layout, where Y and Z are swapped. */
 export function scanWithGermanLayout(page: Page, code: string): Promise<void> {
-  return scanBarcode(page, code, ['Enter'], { Y: 'Z', Z: 'Y' });
+  return typeAsScanner(page, `${code}\r`, { machine: 'German' });
+}
+
+/**
+ * Simulates a scanner or a card reader; see `listScannerKeys`. All keys are sent at once, because the page treats a pause as the end.
+ * @param pauseMs how far apart the keys claim to be
+ */
+export async function typeAsScanner(page: Page, text: string, setup: ScannerSetup = {}, pauseMs = 1): Promise<void> {
+  const keyboard = await page.context().newCDPSession(page);
+  const keys = listScannerKeys(text, setup);
+  const start = Date.now() - keys.length * pauseMs;
+  await Promise.all(
+    keys.flatMap(({ key, code, altKey = false, ctrlKey = false, shiftKey = false }, index) => {
+      const modifiers = Number(altKey) + 2 * Number(ctrlKey) + 8 * Number(shiftKey);
+      const event = { key, code, modifiers, timestamp: (start + index * pauseMs) / 1_000 };
+      const effect = { Enter: { text: '\r', windowsVirtualKeyCode: 13 }, Tab: { windowsVirtualKeyCode: 9 } }[key];
+      return [
+        keyboard.send('Input.dispatchKeyEvent', { type: 'keyDown', ...event, ...(key.length === 1 && !ctrlKey ? { text: key } : effect) }),
+        keyboard.send('Input.dispatchKeyEvent', { type: 'keyUp', ...event }),
+      ];
+    }),
+  );
+  await keyboard.detach();
 }
