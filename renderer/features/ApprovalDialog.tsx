@@ -108,7 +108,8 @@ function describeRequest(
     case 'replace':
       return [texts.replace(request.sale)];
     case 'admit':
-      return request.action === 'undo' ? [texts.undoScan] : [];
+      if (request.action === 'undo') return [texts.undoScan];
+      return request.manual ? [messages.gate.modes[request.action ?? 'in'], messages.gate.lists.typed] : [];
     case 'event':
       return request.action.kind === 'revalidate' ? [messages.events.revalidate, findName(events, request.action.event)] : [];
     case 'clerk':
