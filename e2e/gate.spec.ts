@@ -21,6 +21,7 @@ import {
 } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { middayArgs } from './helpers/timeZone';
+import { typeByTouch } from './helpers/touch';
 
 test.use({ site: ['--event', 'match=5:1200', ...middayArgs()] });
 
@@ -146,8 +147,41 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
   const STUDENTS = 'Students of the University, fall quarter';
   await importList(STUDENTS, ['912345678', '900000001', '900000002', '900000003', '91234', '91235']);
   const swipe = (number: string) => `%B6397${number}012^CARDHOLDER/UNIVERSITY^2806120?\r;6397${number}012=28061208303?\r`;
-  const readings = [swipe('912345678').replaceAll('\r', '')];
-  await executeOk(page, { op: 'list', action: { kind: 'card', name: STUDENTS, readings, number: '912345678' } });
+
+  await test.step('a manager teaches the list a card', async () => {
+    await resize(app, page, 1024, 600);
+    await goToScreen(page, 'Events');
+    await press(page, 'Guest lists', `Teach a card: ${STUDENTS}`);
+    const dialog = page.getByRole('dialog');
+    const [status, number] = [dialog.getByRole('status'), dialog.getByLabel('Number on the card')];
+    const teach = async (card: string, typed: string) => {
+      await typeAsScanner(page, card, { machine: 'German' });
+      await expect(status).toHaveText('The card was read.');
+      await expect(number).not.toHaveValue(/6397/);
+      await number.fill(typed);
+      await press(dialog, 'Learn');
+    };
+    await teach('912345678\r', '912345678');
+    await expect(status).toHaveText(/nothing to learn.*This card is on the list Students/);
+    await typeAsScanner(page, swipe('900000001'));
+    await expect(status).toContainText('This card was not found');
+    await dialog.getByText('Teach a card').click();
+    await teach(swipe('912345678'), '900000001');
+    await expect(dialog.getByRole('alert')).toContainText('The card does not hold this number');
+    await auditScreen(page, 'card-refused');
+    await number.clear();
+    await typeByTouch(number, '912345678');
+    await press(dialog, 'Learn');
+    await expect(status).toHaveText(/now read cards like this one.*This card is on the list/);
+    await press(dialog, 'Forget cards');
+    await expect(status).toContainText('forgotten');
+    await teach(swipe('999999999'), '999999999');
+    await expect(status).toContainText('This card is not on the list');
+    await typeAsScanner(page, swipe('900000001'));
+    await expect(status).toHaveText(`This card is on the list ${STUDENTS}.`);
+    await page.screenshot({ path: test.info().outputPath('card-tried.png') });
+    await press(dialog, 'Close');
+  });
 
   await goToScreen(page, 'Gate');
   const [verdict, rows, field] = [page.getByTestId('verdict'), page.locator('.gate-row'), page.getByRole('textbox')];
@@ -194,9 +228,8 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     await scanBarcode(page, '91234');
     await expectEntry(`Checked in${STUDENTS}`);
     await expect(page.locator('.gate')).not.toContainText('No. ');
-    await resize(app, page, 1024, 600);
-    await field.fill('900000002');
-    await field.press('Enter');
+    // At this pace, it is a person who types.
+    await typeAsScanner(page, '900000002\r', {}, 250);
     await expectEntry('Checked in (manual)');
     await press(page, 'By number', ...'91235');
     await expectCleanLayout(page, 'student-by-number');
