@@ -80,12 +80,40 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await auditScreen(page, 'reports-small');
   await resize(app, page, 1_366, 768);
   await auditScreen(page, 'reports-large');
+  await saveExportsHere(page);
+
+  await test.step('the gate and Reports say how many students came, and the scans are exported without codes', async () => {
+    const codes = ['912345671', '912345672', '912345673'];
+    await executeOk(page, { op: 'list', action: { kind: 'import', name: 'Student cards', events: ['game'], codes } });
+    await goToScreen(page, 'Gate');
+    for (const code of codes.slice(1)) await executeOk(page, { op: 'admit', code });
+    await executeOk(page, { op: 'admit', ticket: { event: 'game', number: 1 } });
+    const game = page.getByTestId('gate-events').locator('li', { hasText: GAME });
+    await expect(game).toContainText('Student cards: 2 · Adult: 1');
+    const kinds = 'Adult12UCSB Student03Youth (12 and under)01Player guest02Student cardsGuest list23';
+    await resize(app, page, 560, 860);
+    await auditScreen(page, 'gate-kinds');
+    await press(game, 'Who came?');
+    await expect(dialog).toContainText('3 admitted · 3 inside');
+    await expect(table('By price or list')).toHaveText(kinds);
+    await auditScreen(page, 'gate-attendance');
+    await press(dialog, 'Close');
+    await resize(app, page, 1_366, 768);
+    await goToScreen(page, 'Reports');
+    await expect(table('Attendance')).toHaveText(`${GAME}No date · 7 not in yet833–`);
+    await expect(table('By price or list')).toHaveText(kinds);
+    await expect(table('By gate').getByRole('cell')).toHaveText(['3']);
+    await expect(table('By quarter hour')).toBeVisible();
+    await auditScreen(page, 'reports-attendance');
+    await press(page, 'Scans (CSV)');
+    await expect(page.getByTestId('toast')).toContainText(/3 rows.*-scans-/);
+  });
+
   await page.getByLabel('From', { exact: true }).fill('2020-12-01');
   await page.getByLabel('To', { exact: true }).fill('2020-12-31');
   await goToScreen(page, 'Sell');
   await goToScreen(page, 'Reports');
   await expect(page.getByTestId('report')).toContainText('No sales in this period');
-  await saveExportsHere(page);
   await press(page, 'CSV');
   await expect(page.getByTestId('toast')).toContainText('report-2020-12-01-2020-12-31.csv');
 });

@@ -220,6 +220,9 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await press(page, 'Undo scan');
     await expect(inside).toContainText('1 inside');
     await auditSizes('offline gate');
+    await press(inside, 'Who came?');
+    await expect(page.getByRole('dialog')).toContainText(/0 admitted · 1 inside.*as of its last contact/);
+    await press(page.getByRole('dialog'), 'Close');
     for (const ticket of [codes[0], `--sale ${sale} --ticket ${tickets[1]}`]) await runClientCommand(cluster, 2, `admit ${ticket}`);
   });
 

@@ -102,7 +102,7 @@ it('a log that takes the hand-in of a fork has every sale once, and an alarm for
       if (note.kind === 'sold_twice') expect(listRepeated(taken)).toContain(note.number);
     }
 
-    const totals = new SalesTotals({ tickets: () => site.tickets, now: () => 0, venueSettings: () => VENUE_SETTINGS, kioskName: String });
+    const totals = new SalesTotals({ tickets: () => site.tickets, venueSettings: () => VENUE_SETTINGS, kioskName: String });
     const { cash, card } = (await totals.report({})).totals;
     expect(cash + card).toBe(1_200 * valid.length);
     expect(site.tickets.shifts.view(1)!.expected).toBe(100_000 + cash);

@@ -73,8 +73,6 @@ const poolSchema = z.strictObject({
   postponed: z.literal(true).optional(),
   /** The slot and the log's time at which the used tickets were last made valid again, and how often that was done. */
   revalidation: z.strictObject({ slot: z.int().min(1), at: z.int().min(0), round: z.int().min(1) }).optional(),
-  /** The admissions of the tickets that were made valid again: how many there were in the quarter hour that begins at `at`. */
-  earlierAdmissions: z.array(z.strictObject({ at: z.int().min(0), n: z.int().min(1) })).optional(),
   /** The ranges of unsold ticket numbers. */
   free: rangesSchema,
   /** The number of tickets sold in each category. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ReportQuery, SalesFigures } from '../../shared/api/reports';
-import { HOUR_MS } from '../../shared/constants';
+import { HOUR_MS, QUARTER_HOUR_MS } from '../../shared/constants';
+import type { Attendance, GuestKind } from '../../shared/domain/attendance';
 import { toDateInput } from '../../shared/domain/day';
 import { SHIFT_PAYMENT_KINDS, type TotalsByPaymentKind } from '../../shared/domain/shifts';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
@@ -109,33 +110,6 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   compare('event and price', categories, (line, row) => line.event === row.event && line.category === row.category, false);
   compare('price', report.categories, (line, row) => line.category === categories.find(({ name }) => name === row.name)!.category, false);
 
-  const validTickets = evening.sales.flatMap(({ tickets }) => tickets).filter(isValid);
-  const games = EVENTS.filter(({ id }) => id === (event ?? id));
-  const attendance = games.flatMap(({ id, starts, ends }) => {
-    const sold = validTickets.filter((ticket) => ticket.event === id);
-    const admitted = sold.filter(({ presence }) => presence !== 'absent').length;
-    const noShows = admitted > 0 && evening.now >= Date.parse(ends) ? sold.length - admitted : '';
-    const isListed = sold.length > 0 && (report.events.some((row) => row.event === id) || isInPeriod({ at: Date.parse(starts) }));
-    return isListed ? [[id, starts.slice(0, 10), sold.length, admitted, noShows].join()] : [];
-  });
-  expect(report.attendance.map((row) => [row.event, row.starts!.slice(0, 10), row.sold, row.admitted, row.noShows].join())).toEqual(
-    attendance,
-  );
-  const usedRefunds = evening.sales.flatMap(({ tickets }) => tickets).filter((ticket) => !isValid(ticket) && ticket.presence !== 'absent');
-  for (const row of csv.filter(({ table }) => table === 'attendance'))
-    expect(Number(row['admitted and then refunded'])).toBe(usedRefunds.filter((ticket) => ticket.event === row.id).length);
-  const listExported = (table: string, ...columns: string[]) =>
-    csv.filter((row) => row.table === table).map((row) => ['id', 'event date', ...columns].map((column) => row[column]).join());
-  expect(listExported('attendance', 'sold in all', 'admitted', 'no-shows')).toEqual(attendance);
-
-  const toDate = (at: number) => toDateInput(at, TIME_ZONE);
-  const earlierAttendance = games.flatMap(({ id }) => {
-    const dates = evening.sentHome.filter((guest) => guest.event === id && isInPeriod(guest)).map(({ at }) => toDate(at));
-    return [...new Set(dates)].sort().map((date) => [id, date, dates.filter((other) => other === date).length].join());
-  });
-  expect(report.earlierAttendance.map((row) => [row.event, toDate(row.day), row.admitted].join())).toEqual(earlierAttendance);
-  expect(listExported('attendance before tickets were made valid again', 'admitted')).toEqual(earlierAttendance);
-
   const comps = evening.sales
     .filter((sale) => sale.guest !== undefined && isInPeriod(sale))
     .flatMap(({ guest, tickets }) =>
@@ -147,6 +121,134 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   expect(csv.flatMap((row) => (row.table === 'comp' ? Array(Number(row.tickets)).fill(`${row.name} ${row['approved by']}`) : []))).toEqual(
     comps,
   );
+}
+
+const toDate = (at: number) => toDateInput(at, TIME_ZONE);
+const toQuarter = (at: number) => at - (at % QUARTER_HOUR_MS);
+const toCsvTime = (at: number) => new Date(at - 8 * HOUR_MS).toISOString().slice(0, 19).replace('T', ' ');
+const nameKind = (guest: GuestKind) => ('name' in guest ? `${guest.kind} ${guest.name}` : guest.kind);
+
+function countBy<T>(items: readonly T[], getKey: (item: T) => string | number): Record<string, number> {
+  const keys = items.map(getKey);
+  return Object.fromEntries(keys.map((key) => [key, keys.filter((other) => other === key).length]));
+}
+
+function toCounts<Row extends { admitted: number | string }>(rows: readonly Row[], getKey: (row: Row) => string | number) {
+  return Object.fromEntries(rows.flatMap((row) => (Number(row.admitted) === 0 ? [] : [[getKey(row), Number(row.admitted)]])));
+}
+
+/** Tallies the guests of one game, for each time that its tickets were valid. */
+function tallyGuests({ crowd, sales, now }: Evening, { id, ends }: (typeof EVENTS)[number]) {
+  const rounds = crowd.listRounds(id);
+  return rounds.flatMap((guests) => {
+    const isCurrent = guests === rounds.at(-1);
+    if (guests.length === 0 && !isCurrent) return [];
+    // However many people have come with a ticket, it has one holder, unless the log never took it for valid.
+    const holders = [...new Set(guests.filter(({ hadValidEntry }) => hadValidEntry).map(({ pass }) => pass))];
+    const kinds = [
+      ...holders.map(({ kind, isReported }) => (isReported ? kind : 'unreported')),
+      ...guests.slice(holders.length).map(() => 'conflict'),
+    ];
+    const sold = sales.flatMap(({ tickets }) => tickets).filter((ticket) => ticket.event === id && ticket.isValid && ticket.isReported);
+    const absent = sold.filter((ticket) => !holders.includes(ticket));
+    return {
+      isCurrent,
+      admitted: guests.length,
+      inside: isCurrent ? guests.filter(({ isInside }) => isInside).length : null,
+      kinds: countBy(kinds, String),
+      gates: countBy(guests, ({ kiosk }) => kiosk),
+      quarters: countBy(guests, ({ at }) => toQuarter(at)),
+      issued: isCurrent ? { ...countBy(sold, ({ kind }) => kind), ...crowd.countListed(id) } : {},
+      refunded: holders.filter(({ code, isValid }) => 'sale' in code && !isValid).length,
+      noShows: countBy(isCurrent && guests.length > 0 && now >= Date.parse(ends) ? absent : [], ({ kind }) => kind),
+    };
+  });
+}
+
+/** Checks what must hold even while a gate has scans to report, and everything else once none has. */
+async function checkAttendance(evening: Evening, reports: Reports): Promise<void> {
+  for (const game of EVENTS) {
+    const days = await reports.attendance.ofEvent(game.id);
+    for (const { admitted, kinds, gates, quarters } of days)
+      for (const rows of [kinds, gates, quarters]) expect(sum<{ admitted: number }>(rows, (row) => row.admitted)).toBe(admitted);
+    if (!evening.crowd.hasReportedAll) continue;
+    const listKinds = ({ kinds }: Attendance, field: 'issued' | 'noShows', isWanted = (_: GuestKind) => true) =>
+      Object.fromEntries(kinds.flatMap((row) => (row[field] && isWanted(row) ? [[nameKind(row), row[field]]] : [])));
+    expect(
+      days.map((day) => ({
+        isCurrent: day.earlierDay === undefined,
+        admitted: day.admitted,
+        inside: day.inside,
+        kinds: toCounts(day.kinds, nameKind),
+        gates: toCounts(day.gates, ({ kiosk }) => kiosk),
+        quarters: toCounts(day.quarters, ({ from }) => from),
+        issued: listKinds(day, 'issued'),
+        refunded: sum(day.kinds, (row) => row.admittedThenRefunded),
+        noShows: listKinds(day, 'noShows', ({ kind }) => kind === 'price'),
+      })),
+    ).toEqual(tallyGuests(evening, game));
+    const scans = evening.crowd.scans.filter(
+      ({ pass, round }) => pass.event === game.id && round === evening.crowd.listRounds(game.id).length - 1,
+    );
+    expect(days.at(-1)!.inside, 'entries - exits - undos').toBe(sum(scans, ({ action }) => (action === 'in' ? 1 : -1)));
+  }
+}
+
+async function checkAttendanceExports(evening: Evening, reports: Reports, query: ReportQuery): Promise<void> {
+  const { from = 0, to = Number.POSITIVE_INFINITY, event } = query;
+  const isInPeriod = (at: number) => at >= from && at < to;
+  const games = EVENTS.filter(({ id }) => id === (event ?? id));
+  const report = await reports.report(query);
+  const csv = parseCsv(await reports.exportCsv({ what: 'report', query }, 'en')).filter(({ table }) => table!.startsWith('attendance'));
+  const expected = games.flatMap((game) =>
+    tallyGuests(evening, game).flatMap(({ isCurrent, admitted, inside, kinds, gates, quarters, issued, refunded }) => {
+      const times = Object.keys(quarters).map(Number).sort();
+      const isDue = isInPeriod(Date.parse(game.starts)) || report.events.some((row) => row.event === game.id);
+      if (!times.some(isInPeriod) && !(isCurrent && isDue && admitted + Object.keys(issued).length > 0)) return [];
+      const line = (...cells: unknown[]) => [game.id, isCurrent ? game.starts.slice(0, 10) : toDate(times[0]!), ...cells].join();
+      const toName = (kind: string) => (kind === 'conflict' ? 'copy or invalid ticket' : kind.replace(/^\w+ /, ''));
+      return [
+        line(isCurrent ? 'attendance' : 'attendance before tickets were made valid again', '', admitted, inside, refunded),
+        ...Object.keys({ ...issued, ...kinds }).map((kind) =>
+          line('attendance by price or list', toName(kind), kinds[kind] ?? 0, (issued as Record<string, number>)[kind] ?? 0),
+        ),
+        ...Object.entries(gates).map(([kiosk, n]) => line('attendance by gate', `Gate ${kiosk}`, n, 0)),
+        ...times.map((at) => line('attendance by quarter hour', toCsvTime(at), quarters[at], 0)),
+      ];
+    }),
+  );
+  const toLine = (row: Record<string, string>) => {
+    const rest = row.name === '' ? [row.inside, row['admitted and then refunded']] : [Number(row['sold in all'] || row['on lists'])];
+    return [row.id, row['event date'], row.table, row.name, row.admitted, ...rest].join();
+  };
+  expect(csv.map(toLine).sort()).toEqual(expected.sort());
+
+  const exported = parseCsv(await reports.exportCsv({ what: 'scans', query }, 'en'));
+  const scans = games.flatMap(({ id }) => evening.crowd.scans.filter(({ pass, at }) => pass.event === id && isInPeriod(at)));
+  const mark = (isSet: boolean) => (isSet ? 'yes' : '');
+  // Every cell is compared, so that no column can give a code or its number away.
+  expect(exported.map(({ conflict: _, ...row }) => row)).toEqual(
+    scans.map(({ pass, at, action, kiosk, clerk, isManual, isOffline }) => ({
+      time: toCsvTime(at),
+      event: games.find(({ id }) => id === pass.event)!.name,
+      'event date': games.find(({ id }) => id === pass.event)!.starts.slice(0, 10),
+      scan: { in: 'entry', out: 'exit', undo: 'undo' }[action],
+      kiosk: String(kiosk),
+      gate: `Gate ${kiosk}`,
+      clerk,
+      kind: 'sale' in pass.code ? 'ticket' : 'guest list',
+      'price or list': pass.kind.replace(/^\w+ /, ''),
+      manual: mark(isManual),
+      offline: mark(isOffline),
+      'event id': pass.event,
+    })),
+  );
+  const conflicts = scans.filter((_, index) => exported[index]!.conflict === 'yes');
+  expect(conflicts.filter(({ action, wasValid, guest }) => action !== 'in' || (wasValid && !guest.isCopy))).toEqual([]);
+  expect(conflicts).toEqual(expect.arrayContaining(scans.filter(({ action, wasValid }) => action === 'in' && !wasValid)));
+  // A copy is the conflict unless the original's entry was.
+  const copies = scans.filter(({ guest, at, isUndone }) => guest.isCopy && guest.at === at && !isUndone);
+  if (query.from === undefined) for (const { pass } of copies) expect(conflicts.some((scan) => scan.pass === pass)).toBe(true);
 }
 
 async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
@@ -199,7 +301,7 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
 }
 
 it.each(sample(SEEDS, { quick: 7 }))(
-  'reports, exports, Z reports and the audit agree with a tally of what the clerks did: seed %i',
+  'reports, exports, Z reports and the audit agree with a tally of what the clerks and guests did: seed %i',
   async (seed) => {
     const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
     const reports = new Reports({
@@ -208,14 +310,22 @@ it.each(sample(SEEDS, { quick: 7 }))(
       now: () => evening.now,
       history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
       venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE }),
-      kioskName: String,
+      kioskName: (kiosk: number) => `Gate ${kiosk}`,
     } as unknown as ReportsDeps);
     for (let step = 1; step <= STEP_COUNT; step += 1) {
       evening.step();
       // An open screen updates its figures instead of computing them anew.
-      if (step % 10 === 0) await checkReport(evening, reports, {});
+      await checkAttendance(evening, reports);
+      if (step % 10 !== 0) continue;
+      evening.reportSales();
+      await checkReport(evening, reports, {});
     }
-    for (const query of QUERIES) await checkReport(evening, reports, query);
+    evening.crowd.reconnect();
+    await checkAttendance(evening, reports);
+    for (const query of QUERIES) {
+      await checkReport(evening, reports, query);
+      await checkAttendanceExports(evening, reports, query);
+    }
     await checkShifts(evening, reports);
     await checkSalesAndAudit(evening, reports);
   },
@@ -228,6 +338,7 @@ slowIt('the evenings have everything that moves money or tickets', () => {
     return [...evening.happenings];
   });
   const expected = `split, payment corrected, cancellation, refund, refund in another shift, refund on another day, hold, shift in, shift out,
-    shift float, handover, offline opening, offline comp, count during an outage, scan out, scan undo, guests sent home`;
+    shift float, handover, offline opening, offline comp, count during an outage, guests sent home, import, import again, erase,
+    entry, exit, undo, offline entry, offline exit, offline undo, copy, invalid entry, unreported guest, late report of an earlier day`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);
 });

@@ -1,6 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
-import type { ExportQuery, ReportedEvent, ReportQuery, SalesFigures, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { ExportQuery, ReportQuery, SalesFigures, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
+import type { Attendance, GuestKind, ReportedEvent } from '../../shared/domain/attendance';
 import { toDateInput } from '../../shared/domain/day';
 import { findReplacements } from '../../shared/domain/sales';
 import { SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../../shared/domain/shifts';
@@ -8,6 +10,7 @@ import type { VenueSettings } from '../../shared/domain/site';
 import { allocatePayment, computeRefund, type Takings } from '../../shared/domain/takings';
 import type { Catalogue } from '../../shared/i18n/catalogue';
 import { formatId, formatTicketRanges, formatZNumber } from '../../shared/i18n/ticketText';
+import type { AnonymousScan, AttendanceTotals } from './attendanceTotals';
 import { type CsvCell, CsvTable } from './csv';
 
 type CsvTexts = Catalogue['csv'];
@@ -41,7 +44,22 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ...(['from', 'to', 'by', 'eventName', 'eventDate', 'category', 'name'] as const),
     ...(['sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
     ...(['refundedAmount', 'refundedTickets', 'grossAmount', 'grossTickets'] as const),
-    ...(['soldInAll', 'admitted', 'admittedThenRefunded', 'noShows', 'approvedBy', 'of'] as const),
+    ...(['soldInAll', 'admitted', 'admittedThenRefunded', 'noShows', 'approvedBy', 'of', 'listed', 'inside'] as const),
+  ],
+  scans: [
+    'time',
+    'eventName',
+    'eventDate',
+    'scan',
+    'kiosk',
+    'gate',
+    'clerk',
+    'kind',
+    'priceOrList',
+    'isManual',
+    'isOffline',
+    'isConflict',
+    'event',
   ],
   shifts: [
     ...(['shift', 'z', 'kiosk', 'opened', 'openedBy', 'closed', 'closedBy', 'clerks'] as const),
@@ -63,6 +81,8 @@ interface ExportSource {
   report(query: ReportQuery): Promise<SalesReport>;
   shifts(before: number | null, limit: number): readonly ShiftView[];
   shiftReport(shift: ShiftView): Promise<ShiftReport>;
+  readonly attendance: Pick<AttendanceTotals, 'listScans'>;
+  kioskName(kiosk: KioskId): string;
   clerkName(clerk: string): string;
 }
 
@@ -96,6 +116,10 @@ export async function buildExport(
     }
     case 'report':
       return add(toReportRows(await source.report(query.query), query.query, context));
+    case 'scans':
+      for await (const scans of source.attendance.listScans(query.query))
+        add(scans.map((scan) => toScanRow(scan, source.kioskName(scan.kiosk), context)));
+      return table;
     default: {
       const toRows = query.what === 'shifts' ? toShiftRows : toMovementRows;
       for (const shift of source.shifts(null, SHIFTS_MAX)) add(toRows(await source.shiftReport(shift), context));
@@ -224,19 +248,35 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
     grossAmount: { cents: figures.cents },
     grossTickets: figures.tickets,
   });
+  const toAttendanceRows = (day: Attendance): Row[] => {
+    const { earlierDay, kinds, gates, quarters } = day;
+    const event = { ...identify(day), ...(earlierDay !== undefined && { eventDate: toDate(earlierDay) }) };
+    const figures = {
+      soldInAll: day.sold ?? '',
+      listed: day.listed ?? '',
+      admitted: day.admitted,
+      admittedThenRefunded: kinds.reduce((sum, kind) => sum + kind.admittedThenRefunded, 0),
+      noShows: day.noShows ?? '',
+      inside: day.inside ?? '',
+    };
+    return [
+      row(earlierDay === undefined ? 'attendance' : 'earlierAttendance', event, figures),
+      ...kinds.map((kind) =>
+        row('attendanceByKind', event, {
+          name: nameKind(kind) || texts.kinds[kind.kind],
+          [kind.kind === 'list' ? 'listed' : 'soldInAll']: kind.issued ?? '',
+          admitted: kind.admitted,
+          admittedThenRefunded: kind.admittedThenRefunded,
+          noShows: kind.noShows ?? '',
+        }),
+      ),
+      ...gates.map(({ name, admitted }) => row('attendanceByGate', event, { name, admitted })),
+      ...quarters.map(({ from: at, admitted }) => row('attendanceByQuarter', event, { name: { at }, admitted })),
+    ];
+  };
   return [
     row('total', { of: { id: query.event ?? '' } }, ...identifyById(query.event), amounts(report.totals)),
-    ...report.attendance.map((game) =>
-      row('attendance', identify(game), {
-        soldInAll: game.sold,
-        admitted: game.admitted,
-        admittedThenRefunded: game.admittedThenRefunded,
-        noShows: game.noShows ?? '',
-      }),
-    ),
-    ...report.earlierAttendance.map((game) =>
-      row('earlierAttendance', identify(game), { eventDate: toDate(game.day), admitted: game.admitted }),
-    ),
+    ...report.attendance.flatMap(toAttendanceRows),
     ...report.comps.map(({ sale, guest, tickets, event, eventName, categoryName, clerk, approver }) =>
       row('comp', ...identifyById(event), {
         of: { id: formatId(sale) },
@@ -264,6 +304,29 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
     ...report.days.map((day) => row('day', { name: toDate(day.from) }, amounts(day))),
     ...report.hours.map((hour) => row('hour', { name: { at: hour.from } }, amounts(hour))),
   ];
+}
+
+function nameKind(guest: GuestKind): string {
+  return 'name' in guest ? guest.name : '';
+}
+
+function toScanRow({ event, guest, ...scan }: AnonymousScan, gate: string, { texts, timeZone, nameOf }: RowContext): Row {
+  const mark = (isSet = false) => (isSet ? texts.yes : '');
+  return {
+    time: { at: scan.at },
+    eventName: event.name,
+    eventDate: toEventDate(event, timeZone),
+    scan: texts.scans[scan.action],
+    kiosk: scan.kiosk,
+    gate,
+    clerk: nameOf(scan.clerk),
+    kind: texts.kinds[guest.kind],
+    priceOrList: nameKind(guest),
+    isManual: mark(scan.manual),
+    isOffline: mark(scan.isOffline),
+    isConflict: mark(scan.isConflict),
+    event: { id: event.event },
+  };
 }
 
 function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, context: RowContext): Row[] {

@@ -9,6 +9,7 @@ import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
 import { toClientKind } from '../history/logEntryView';
 import type { MembershipEntry } from '../paxos';
+import { type AttendanceDeps, AttendanceTotals } from './attendanceTotals';
 import { CashMovements } from './cashMovements';
 import { buildExport, listPeriodDates } from './exports';
 import { SalesTotals, type TotalsDeps } from './salesTotals';
@@ -17,21 +18,23 @@ import { type SearchDeps, searchSales } from './search';
 /** The maximum number of membership changes to list. A site has only a handful per season. */
 const CHANGES_MAX = 100;
 
-export interface ReportsDeps extends SearchDeps, TotalsDeps {
+export interface ReportsDeps extends SearchDeps, TotalsDeps, AttendanceDeps {
   readonly history: Pick<History, 'range'>;
   readonly site: string;
 }
 
-/** Looks up sales, reports, shifts and membership changes. Permissions are not checked here but in `routes/routes.ts`. */
+/** Looks up sales, reports, attendance, shifts and membership changes. Permissions are not checked here but in `routes/routes.ts`. */
 export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
   private readonly changeCommands = new Map<Slot, readonly LoggedCommand[]>();
   private readonly cashMovements: CashMovements;
   private readonly salesTotals: SalesTotals;
+  readonly attendance: AttendanceTotals;
 
   constructor(private readonly deps: ReportsDeps) {
     this.cashMovements = new CashMovements(deps.history);
     this.salesTotals = new SalesTotals(deps);
+    this.attendance = new AttendanceTotals(deps);
   }
 
   async search(query: SearchQuery): Promise<SearchPage> {
@@ -39,7 +42,9 @@ export class Reports {
   }
 
   async report(query: ReportQuery): Promise<SalesReport> {
-    return this.salesTotals.report(query);
+    const sales = await this.salesTotals.report(query);
+    const eventsWithSales = sales.events.map(({ event }) => event);
+    return { ...sales, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
   }
 
   /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
@@ -51,6 +56,10 @@ export class Reports {
     const scope = [filter.event, from, to || `until-${toDateInput(this.deps.now(), venueSettings.timeZone)}`];
     const name = [this.deps.site, query.what, ...new Set(scope.filter(Boolean))].join('-');
     return { name: `${name}.csv`, text: table.toText(), rows: table.rowCount };
+  }
+
+  kioskName(kiosk: KioskId): string {
+    return this.deps.kioskName(kiosk);
   }
 
   clerkName(clerk: string): string {

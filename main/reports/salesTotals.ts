@@ -1,23 +1,14 @@
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import type {
-  Attendance,
-  CompRow,
-  EarlierAttendance,
-  EventFigures,
-  ReportQuery,
-  SalesFigures,
-  SalesReport,
-} from '../../shared/api/reports';
+import type { CompRow, EventFigures, ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
 import { MINUTE_MS, QUARTER_HOUR_MS } from '../../shared/constants';
 import { getDayRange, toWallClock } from '../../shared/domain/day';
-import { isOver } from '../../shared/domain/eventTimes';
 import type { VenueSettings } from '../../shared/domain/site';
 import { allocatePayment, type Takings } from '../../shared/domain/takings';
 import { SerialQueue } from '../serialQueue';
 import type { Reversal, SaleReportFields, Tickets } from '../tickets';
-import { AdmittedTickets } from './admittedTickets';
+import { toReportedEvent } from './attendanceTotals';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
@@ -47,8 +38,6 @@ type MutableFigures = { -readonly [K in keyof SalesFigures]: SalesFigures[K] };
 
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
-  /** Returns the site's time, in ms since 1970. */
-  readonly now: () => number;
   readonly venueSettings: () => VenueSettings;
   readonly kioskName: (kiosk: KioskId) => string;
 }
@@ -62,9 +51,6 @@ export class SalesTotals {
   /** The sums for the last query. They are updated with each new sale, so that refreshing a report need not add up all cells again. */
   private accumulator: ReportAccumulator | null = null;
   private countedState: Tickets | null = null;
-  private admitted: AdmittedTickets | null = null;
-  /** The number of valid tickets, by the index of their event. */
-  private readonly validTickets = new Map<number, number>();
   /** The rows and the hours of the sales that have complimentary tickets. */
   private compSales: { readonly row: number; readonly hour: number }[] = [];
   private nextSale = 0;
@@ -79,7 +65,7 @@ export class SalesTotals {
   constructor(private readonly deps: TotalsDeps) {}
 
   /** Builds a report. Totals are kept per hour, so the report covers every hour that begins within the requested period. */
-  report(query: ReportQuery): Promise<SalesReport> {
+  report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance'>> {
     return this.queue.run(async () => {
       await this.catchUp();
       return this.buildReport(query);
@@ -93,7 +79,6 @@ export class SalesTotals {
       if (tickets !== this.countedState || isCorrected) this.reset(tickets);
       if (this.nextSale < tickets.sales.count) this.countSale(tickets);
       else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
-      else if (this.admitted!.nextRow < tickets.admissions.count) this.admitted!.readNext();
       else return;
       if (rowsLeft > 0) continue;
       rowsLeft = ROWS_PER_YIELD;
@@ -106,8 +91,6 @@ export class SalesTotals {
     this.cells = new Map();
     this.accumulator = null;
     this.countedState = tickets;
-    this.admitted = new AdmittedTickets(tickets);
-    this.validTickets.clear();
     this.compSales = [];
     this.correctionCount = tickets.sales.corrections;
     this.timeZone = this.deps.venueSettings().timeZone;
@@ -147,8 +130,6 @@ export class SalesTotals {
       return { cash: cash - kept.cash, card: card - kept.card, rounding: rounding - kept.rounding };
     });
     this.add(refund, 'refund', lines, takings, linesAfter);
-    const events = lines.map(({ event }) => event);
-    this.admitted!.addRefund(refund.sale, refund.ticketIndexes, events);
   }
 
   private allocate({ payment, lines }: SaleReportFields): readonly Takings[] {
@@ -176,7 +157,6 @@ export class SalesTotals {
       const { cash, card, rounding } = takings[index]!;
       const delta = emptyCell({ hour, day, event, category, kiosk, clerk });
       const cell = getOrCreate(this.cells, `${hour} ${event} ${category} ${kiosk} ${clerk}`, () => emptyCell(delta));
-      this.validTickets.set(event, (this.validTickets.get(event) ?? 0) + sign * tickets);
       for (const scope of SCOPES) {
         const inScope = (other: SaleLine) =>
           other.tickets > 0 && (scope === 'site' || (other.event === event && (scope === 'event' || other.category === category)));
@@ -214,7 +194,7 @@ export class SalesTotals {
     return getOrCreate(this.dayStarts, at, () => getDayRange(at, this.deps.venueSettings().timeZone, 0).from);
   }
 
-  private async buildReport({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
+  private async buildReport({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<Omit<SalesReport, 'attendance'>> {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
@@ -227,43 +207,23 @@ export class SalesTotals {
     }
     const { totals, events, categories, hours, days, kiosks, clerks } = this.accumulator!;
     const eventRows: EventFigures[] = [];
-    const attendance: Attendance[] = [];
-    const earlierAttendance: EarlierAttendance[] = [];
     const categoriesByName = new Map<string, MutableFigures>();
-    for (const [index, { spec, remaining, isPostponed, isCancelled, earlierAdmissions }] of tickets.inventory.pools.entries()) {
+    for (const [index, pool] of tickets.inventory.pools.entries()) {
       if (onlyEvent !== undefined && index !== onlyEvent) continue;
-      const { id, name, capacity, starts, allDay } = spec;
-      const reported = {
-        event: id,
-        name,
-        ...(starts && { starts }),
-        ...(allDay && { allDay }),
-        ...(isPostponed && { postponed: isPostponed }),
-      };
-      const admittedByDay = new Map<number, number>();
-      for (const { at, n } of earlierAdmissions.filter(({ at }) => at >= from && at < to).sort((a, b) => a.at - b.at))
-        admittedByDay.set(this.findDayStart(at), (admittedByDay.get(this.findDayStart(at)) ?? 0) + n);
-      for (const [day, admitted] of admittedByDay) earlierAttendance.push({ event: id, name, day, admitted });
+      const { spec, remaining } = pool;
       const figures = events.get(index) ?? zeroFigures();
       const categoryRows = spec.categories
         .map((category, at) => ({ category: category.id, name: category.name, ...(categories.get(`${index} ${at}`) ?? zeroFigures()) }))
         .filter(hasActivity);
       for (const row of categoryRows) addToGroup(categoriesByName, row.name, row);
-      if (categoryRows.length > 0) eventRows.push({ ...reported, capacity, remaining, ...figures, categories: categoryRows });
-      const sold = this.validTickets.get(index) ?? 0;
-      const startsInPeriod = starts !== undefined && Date.parse(starts) >= from && Date.parse(starts) < to;
-      if (sold === 0 || (categoryRows.length === 0 && !startsInPeriod)) continue;
-      const { admitted, admittedThenRefunded } = this.admitted!.count(index);
-      const wasPlayed = admitted > 0 && !isPostponed && !isCancelled && isOver(spec, this.deps.now());
-      attendance.push({ ...reported, sold, admitted, admittedThenRefunded, noShows: wasPlayed ? sold - admitted : null });
+      if (categoryRows.length > 0)
+        eventRows.push({ ...toReportedEvent(pool), capacity: spec.capacity, remaining, ...figures, categories: categoryRows });
     }
     return {
       applied,
       totals: { ...totals },
       events: eventRows,
       categories: [...categoriesByName].map(([name, figures]) => ({ name, ...figures })),
-      attendance,
-      earlierAttendance,
       comps: this.compSales.flatMap(({ row, hour }) => (hour >= from && hour < to ? listComps(tickets, row, event) : [])),
       days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),

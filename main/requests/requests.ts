@@ -34,6 +34,7 @@ import { restoreTerminal } from '../terminal';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addCodeDigests } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
+import { handleAttendance } from './handlers/attendance';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { handleImport } from './handlers/import';
 import { createInviter, handleInvite } from './handlers/invite';
@@ -66,7 +67,7 @@ const SEED_BYTES = 16;
 
 interface RequestsDeps extends HandlerDeps {
   readonly backups: Pick<AutomaticBackups, 'state' | 'chooseTarget' | 'backUp'>;
-  readonly reports: Pick<Reports, 'shifts' | 'shiftReport'>;
+  readonly reports: Pick<Reports, 'shifts' | 'shiftReport' | 'attendance'>;
   readonly pins: Pick<PinGuard, 'check'>;
   /** Begins an orderly shutdown of the kiosk. */
   readonly stop: () => void;
@@ -260,6 +261,8 @@ export class Requests implements KioskService {
         return handleRefunds(request, deps.engine.tickets);
       case 'shifts':
         return this.listShifts(request);
+      case 'attendance':
+        return handleAttendance(request, deps.engine.tickets, deps.reports.attendance, getVenueSettings(deps).timeZone);
       case 'status':
         return handleStatus(request, deps);
       case 'trace':

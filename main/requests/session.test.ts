@@ -546,6 +546,7 @@ it('every command is checked for every role, and refused when signed out or lock
   const anyClerk = PERMISSIONS.join();
   const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
     ['backups', 'kiosks'] as const,
+    ['attendance', 'reports'],
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
     ...(['show', 'status', 'trace', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
     // These need a PIN from everybody.

@@ -375,6 +375,8 @@ export function createRunningRoutes(deps: RouteDeps) {
     codeLength: route(['admit'], z.string().length(CODE_HEAD_LENGTH), (head) => service.codeLength(head)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
+    /** Who has come to an event since its tickets were last made valid again. It has no money in it, so a steward may see it. */
+    attendance: route(['admit'], nameIdSchema, async (event) => (await reports.attendance.ofEvent(event)).at(-1) ?? null),
     /** Of the `limit` shifts numbered below `before`, returns those that the clerk may see, newest first. */
     shifts: route(
       ['sell', 'reports'],

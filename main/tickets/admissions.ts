@@ -22,22 +22,12 @@ export class Admissions {
     }
   }
 
-  /** The number of rows. */
-  get count(): number {
-    return this.rows.count;
-  }
-
-  /** Returns the ticket that a row is about. */
-  readKey(row: number): TicketKey {
-    const reader = new RowReader(this.rows.read(row));
-    return { sale: reader.u32(), ticketIndex: reader.u8() };
-  }
-
   /** Returns the tickets that were ever admitted and whose `sale` is from `first` to `last`. A ticket may be listed more than once. */
   listKeys(first: number, last: number): TicketKey[] {
     const keys: TicketKey[] = [];
     for (let row = this.rows.first; row < this.rows.count; row += 1) {
-      const key = this.readKey(row);
+      const reader = new RowReader(this.rows.read(row));
+      const key = { sale: reader.u32(), ticketIndex: reader.u8() };
       if (key.sale >= first && key.sale <= last) keys.push(key);
     }
     return keys;

@@ -74,7 +74,6 @@ export class Pool {
   /** Whether the event waits for a new date. This is separate from `isOpen`, so that the new date does not undo a manual close. */
   isPostponed = false;
   revalidation: PoolState['revalidation'];
-  earlierAdmissions: NonNullable<PoolState['earlierAdmissions']> = [];
 
   constructor(public spec: PoolSpec) {
     this.freeRanges = [[1, spec.capacity]];
@@ -441,7 +440,6 @@ export class Pool {
       ...(this.isCancelled ? { cancelled: true } : {}),
       ...(this.isPostponed ? { postponed: true } : {}),
       ...(this.revalidation === undefined ? {} : { revalidation: this.revalidation }),
-      ...(this.earlierAdmissions.length === 0 ? {} : { earlierAdmissions: this.earlierAdmissions }),
       free: this.freeRanges,
       taken: this.spec.categories.map((_, index) => this.soldByCategory[index] ?? 0),
       ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
@@ -466,7 +464,6 @@ export class Pool {
     pool.isCancelled = cancelled === true;
     pool.isPostponed = rest.postponed === true;
     pool.revalidation = rest.revalidation;
-    pool.earlierAdmissions = rest.earlierAdmissions ?? [];
     pool.freeRanges = [...free];
     pool.soldByCategory = [...taken];
     pool.freeCount = countNumbers(free);

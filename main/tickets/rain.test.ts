@@ -127,10 +127,6 @@ describe('used tickets that are made valid again', () => {
     manage('revalidate');
     expect(scan(1, '18T19:31', unreported)).toMatchObject({ ok: true, inside: 1 });
     manage('revalidate', '18T19:32');
-    expect(office.tickets.inventory.get('match')!.earlierAdmissions).toEqual([
-      { at: toTime('18T19:00'), n: 2 },
-      { at: toTime('18T19:30'), n: 1 },
-    ]);
     expect(office.writeOff(0)).toMatchObject({ heldBack: [{ tickets: [1, 2] }] });
     office.settle();
     expect([1, 2].map((number) => scan(number, '18T19:33', unreported))).toMatchObject([{ inside: 1 }, { inside: 2 }]);

@@ -113,6 +113,8 @@ export class Sales {
   private readonly offlineById = new Map<string, number>();
   /** The row numbers of offline sales, by request id. An offline sale takes precedence over an online one with the same request id. */
   private readonly offlineByRequest = new Map<RequestId, number>();
+  /** The row numbers of the offline sales that are recorded under another id than their tickets have, by the id on the tickets. */
+  private readonly renamedById = new Map<string, readonly number[]>();
   /** All ticket replacements, oldest first. They are rare, so they are kept here rather than in the rows. */
   readonly replacements: Replacement[] = [];
   private readonly replacementsByRow = new Map<number, readonly Replacement[]>();
@@ -170,6 +172,17 @@ export class Sales {
   private indexOfflineSale(sale: Sale): void {
     this.offlineById.set(formatSaleId(sale), sale.row);
     this.offlineByRequest.set(sale.requestId, sale.row);
+    const id = toTicketSaleId(formatSaleId(sale), sale.secret);
+    if (id !== formatSaleId(sale)) this.renamedById.set(id, [...(this.renamedById.get(id) ?? []), sale.row]);
+  }
+
+  /** Returns the oldest sale that has a ticket with this sale id, event and number on it, or null. */
+  findTicket(id: string, event: string, number: number): { readonly sale: Sale; readonly ticketIndex: number } | null {
+    for (const sale of [this.find(id), ...(this.renamedById.get(id) ?? []).map((row) => this.read(row))]) {
+      const ticketIndex = sale === null ? -1 : findTicketIndex(sale, event, number);
+      if (sale !== null && ticketIndex !== -1) return { sale, ticketIndex };
+    }
+    return null;
   }
 
   /** Records that a request was cancelled before it made a sale, so that it is refused from now on. */

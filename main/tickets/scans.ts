@@ -63,13 +63,13 @@ export class Scans {
     return { ticket: decodeTicketId(reader.ascii()), scan: readScan(reader) };
   }
 
-  /** Returns a ticket's scans in log order. */
-  list(ticket: TicketId): RecordedScan[] {
+  /** Returns a ticket's scans in log order. `end` leaves out that row and all later ones. */
+  list(ticket: TicketId, end = this.rows.count): RecordedScan[] {
     const key = encodeTicketId(ticket);
     const found: { row: number; scan: RecordedScan }[] = [];
     this.index.find(key, (row) => {
       const reader = new RowReader(this.rows.read(row));
-      if (reader.matchesAscii(key)) found.push({ row, scan: readScan(reader) });
+      if (row < end && reader.matchesAscii(key)) found.push({ row, scan: readScan(reader) });
       return false;
     });
     return found.sort((a, b) => a.row - b.row).map(({ scan }) => scan);
@@ -185,7 +185,7 @@ export function countInside(scans: readonly RecordedScan[]): number {
 
 /**
  * Returns the first entry of each person who came with one ticket, given its scans in log order. A return after an exit is no arrival.
- * @returns `holder`, the first valid entry, and the `others`, whom a cut-off gate has let in with a copy or with an invalid ticket
+ * @returns the `holder`, who has made a valid entry, and the `others`, whom a cut-off gate has let in with a copy or with an invalid ticket
  */
 export function listArrivals(scans: readonly RecordedScan[]): { holder: RecordedScan | null; others: RecordedScan[] } {
   const others: RecordedScan[] = [];
@@ -193,8 +193,11 @@ export function listArrivals(scans: readonly RecordedScan[]): { holder: Recorded
   let awayCount = 0;
   for (const scan of orderScans(scans)) {
     if (scan.action === 'out') awayCount = Math.min(awayCount + 1, others.length + (holder === null ? 0 : 1));
-    else if (holder === null && scan.isValid) holder = scan;
-    else if (awayCount > 0) awayCount -= 1;
+    else if (awayCount > 0) {
+      awayCount -= 1;
+      // The guest's first entry was reported only after a refund.
+      if (holder === null && scan.isValid) holder = others.shift()!;
+    } else if (holder === null && scan.isValid) holder = scan;
     else others.push(scan);
   }
   return { holder, others };

@@ -6,6 +6,7 @@ import { useNow } from '../api/clock';
 import { messages } from '../messages';
 import { describeEventDate, formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { GateAttendance } from './GateAttendance';
 
 const CLOCK_INTERVAL_MS = 10_000;
 
@@ -32,13 +33,13 @@ export function GateEvents({ view, events }: { readonly view: KioskView; readonl
     <ScrollRegion className="gate-events" aria-label={messages.gate.guestsInside}>
       <ul data-testid="gate-events">
         {events.map((event) => (
-          <li key={event.id}>
+          <GateAttendance key={event.id} view={view} event={event} inside={countGuestsInside(view, event)}>
             <EventLine event={event} timeZone={view.site.timeZone} />
             <span className="numeric">
               <strong className="gate-inside">{messages.gate.inside(formatNumber(countGuestsInside(view, event)))}</strong>
               <span className="quiet"> · {messages.events.sold(formatNumber(event.sold))}</span>
             </span>
-          </li>
+          </GateAttendance>
         ))}
         {events.length === 0 && <li className="text-warn">{messages.gate.none}</li>}
       </ul>

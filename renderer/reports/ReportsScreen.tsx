@@ -4,7 +4,7 @@ import { findName } from '../../shared/api/orderText';
 import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
-import { isOver, sortByDate } from '../../shared/domain/eventTimes';
+import { sortByDate } from '../../shared/domain/eventTimes';
 import { getSiteTime, useNow } from '../api/clock';
 import { queryClient, routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
@@ -15,6 +15,8 @@ import { ErrorLine } from '../ui/errors';
 import { SegmentedControl, toOptions } from '../ui/fields';
 import { describeEventDate, formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
+import { Noted, Table } from '../ui/Table';
+import { AttendanceReport } from './AttendanceReport';
 import { HoursChart } from './HoursChart';
 
 const CLOCK_INTERVAL_MS = 30_000;
@@ -85,8 +87,8 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             {texts.scope}
           </p>
           <Totals report={report} currency={currency} />
+          <AttendanceReport attendance={report.attendance} query={query} timeZone={timeZone} />
           <div className="reports-tables">
-            <AttendanceTable report={report} view={view} now={now} />
             <Table
               title={texts.comps}
               columns={[texts.tickets]}
@@ -195,16 +197,6 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
   );
 }
 
-/** A cell's content, with a line of notes below it. */
-function Noted({ notes, children }: { notes: readonly (string | false)[]; children: string }) {
-  return (
-    <span className="flex-column">
-      {children}
-      <span className="note">{notes.filter(Boolean).join(' · ')}</span>
-    </span>
-  );
-}
-
 interface BreakdownRow extends Pick<SalesFigures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
   readonly name: ReactNode;
   /** The number of tickets remaining. Set only in an event's row. */
@@ -233,83 +225,5 @@ function BreakdownTable({ title, currency, rows, showsRemaining }: BreakdownTabl
         formatMoney(row.cents - row.refundedCents, currency),
       ])}
     />
-  );
-}
-
-function AttendanceTable({ report, view, now }: { report: SalesReport; view: KioskView; now: number }) {
-  const texts = messages.reports;
-  const { timeZone } = view.site;
-  const isAwaited = (id: string) => view.events.some((event) => event.id === id && !event.cancelled && !isOver(event, now));
-  return (
-    <Table
-      title={texts.attendance}
-      columns={[texts.soldInAll, texts.admitted, texts.noShows]}
-      rows={[
-        ...report.earlierAttendance.map(({ event, name, day, admitted }) => [
-          <Noted key={event} notes={[formatDate(day, timeZone), texts.madeValidAgain]}>
-            {name}
-          </Noted>,
-          '–',
-          formatNumber(admitted),
-          '–',
-        ]),
-        ...sortByDate(report.attendance, 0).map((row) => [
-          <Noted
-            key={row.event}
-            notes={[
-              describeEventDate(row, timeZone),
-              row.admitted > 0 && isAwaited(row.event) && texts.notInYet(formatNumber(row.sold - row.admitted)),
-              row.admittedThenRefunded > 0 && texts.admittedThenRefunded(formatNumber(row.admittedThenRefunded)),
-            ]}
-          >
-            {row.name}
-          </Noted>,
-          formatNumber(row.sold),
-          formatNumber(row.admitted),
-          row.noShows === null ? '–' : formatNumber(row.noShows),
-        ]),
-      ]}
-    />
-  );
-}
-
-interface TableProps {
-  readonly title: string;
-  readonly columns: readonly string[];
-  /** Each row begins with its name, which is followed by a value for each of the `columns`. */
-  readonly rows: readonly (readonly ReactNode[])[];
-  readonly hint?: string;
-}
-
-/** A table of figures. It is not shown if it has no rows. */
-function Table({ title, columns, rows, hint }: TableProps) {
-  if (rows.length === 0) return null;
-  return (
-    <section className="card breakdown">
-      <table className="figures numeric">
-        <caption className="visually-hidden">{title}</caption>
-        <thead>
-          <tr>
-            {[title, ...columns].map((column) => (
-              <th key={column} scope="col">
-                {column}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(([name, ...values], index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can have the same name
-            <tr key={index}>
-              <th scope="row">{name}</th>
-              {columns.map((column, at) => (
-                <td key={column}>{values[at]}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      {hint !== undefined && <p className="note">{hint}</p>}
-    </section>
   );
 }

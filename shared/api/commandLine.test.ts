@@ -122,6 +122,8 @@ describe('a correct line', () => {
         },
       },
     ],
+    ['attendance', { op: 'attendance' }],
+    ['attendance match', { op: 'attendance', event: 'match' }],
     ['refunds', { op: 'refunds' }],
     ['refunds match', { op: 'refunds', event: 'match' }],
     [

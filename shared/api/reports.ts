@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
-import type { EventTimes } from '../domain/eventTimes';
+import type { Attendance, ReportedEvent } from '../domain/attendance';
 import { PAYMENT_KINDS } from '../domain/money';
 import type { Comp } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
@@ -68,31 +68,6 @@ export interface SalesFigures {
   readonly rounding: number;
 }
 
-/** An event in a report. */
-export interface ReportedEvent extends Pick<EventTimes, 'starts' | 'allDay' | 'postponed'> {
-  readonly event: string;
-  readonly name: string;
-}
-
-/** How many of an event's tickets were used. It covers all valid tickets, whenever they were sold. */
-export interface Attendance extends ReportedEvent {
-  readonly sold: number;
-  readonly admitted: number;
-  /** The tickets that were refunded after they had been used. They count neither as sold nor as admitted, and are not sold again. */
-  readonly admittedThenRefunded: number;
-  /** The tickets that were not used. It is null until the event is over, and if it was called off or no ticket was scanned. */
-  readonly noShows: number | null;
-}
-
-/** How many guests were admitted on one day, with tickets that were made valid again later. */
-export interface EarlierAttendance {
-  readonly event: string;
-  readonly name: string;
-  /** The start of the day, in ms since 1970. */
-  readonly day: number;
-  readonly admitted: number;
-}
-
 /** The complimentary tickets of one category that a guest was given, without those that were refunded. */
 export interface CompRow extends Comp {
   readonly sale: string;
@@ -118,10 +93,8 @@ export interface SalesReport {
   readonly events: readonly EventFigures[];
   /** The categories of those events. Categories with the same name are added up, so a sale may be counted more than once. */
   readonly categories: readonly (SalesFigures & { readonly name: string })[];
-  /** The attendance of those events, and of the events that start in the period. */
+  /** The attendance of those events, and of the events that start in the period or to which somebody came in it. */
   readonly attendance: readonly Attendance[];
-  /** The days of the period on which an event was broken off. */
-  readonly earlierAttendance: readonly EarlierAttendance[];
   /** The comps that were given in the period, in log order. */
   readonly comps: readonly CompRow[];
   /** Totals for each hour with sales or refunds, in the site's time zone, oldest first. `from` is the hour's start in ms since 1970. */
@@ -154,6 +127,7 @@ export interface MembershipChange {
 export const exportSchema = z.discriminatedUnion('what', [
   z.strictObject({ what: z.literal('sales'), query: searchQuerySchema.omit({ before: true, until: true, limit: true }) }),
   z.strictObject({ what: z.literal('report'), query: reportQuerySchema }),
+  z.strictObject({ what: z.literal('scans'), query: reportQuerySchema }),
   z.strictObject({ what: z.literal('shifts') }),
   z.strictObject({ what: z.literal('pay-ins-and-outs') }),
 ]);

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { admit } from './admit';
+import { attendance } from './attendance';
 import { backups } from './backups';
 import { buy } from './buy';
 import { cancel } from './cancel';
@@ -57,6 +58,7 @@ export const COMMANDS = [
   site,
   shift,
   shifts,
+  attendance,
   show,
   status,
   trace,

@@ -8,6 +8,7 @@ import type { Value } from '../../log/values';
 import { ballot } from '../../paxos/fixtures';
 import { Ledger, Tickets } from '../../tickets';
 import { batch, bootstrap } from '../../tickets/fixtures';
+import { Crowd, type Dice, type Pass } from './crowd';
 
 /** The site is 8 hours behind UTC in December. */
 export const TIME_ZONE = 'America/Los_Angeles';
@@ -29,12 +30,6 @@ const CLERKS = ['ann', 'ben', 'mia'];
 const INCARNATION = 'incarnation1';
 const SECRET = 7;
 
-interface Dice {
-  int(min: number, max: number): number;
-  chance(probability: number): boolean;
-  pick<T>(items: readonly T[]): T;
-}
-
 /** A shift, as the people at its drawer know it. */
 export interface Drawer {
   readonly kiosk: number;
@@ -55,14 +50,10 @@ export interface Deed {
   readonly drawer: Drawer;
 }
 
-export interface Ticket {
-  readonly event: string;
+export interface Ticket extends Pass {
   readonly category: string;
   readonly number: number;
   readonly price: number;
-  presence: 'absent' | 'in' | 'out';
-  /** When it was last scanned for entry. */
-  admittedAt?: number;
   refund: Deed | null;
 }
 
@@ -92,8 +83,9 @@ export class Evening {
   readonly drawers: Drawer[] = [];
   /** The names of the things that have happened. */
   readonly happenings = new Set<string>();
-  /** The guests who had come when their tickets were made valid again. */
-  readonly sentHome: { readonly event: string; readonly at: number }[] = [];
+  readonly crowd: Crowd;
+  /** Reports the sales of an outage. It is null if the log has all sales. */
+  private pendingReport: (() => void) | null = null;
   now = FIRST_DAY + 19 * HOUR_MS;
   private requestCount = 0;
   private lastReserve: string | null = null;
@@ -105,12 +97,26 @@ export class Evening {
   ) {
     const first = bootstrap(...EVENTS);
     this.apply({ ...first, locality: { ...first.locality, currency, timeZone: TIME_ZONE } });
+    this.crowd = new Crowd(dice, EVENTS, {
+      evening: this,
+      listTickets: () => this.sales.flatMap(({ tickets }) => tickets),
+      toCommand: (fields, origin) => this.toCommand(fields, origin),
+      submit: (command) => this.apply(batch(command))!,
+    });
+  }
+
+  /** Lets the kiosk that was cut off report its sales. */
+  reportSales(): void {
+    this.pendingReport?.();
+    this.pendingReport = null;
   }
 
   step(): void {
     const { dice } = this;
+    this.reportSales();
     this.now += dice.int(0, 15) * MINUTE_MS;
     if (dice.chance(0.05)) this.tickets = new Tickets(this.tickets.snapshot());
+    this.crowd.step();
     const kiosk = dice.int(1, 2);
     if (kiosk === 1 && dice.chance(0.15)) {
       this.workOffline();
@@ -122,19 +128,14 @@ export class Evening {
       clerk: dice.pick(CLERKS),
       drawer: this.findDrawer(kiosk) ?? this.open(kiosk, dice.int(0, 40) * 500),
     };
-    const actions = [this.sell, this.sell, this.sell, this.refund, this.correctPayment, this.cancel, this.moveCash, this.scan, this.count];
+    const actions = [this.sell, this.sell, this.sell, this.refund, this.correctPayment, this.cancel, this.moveCash, this.count];
     (dice.chance(0.04) ? this.rain : dice.pick(actions)).call(this, deed);
   }
 
   private rain(deed: Deed): void {
     const event = this.dice.pick(EVENTS).id;
+    this.crowd.sendHome(event);
     this.run('rain', { op: 'event', action: { kind: 'revalidate', event } }, deed);
-    for (const ticket of this.sales.flatMap(({ tickets }) => tickets)) {
-      if (ticket.event !== event || !isValid(ticket) || ticket.presence === 'absent') continue;
-      this.happenings.add('guests sent home');
-      this.sentHome.push({ event, at: ticket.admittedAt! });
-      ticket.presence = 'absent';
-    }
   }
 
   private sell(deed: Deed): void {
@@ -180,10 +181,21 @@ export class Evening {
     order: ReturnType<Evening['drawOrder']>,
     sold: { readonly sale: string; readonly items: readonly { readonly tickets: readonly number[] }[] },
     requestId: string,
+    isReported = true,
   ): void {
     const tickets = order.items.flatMap(({ event, category }, index) =>
       sold.items[index]!.tickets.map(
-        (number): Ticket => ({ event, category, number, price: findPrice(category), presence: 'absent', refund: null }),
+        (number): Ticket => ({
+          event,
+          category,
+          number,
+          price: findPrice(category),
+          refund: null,
+          kind: `price ${CATEGORIES.find(({ id }) => id === category)!.name}`,
+          code: { sale: sold.sale, number, secret: SECRET },
+          isValid: true,
+          isReported,
+        }),
       ),
     );
     const paid = this.pay(order, sumPrices(tickets));
@@ -206,7 +218,7 @@ export class Evening {
     const happening = sale.drawer === deed.drawer ? 'refund' : 'refund in another shift';
     this.run(happening, { op: 'void', sale: sale.id, tickets: named, manager: true, shift: deed.drawer.number }, deed);
     if (sale.at < FIRST_DAY + 24 * HOUR_MS && deed.at >= FIRST_DAY + 24 * HOUR_MS) this.happenings.add('refund on another day');
-    for (const ticket of tickets) ticket.refund = deed;
+    for (const ticket of tickets) Object.assign(ticket, { refund: deed, isValid: false });
     deed.drawer.cash -= cash;
     sale.refunds.push({ ...deed, cash, card });
   }
@@ -223,9 +235,10 @@ export class Evening {
 
   private cancel(deed: Deed): void {
     const sale = this.pickUntouchedSale(deed);
-    if (sale === undefined || sale.tickets.some(({ presence }) => presence !== 'absent')) return;
+    if (sale === undefined || sale.tickets.some((ticket) => this.crowd.wasScanned(ticket))) return;
     this.run('cancellation', { op: 'cancel', target: sale.requestId, incarnation: INCARNATION }, deed);
     deed.drawer.cash -= sale.paid.cash;
+    for (const ticket of sale.tickets) ticket.isValid = false;
     this.sales = this.sales.filter((other) => other !== sale);
   }
 
@@ -238,21 +251,6 @@ export class Evening {
     this.run(`shift ${kind}`, { op: 'shift', action: { kind, shift: drawer.number, ...fields } }, deed);
     drawer.cash += change;
     if (kind === 'float') drawer.float = cents;
-  }
-
-  private scan(deed: Deed): void {
-    const sale = this.pickSale(({ tickets }) => tickets.some(isValid));
-    for (const ticket of sale?.tickets.filter((other) => isValid(other) && this.dice.chance(0.7)) ?? []) {
-      const { event, number, presence } = ticket;
-      const scan = (action: string) =>
-        this.run(`scan ${action}`, { op: 'admit', action, sale: sale!.id, event, number, secret: SECRET, gate: event }, deed);
-      scan(presence === 'in' ? 'out' : 'in');
-      ticket.presence = presence === 'in' ? 'out' : 'in';
-      if (presence !== 'in') ticket.admittedAt = deed.at;
-      if (presence !== 'absent' || this.dice.chance(0.8)) continue;
-      scan('undo');
-      ticket.presence = 'absent';
-    }
   }
 
   /** Counts a drawer and closes its shift. Often the clerk takes over at once, with the counted cash. */
@@ -301,20 +299,30 @@ export class Evening {
       const record = unlessRefused(ledger.planSale(command, reserve, this.now));
       ledger.add(record);
       if (order.guest !== undefined) this.happenings.add('offline comp');
-      this.recordSale(deed, order, record.sale, command.requestId);
+      this.recordSale(deed, order, record.sale, command.requestId, false);
     }
     if (drawer.number > 0 && dice.chance(0.3)) {
       this.happenings.add('count during an outage');
       this.close({ at: this.now, kiosk: 2, clerk: 'mia', drawer });
     }
+    const unreported = this.sales.flatMap(({ tickets }) => tickets).filter(({ isReported }) => !isReported);
+    for (const ticket of unreported) if (dice.chance(0.3)) this.crowd.move(ticket);
+    this.pendingReport = () => {
+      this.reportOutage(reserve.id, drawer);
+      for (const ticket of unreported) ticket.isReported = true;
+    };
+  }
+
+  private reportOutage(reserve: string, drawer: Drawer): void {
+    const { ledger } = this;
     for (const opening of ledger.unreportedCommands()) {
       const result = this.run('offline opening', opening, opening);
       if (result.op === 'shift') drawer.number = result.shift;
     }
     this.run(
       'report',
-      { op: 'settle', incarnation: INCARNATION, reserve: reserve.id, sales: ledger.unreportedSales(), last: true },
-      origin,
+      { op: 'settle', incarnation: INCARNATION, reserve, sales: ledger.unreportedSales(), last: true },
+      { kiosk: 1, clerk: 'ann' },
     );
   }
 
@@ -366,8 +374,8 @@ function sumPrices(tickets: readonly Ticket[]): number {
   return sum(tickets, ({ price }) => price);
 }
 
-export function isValid({ refund }: Ticket): boolean {
-  return refund === null;
+export function isValid(ticket: Ticket): boolean {
+  return ticket.isValid;
 }
 
 export function sum<T>(items: readonly T[], getValue: (item: T) => number): number {

@@ -65,6 +65,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   gateTickets: { roles: 'admit', validArgument: { ticket: { number: 1 }, action: 'in', gate: 'match' }, optional: ['gate'] },
   refunds: { roles: SALES_ROLES, validArgument: undefined },
   report: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
+  attendance: { roles: 'admit', validArgument: 'match' },
   lastCount: { roles: 'sell', validArgument: undefined },
   shifts: { roles: 'sell reports', validArgument: { before: 3, limit: 10 } },
   printShiftReport: { roles: 'sell reports', validArgument: 3 },

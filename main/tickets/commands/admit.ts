@@ -1,6 +1,6 @@
 import type { Slot } from '../../../shared/ballot';
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
-import { MAX_CAPACITY, QUARTER_HOUR_MS, UNDO_WINDOW_MS } from '../../../shared/constants';
+import { MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import type { ReconciliationNote } from '../../../shared/domain/reserves';
@@ -155,32 +155,20 @@ export function findVisit(state: State, sale: Sale, ticketIndex: number): (Admis
 }
 
 /**
- * Makes an event's used tickets valid again. Afterwards nobody counts as inside, but the pool remembers how many had come, and when.
+ * Makes an event's used tickets valid again. Afterwards nobody counts as inside, and the earlier scans stay in their round.
  * A ticket that was refunded after it was used keeps its admission, which is the reason why its number is not on sale.
  */
 export function revalidateTickets(state: State, pool: Pool, slot: Slot): void {
   const { sales, admissions, inventory, now } = state;
   const { id } = pool.spec;
-  const counts = new Map(pool.earlierAdmissions.map(({ at, n }) => [at, n]));
-  const remember = (last: Admission | null) => {
-    if (last === null) return;
-    const quarter = last.at - (last.at % QUARTER_HOUR_MS);
-    counts.set(quarter, (counts.get(quarter) ?? 0) + 1);
-  };
   const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool) });
   for (const sale of sales.search(matcher, sales.count, sales.count, sales.count).sales)
     for (const [ticketIndex, owner] of sale.items.flatMap((item) => item.tickets.map(() => item.pool)).entries()) {
-      if (owner !== pool || sale.returned[ticketIndex]) continue;
-      remember(admissions.find({ sale: sale.row, ticketIndex }));
-      admissions.set({ sale: sale.row, ticketIndex }, null);
+      if (owner === pool && !sale.returned[ticketIndex]) admissions.set({ sale: sale.row, ticketIndex }, null);
     }
   const unreportedKeys = admissions.listKeys(deriveUnreportedKey(state, id, 1).sale, deriveUnreportedKey(state, id, MAX_CAPACITY).sale);
-  for (const key of unreportedKeys.filter(({ ticketIndex }) => ticketIndex === 0)) {
-    remember(admissions.find(key));
-    admissions.move(key, toProofKey(key));
-  }
+  for (const key of unreportedKeys.filter(({ ticketIndex }) => ticketIndex === 0)) admissions.move(key, toProofKey(key));
   pool.insideCount = 0;
-  pool.earlierAdmissions = [...counts].map(([at, n]) => ({ at, n }));
   pool.revalidation = { slot, at: now, round: (pool.revalidation?.round ?? 0) + 1 };
 }
 

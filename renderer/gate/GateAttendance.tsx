@@ -1,0 +1,59 @@
+import { ChartColumn } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events';
+import { useRoute } from '../api/queries';
+import { AttendanceTables, summarizeKinds } from '../features/AttendanceTables';
+import { isOffline } from '../features/offline';
+import { messages } from '../messages';
+import { IconButton } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
+import { formatNumber } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
+
+interface GateAttendanceProps {
+  readonly view: KioskView;
+  readonly event: EventState;
+  /** How many people are inside, including this gate's scans that are not in the log yet. */
+  readonly inside: number;
+  /** The event's name and count. */
+  readonly children: ReactNode;
+}
+
+/** An event in the gate's list. It says who has come, and has a button that shows the gates and quarter hours too. */
+export function GateAttendance({ view, event, inside, children }: GateAttendanceProps) {
+  const texts = messages.attendance;
+  const [isOpen, setOpen] = useState(false);
+  const { data: attendance = null, error } = useRoute('attendance', event.id);
+  const isStale = isOffline(view) || view.connection === 'cut_off';
+  return (
+    <li>
+      <div className="gate-event">{children}</div>
+      <IconButton icon={ChartColumn} label={texts.open} onClick={() => setOpen(true)} />
+      {attendance !== null && attendance.admitted > 0 && (
+        <p className="gate-kinds quiet">
+          {isStale && <span className="text-warn">{texts.stale} · </span>}
+          {summarizeKinds(attendance)}
+        </p>
+      )}
+      {isOpen && (
+        <Dialog title={event.name} className="gate-attendance" onClose={() => setOpen(false)}>
+          <ErrorLine error={error} />
+          {attendance === null && error === null && <p className="empty">{messages.common.wait}</p>}
+          {attendance !== null && (
+            <ScrollRegion className="scroll stack" aria-label={texts.open}>
+              <p className="semibold numeric">
+                {texts.admitted(formatNumber(attendance.admitted))} · {messages.gate.inside(formatNumber(inside))}
+              </p>
+              {isStale && <p className="dialog-warning">{texts.staleText}</p>}
+              <AttendanceTables attendance={attendance} timeZone={view.site.timeZone} />
+              <p className="note">{texts.hint}</p>
+            </ScrollRegion>
+          )}
+          <DialogActions close={messages.common.close} focusClose />
+        </Dialog>
+      )}
+    </li>
+  );
+}
