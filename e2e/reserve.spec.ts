@@ -228,7 +228,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
 
   await test.step('a conflict is a notice until it is dismissed, and stays under Gate and in the log', async () => {
     cable.repair();
-    await expect(inside).toContainText('2 inside');
+    await expect(inside).toContainText(/3 inside.*Adult:\s2.*Copy or invalid ticket, let in offline:\s1/);
     await expect(page.getByText(/scans? not yet reported/)).toBeHidden();
     await expect(page.getByTestId('gate-conflicts')).toContainText('1 conflict under Gate: tell a manager');
     await auditSizes('conflict notice');
