@@ -6,6 +6,7 @@ import { readSaleSecret } from '../../main/kiosk/testing/codes';
 import { readKeys } from '../../main/site/keyFiles';
 import { signTicketCode } from '../../main/site/ticketCode';
 import { isFinal, type Response, type ShowResponse } from '../../shared/api/responses';
+import type { AttendanceResponse } from '../../shared/commands/attendance';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { Connections } from '../harness/connections';
@@ -25,7 +26,7 @@ const STUDENT_COUNT = 25_000;
 const GAMES = Array.from({ length: 20 }, (_, index) => `game${index + 1}`);
 const TONIGHT = GAMES[0]!;
 const KINDS = ['ticket', 'presale code', 'card'] as const;
-/** Every guest at these positions of a queue hands the code back, and somebody tries it again at another gate. */
+/** Afterwards, one in so many codes is tried again. */
 const COPY_INTERVAL = 100;
 
 const STUDENTS = Array.from({ length: STUDENT_COUNT }, (_, index) => String(900_000_000 + 37 * index));
@@ -86,6 +87,7 @@ export async function measureSellOut(folder: string): Promise<Row[]> {
   const copies = guests.filter((_, index) => index % COPY_INTERVAL === 0);
   const copyResponses = await Promise.all(copies.map(({ code }) => site.ask(GATES.at(-1)!, { op: 'admit', code, gate: TONIGHT })));
   const { state } = await site.askUntilOk<ShowResponse>(1, { op: 'show', last: 1 });
+  const { attendance } = await site.askUntilOk<AttendanceResponse>(1, { op: 'attendance', event: TONIGHT });
   await site.killAll();
   await hosts.close();
 
@@ -112,6 +114,9 @@ export async function measureSellOut(folder: string): Promise<Row[]> {
     { what: 'guests per second', unit: '/s', samples: [GUEST_COUNT / seconds] },
     { what: 'admitted offline', unit: 'guests', samples: [scans.filter(isOffline).length], atLeast: 1 },
     count('refused', scans.filter(({ response }) => response.ok).length, GUEST_COUNT),
+    ...KINDS.map((kind, index) =>
+      count(`miscounted with a ${kind}`, attendance[0]!.kinds[index]!.admitted, scans.filter((scan) => scan.kind === kind).length),
+    ),
     count('miscounted as inside', state.events[0]!.inside ?? 0, GUEST_COUNT),
     count(`admitted again, of ${copies.length} copies`, copyResponses.filter(({ ok }) => ok).length, 0),
     { what: 'alarms', unit: 'alarms', samples: [state.alarms?.length ?? 0], atMost: 0 },
