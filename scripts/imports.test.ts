@@ -79,7 +79,11 @@ const RULES: readonly Rule[] = [
   { why: 'this folder does not apply the log', files: 'main/(storage|printing|site|client)', never: 'main/(tickets|engine)' },
 
   ...keepOrder('shared', SHARED),
-  { why: 'shared holds contracts: no I/O, and nothing of main', files: 'shared', only: 'shared|zod|ical\\.js' },
+  {
+    why: 'shared holds contracts: no I/O, and nothing of main',
+    files: 'shared',
+    only: 'shared|zod|ical\\.js|papaparse|read-excel-file|fflate',
+  },
   {
     why: 'the domain and the commands need only the texts and the constants',
     files: 'shared/(domain|commands)',

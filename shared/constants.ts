@@ -21,7 +21,9 @@ export const MEMBERS_MAX = 9;
 
 /** The clerk of a demo site. `float` is the starting cash in the drawer, in cents. */
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '3859', float: 10_000 };
-/** The start of the ids of the requests that create the demo's clerk and open its shifts. */
+/** The demo's guest list, and one of its codes. `npm start` imports it from docs/examples. */
+export const DEMO_LIST = { name: 'Online presale', code: 'gogauchos234' };
+/** The start of the ids of the requests that create the demo's clerk and guest list, and open its shifts. */
 export const DEMO_REQUEST_PREFIX = 'demo-';
 
 /** The format of site, event and category ids. These ids are also used as file names. */

@@ -16,6 +16,7 @@ import { writeLines } from '../terminal';
 import { findEndpoint } from './address';
 import { Connection, createClientRefusal } from './connection';
 import { formatProgress, formatResponse, formatSilence } from './format';
+import type { Execute } from './importArguments';
 import { collectShowResponse, startShow } from './show';
 import { ShowText } from './showText';
 
@@ -59,8 +60,8 @@ export class Client {
    * @param signal ends a `--watch`
    */
   async run(line: number, text: string, signal?: AbortSignal): Promise<void> {
-    const importArguments = /^\s*event\s+import(?:\s|$)(.*)/s.exec(text)?.[1];
-    if (importArguments !== undefined) return this.importEvents(line, importArguments);
+    const [, importOp, importArguments = ''] = /^\s*(event|list)\s+import(?:\s|$)(.*)/s.exec(text) ?? [];
+    if (importOp !== undefined) return this.importFile(line, importOp, importArguments);
     const parsed = await this.parse(text);
     if (parsed === null) return;
     if (!parsed.ok) {
@@ -94,12 +95,18 @@ export class Client {
     return response;
   }
 
-  private async importEvents(line: number, text: string): Promise<void> {
-    // Load this on demand, because it imports ical.js.
-    const { formatImport, importEvents } = await import('./eventImport');
-    const response = await importEvents(text, (request) => this.execute(this.withRequestId(request)));
-    if (!response.ok) this.status = Math.max(this.status, getExitStatus(response));
-    await this.print(this.options.json ? formatJson(line, response) : formatImport(response));
+  /** Each import is loaded on demand, because of the libraries that read its file. */
+  private async importFile(line: number, op: string, text: string): Promise<void> {
+    const run = async <R extends { readonly ok: true } | Refusal>(
+      importer: (text: string, execute: Execute) => Promise<R>,
+      format: (response: R) => string,
+    ) => {
+      const response = await importer(text, (request) => this.execute(this.withRequestId(request)));
+      if (!response.ok) this.status = Math.max(this.status, getExitStatus(response));
+      await this.print(this.options.json ? formatJson(line, response) : format(response));
+    };
+    if (op === 'list') await import('./listImport').then(({ importList, formatListImport }) => run(importList, formatListImport));
+    else await import('./eventImport').then(({ importEvents, formatImport }) => run(importEvents, formatImport));
   }
 
   private async execute(request: Request): Promise<Response> {

@@ -113,7 +113,7 @@ describe('a first import', () => {
   it('changes nothing if the site has no room for all, or the file is bad', async () => {
     const series = buildGame('a', 'Show', ':20270109T190000', HOME, `RRULE:FREQ=DAILY;COUNT=${MAX_EVENTS}`);
     expect(await importGames('', series)).toMatchObject({ said: { code: 'calendar_no_room' } });
-    expect(await importEvents(import.meta.dirname, execute)).toMatchObject({ said: { code: 'calendar_not_read' } });
+    expect(await importEvents(import.meta.dirname, execute)).toMatchObject({ said: { code: 'file_not_read' } });
     expect(await importEvents(import.meta.filename, execute)).toMatchObject({ said: { code: 'not_a_calendar' } });
     expect(() => readCalendarWithTimeout(buildCalendar(buildGame('a', 'A', ':20270109T190000', IMPOSSIBLE_RULE)), 'UTC', 100)).toThrow(
       'too long',

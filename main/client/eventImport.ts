@@ -1,7 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { parseLine } from '../../shared/api/commandLine';
-import type { Request } from '../../shared/api/requests';
-import type { Refusal, Response } from '../../shared/api/responses';
+import type { Refusal } from '../../shared/api/responses';
 import { CALENDAR_TIMEOUT_MS, type Calendar, type CalendarEntry } from '../../shared/calendar/entry';
 import type { Venue } from '../../shared/calendar/games';
 import {
@@ -17,12 +16,12 @@ import {
 import { readCalendar } from '../../shared/calendar/read';
 import { formatStart } from '../../shared/commands/event';
 import { ParseError, parseRequestOptions } from '../../shared/commands/parsing';
-import { quote } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
-import { AppError, appError, toMessageFields } from '../../shared/i18n/messages';
+import { appError, toMessageFields } from '../../shared/i18n/messages';
 import { resolveUserPath } from '../site/folders';
-import { readCalendarFile } from '../storage/calendarFile';
+import { readImportFile } from '../storage/importFile';
 import { formatResponse } from './format';
+import { type Execute, type ImportArguments, parseImportArguments, toImportRefusal } from './importArguments';
 
 /** The options that are passed on to `event create`. */
 const TEMPLATE_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep'];
@@ -60,27 +59,24 @@ interface ImportReport {
 /** The result of `event import`. If the import fails partway through, this contains both the refusal and the report so far. */
 export type ImportResponse = ({ readonly ok: true } & ImportReport) | (Refusal & Partial<ImportReport>);
 
-type Execute = (request: Request) => Promise<Response>;
-
 /** Runs `event import` with the arguments in `text`. The client reads the file, and sends one `event` request for each game. */
 export async function importEvents(text: string, execute: Execute): Promise<ImportResponse> {
   try {
-    return await runImport(parseArguments(text), execute);
+    return await runImport(parseImportArguments(text, OPTIONS, FLAGS), execute);
   } catch (error) {
-    if (error instanceof AppError) return { ok: false, op: 'event', reason: 'bad_request', ...toMessageFields(error.said) };
-    if (error instanceof ParseError) return { ok: false, op: 'event', reason: 'bad_request', message: error.message };
-    throw error;
+    return toImportRefusal('event', error);
   }
 }
 
-async function runImport({ file, options }: ReturnType<typeof parseArguments>, execute: Execute): Promise<ImportResponse> {
+async function runImport({ file, options }: ImportArguments, execute: Execute): Promise<ImportResponse> {
+  if (file === '') throw new ParseError('say which calendar: event import <file>');
   const requestOptions = parseRequestOptions(options);
   const [site, shown] = await Promise.all([execute({ op: 'status' }), execute({ op: 'show', last: 1 })]);
   if (!site.ok || site.op !== 'status') return { ...(site as Refusal), op: 'event' };
   if (!shown.ok || shown.op !== 'show') return { ...(shown as Refusal), op: 'event' };
   const { events } = shown.state;
   const template = parseTemplate(options, site.currency);
-  const { entries, unreadable } = readCalendarWithTimeout(await readCalendarFile(resolveUserPath(file)), site.timeZone);
+  const { entries, unreadable } = readCalendarWithTimeout(await readImportFile('calendar', resolveUserPath(file)), site.timeZone);
   const plan = planImport(entries, events, site, Date.now());
   const filter = { text: options.get('match') ?? '', place: options.get('place') ?? '' };
   const games = plan.games.filter((game) => matchesFilter(game, filter));
@@ -100,23 +96,6 @@ async function runImport({ file, options }: ReturnType<typeof parseArguments>, e
     Object.assign(reports.get(game)!, response.ok ? { outcome: 'imported' } : { outcome: 'skipped', status: 'unchanged' });
   }
   return { ok: true, ...report };
-}
-
-/** Parses the file name and the options. A value extends to the next option, so it may contain spaces. @throws ParseError */
-function parseArguments(text: string): { file: string; options: ReadonlyMap<string, string> } {
-  const unquote = (value: string) => value.trim().replace(/^(["'])(.*)\1$/, '$2');
-  const [file = '', ...parts] = ` ${text}`.split(/\s--/).map(unquote);
-  if (file === '') throw new ParseError('say which calendar: event import <file>');
-  const options = new Map<string, string>();
-  for (const part of parts) {
-    const [option = '', value = ''] = part.split(/[\s=](.*)/s);
-    if (!OPTIONS.includes(option))
-      throw new ParseError(`there is no option ${quote(`--${option}`)} here; options: --${OPTIONS.join(' --')}`);
-    if (options.has(option)) throw new ParseError(`--${option} is given twice`);
-    if (FLAGS.includes(option) !== (value === '')) throw new ParseError(`--${option} ${value === '' ? 'needs a' : 'takes no'} value`);
-    options.set(option, unquote(value));
-  }
-  return { file, options };
 }
 
 /** Returns the settings for newly created events, or null if `--capacity` or `--price` is missing. @throws ParseError */

@@ -10,14 +10,14 @@ import { MARKER_FILE, readOwner } from '../storage/format';
 import { LEDGER_FILE } from '../storage/ledgerFile';
 import { FOLDER_ENTRIES_MAX, listFolder, listMountPoints } from './drives';
 import { findBackupsIn } from './findBackups';
-import { findCalendars } from './findCalendars';
+import { findImportFiles } from './findImportFiles';
 
 it('only a part of a drive with very many files is read', async () => {
   const stick = tempPath();
   for (let index = 0; index <= FOLDER_ENTRIES_MAX; index += 1) writeFileSync(path.join(stick, `${index}.ics`), '');
   expect(await listFolder(stick)).toHaveLength(FOLDER_ENTRIES_MAX);
   expect((await listMountPoints([stick])).length).toBeLessThan(100);
-  expect(await findCalendars([], stick)).toHaveLength(50);
+  expect(await findImportFiles('calendar', [], stick)).toHaveLength(50);
 });
 
 it('a pipe on a drive is neither opened nor offered', async (context) => {
@@ -25,6 +25,11 @@ it('a pipe on a drive is neither opened nor offered', async (context) => {
   const [media, stick] = [tempPath('media'), tempPath('media', 'stick')];
   mkdirSync(stick, { recursive: true });
   await execOutput('mkfifo', ...[MARKER_FILE, LEDGER_FILE, 'season.ics'].map((name) => path.join(stick, name)));
-  const found = await Promise.all([readOwner(stick), findBackupsIn(stick), findImports([media]), findCalendars([media], stick)]);
+  const found = await Promise.all([
+    readOwner(stick),
+    findBackupsIn(stick),
+    findImports([media]),
+    findImportFiles('calendar', [media], stick),
+  ]);
   expect(found).toEqual([null, [], [], []]);
 });

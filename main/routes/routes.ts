@@ -12,7 +12,6 @@ import type { KioskView } from '../../shared/api/service';
 import { type Approval, pinResetSchema, signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
-import { CALENDAR_TIMEOUT_MS } from '../../shared/calendar/entry';
 import { gateQuerySchema } from '../../shared/commands/admit';
 import { backupTargetSchema } from '../../shared/commands/backups';
 import { ticketsSchema } from '../../shared/commands/fields';
@@ -31,7 +30,7 @@ import { formatZNumber } from '../../shared/i18n/ticketText';
 import { isMember } from '../../shared/readiness/members';
 import { isKioskRunning } from '../client/connection';
 import type { RunningKiosk } from '../kiosk';
-import { findCalendars } from '../operator/findCalendars';
+import { findImportFiles } from '../operator/findImportFiles';
 import {
   type Drivers,
   layOutEmergencySheet,
@@ -49,7 +48,7 @@ import { writeToFolder } from '../reports/exportFiles';
 import { findImports } from '../requests/handlers/import';
 import { generateResetCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
-import { readCalendarFile } from '../storage/calendarFile';
+import { readImportFile } from '../storage/importFile';
 import { writeLines } from '../terminal';
 import { withTimeout } from '../timeout';
 import { runConsoleLine } from './consoleLine';
@@ -96,6 +95,8 @@ export type KioskRoutes = ReturnType<typeof createStartupRoutes> & ReturnType<ty
 
 /** The most new protocol events that the page gets at a time, not counting those of elections. */
 const NEW_EVENTS_MAX = 80;
+/** How long a slow USB stick may take to deliver a file to import. */
+const IMPORT_READ_TIMEOUT_MS = 20_000;
 
 const noArgument = z.void();
 /** The argument of a route that needs a manager's PIN. `approval` can be null if `ClerkSession.requireManager` waives the PIN. */
@@ -104,6 +105,7 @@ const pageRequestSchema = requestSchema.refine(
   (request) => !isMutating(request) || request.id !== undefined,
   'a change needs an id',
 ) as z.ZodType<PageRequest>;
+const importKindSchema = z.enum(['calendar', 'guests']);
 const shiftNumberSchema = z.int().min(0).max(0xffff_ffff);
 /** The path of the USB stick that a file is saved to, or null for the kiosk's own folder. */
 const exportDriveSchema = z.string().max(4_096).nullable();
@@ -347,14 +349,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
     /** Lists what the `import` command can take from the drives that are plugged in. */
     imports: route('clerk', noArgument, () => findImports()),
-    calendars: route(['events'], noArgument, () => findCalendars()),
+    importFiles: route(['events'], importKindSchema, (kind) => findImportFiles(kind)),
     /**
-     * Returns the contents of a file listed by `calendars`, in base64. Parsing is left to the page, so that a malformed file can't stall
+     * Returns the contents of a file listed by `importFiles`, in base64. Parsing is left to the page, so that a malformed file can't stall
      * the kiosk.
      */
-    calendar: route(['events'], z.string().max(4_096), async (file) => {
-      if (!(await findCalendars()).some(({ path }) => path === file)) throw appError('calendar_not_read', file);
-      return (await withTimeout(readCalendarFile(file), CALENDAR_TIMEOUT_MS, file)).toString('base64');
+    importFile: route(['events'], z.strictObject({ kind: importKindSchema, file: z.string().max(4_096) }), async ({ kind, file }) => {
+      if (!(await findImportFiles(kind)).some(({ path }) => path === file)) throw appError('file_not_read', file);
+      return (await withTimeout(readImportFile(kind, file), IMPORT_READ_TIMEOUT_MS, file)).toString('base64');
     }),
     /** The page calls this every second during an update. */
     stepUpdate: route('anyone', z.strictObject({ isIdle: z.boolean(), choices: pageChoicesSchema.strict() }), (page) =>

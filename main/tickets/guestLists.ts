@@ -1,5 +1,6 @@
 import { LIST_EXPIRY_MS } from '../../shared/constants';
 import { isOver } from '../../shared/domain/eventTimes';
+import { listEventIds } from '../../shared/domain/listEvents';
 import { type GuestList, LIST_DIGEST_LENGTH } from '../../shared/domain/lists';
 import type { Inventory } from './pool';
 import { RequestIndex } from './requestIndex';
@@ -137,10 +138,7 @@ export class GuestLists {
   }
 }
 
-/** Returns the ids of the events that a list admits to. */
-export function listEventIds({ events }: GuestList): string[] {
-  return events.flatMap(({ event, removed }) => (removed ? [] : event));
-}
+export { listEventIds };
 
 /** Reports whether all of a list's events were over `LIST_EXPIRY_MS` before `now`, which is in ms since 1970. */
 export function isListExpired(list: GuestList, inventory: Inventory, now: number): boolean {

@@ -1,7 +1,7 @@
 import { CircleCheck } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { Calendar } from '../../shared/calendar/entry';
+import { CALENDAR_TIMEOUT_MS, type Calendar } from '../../shared/calendar/entry';
 import { countOccurrences } from '../../shared/calendar/games';
 import {
   canImport,
@@ -14,10 +14,14 @@ import {
   planImport,
   toImportAction,
 } from '../../shared/calendar/plan';
+import type { readCalendar } from '../../shared/calendar/read';
+import { localized } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
 import { describeFormError, toEventAction } from '../features/eventForm';
+import { FileChooser } from '../features/FileChooser';
 import { ALL } from '../features/filters';
 import { useAction } from '../features/useAction';
+import { runInWorker } from '../features/workers';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
@@ -25,19 +29,29 @@ import { ErrorLine, inputError, messageError } from '../ui/errors';
 import { SelectField, TextField } from '../ui/fields';
 import { capitalize, formatEventStart } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { CalendarChooser } from './CalendarChooser';
 import { GameRow } from './GameRow';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** Imports events from a calendar: choose a file, select the games, and enter the capacity and prices once. */
 export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+  const { timeZone } = view.site;
   const [source, setSource] = useState<CalendarSource | null>(null);
   if (source !== null) return <ImportSteps {...source} view={view} onClose={onClose} />;
   return (
     <Dialog title={messages.calendar.title} onClose={onClose}>
-      <CalendarChooser timeZone={view.site.timeZone} onRead={(calendar, fileName) => setSource({ calendar, fileName })} />
+      <FileChooser
+        kind="calendar"
+        texts={messages.calendar}
+        timeZone={timeZone}
+        onChoose={async (bytes, fileName) => setSource({ calendar: await readInWorker(bytes, timeZone), fileName })}
+      />
     </Dialog>
   );
+}
+
+function readInWorker(bytes: Uint8Array, timeZone: string): Promise<Calendar> {
+  const worker = new Worker(new URL('./calendarWorker.ts', import.meta.url));
+  return runInWorker<typeof readCalendar>(worker, [bytes, timeZone, getSiteTime()], CALENDAR_TIMEOUT_MS, localized('calendar_too_slow'));
 }
 
 interface CalendarSource {

@@ -1,8 +1,5 @@
 // This file must not import ical.js, or the renderer and the kiosk would both load that library at start-up.
 
-/** The maximum size of a calendar file. */
-export const CALENDAR_MEGABYTES_MAX = 5;
-export const CALENDAR_BYTES_MAX = CALENDAR_MEGABYTES_MAX * 1024 * 1024;
 /** The time limit for parsing a calendar. It is needed because ical.js loops forever on some recurrence rules. */
 export const CALENDAR_TIMEOUT_MS = 10_000;
 
@@ -29,16 +26,6 @@ export interface Calendar {
   readonly entries: readonly CalendarEntry[];
   /** The names of the entries that were left out because their name, date or time zone can't be read. A missing name is "?". */
   readonly unreadable: readonly string[];
-}
-
-/** A calendar file on a drive of the kiosk's machine. */
-export interface CalendarFile {
-  readonly path: string;
-  readonly name: string;
-  /** The name of the drive or folder. */
-  readonly folder: string;
-  /** When the file was last changed, in ms since 1970. */
-  readonly modifiedAt: number;
 }
 
 /** Returns the prefix of the UID that is generated for an entry without a usable one. The date and a counter complete the UID. */

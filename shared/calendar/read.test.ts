@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { getMaxBytes } from '../domain/importFiles';
 import { describeError } from '../i18n/messages';
 import { buildCalendar, buildGame } from '../testing/calendar';
-import { CALENDAR_BYTES_MAX } from './entry';
 import { readCalendar } from './read';
 
 const NOW = Date.parse('2027-01-01T12:00:00Z');
@@ -168,7 +168,7 @@ it.each([
   ['calendar_damaged', WHOLE_FILE.slice(0, WHOLE_FILE.lastIndexOf('BEGIN'))],
   ['calendar_damaged', WHOLE_FILE.replace('END:VEVENT', '')],
   ['calendar_damaged', WHOLE_FILE + WHOLE_FILE.slice(0, WHOLE_FILE.lastIndexOf('BEGIN'))],
-  ['calendar_too_large', Buffer.alloc(CALENDAR_BYTES_MAX + 1)],
+  ['calendar_too_large', Buffer.alloc(getMaxBytes('calendar') + 1)],
   ['calendar_too_long', buildCalendar(buildGame('a', 'A', START, 'RRULE:FREQ=MINUTELY'))],
   ['calendar_unreadable', buildCalendar(buildGame('a', 'A', ';TZID=Olympus:20270109T190000'))],
 ])('refuses bad file %#: %s', async (code, contents) => {

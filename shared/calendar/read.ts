@@ -1,8 +1,9 @@
 import ICAL from 'ical.js';
 import { DAY_MS, EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
 import { fromWallClock, toLocalIso, toWallClock } from '../domain/day';
+import { checkFileSize } from '../domain/importFiles';
 import { appError } from '../i18n/messages';
-import { CALENDAR_BYTES_MAX, CALENDAR_MEGABYTES_MAX, type Calendar, type CalendarEntry, formatGeneratedUidPrefix } from './entry';
+import { type Calendar, type CalendarEntry, formatGeneratedUidPrefix } from './entry';
 import { findTimeZone } from './timeZones';
 
 const ENTRIES_MAX = 5_000;
@@ -61,7 +62,7 @@ interface CalendarTime {
  * @throws AppError if the file is not a complete calendar with at least one entry, or is too large
  */
 export function readCalendar(bytes: Uint8Array, timeZone: string, now: number): Calendar {
-  if (bytes.length > CALENDAR_BYTES_MAX) throw appError('calendar_too_large', CALENDAR_MEGABYTES_MAX);
+  checkFileSize('calendar', bytes.length);
   const entries: CalendarEntry[] = [];
   const unreadable: string[] = [];
   for (const calendar of parseCalendars(decodeText(bytes))) {

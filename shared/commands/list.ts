@@ -132,6 +132,10 @@ export const list = {
   requestSchema,
   commandSchema,
   help: [
+    {
+      usage: 'list import <file> --name NAME [--events ID,...] [--places yes|no] [--column NAME] [--dry-run] [--yes]',
+      description: 'the codes in a CSV or xlsx file; they replace those of a list with this name; --yes: even if that removes many',
+    },
     { usage: 'list change <name> [--events ID,...] [--places yes|no]', description: 'which events it admits to; whether it takes places' },
     {
       usage: 'list card <name> --number N --swipe TEXT',
@@ -141,8 +145,10 @@ export const list = {
     { usage: 'list erase <name>', description: 'delete its key at every kiosk, for good; the counts stay' },
   ],
   parse([kind, ...words]): ListRequest {
+    // The command-line client handles `import` before calling this parser, because the client reads the file itself.
+    if (kind === 'import') throw new ParseError('in the window, import a list under Events, Guest lists');
     if (kind !== 'change' && kind !== 'card' && kind !== 'forget-cards' && kind !== 'erase')
-      throw new ParseError('say what to do: list import (in the command-line client), change, card, forget-cards or erase');
+      throw new ParseError('say what to do: list import, change, card, forget-cards or erase');
     const { before, text: swipe } = kind === 'card' ? splitFreeText(words, 'swipe', CODE_LENGTH_MAX) : { before: words, text: undefined };
     const ownOptions = kind === 'change' ? LIST_SETTINGS_OPTIONS : kind === 'card' ? ['number'] : [];
     const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...ownOptions]);

@@ -329,7 +329,7 @@ export const errors: Catalogue['errors'] = {
   shift_closed: (shift, z) => `die Schicht ${shift} ist geschlossen (Z-Bericht ${z}); eine neue öffnen und erneut versuchen`,
   event_exists: (event) => `die Veranstaltung ${event} gibt es schon; einen anderen Namen wählen oder diese ändern`,
   event_imported: (event) => `dieser Kalendereintrag ist schon als ${event} importiert; bitte diese Veranstaltung ändern`,
-  calendar_not_read: (file) => `${file} ist nicht lesbar; prüfen, ob es eine Datei ist und ihr Laufwerk angeschlossen ist`,
+  file_not_read: (file) => `${file} ist nicht lesbar; prüfen, ob es eine Datei ist und ihr Laufwerk angeschlossen ist`,
   calendar_empty: () => 'diese Datei enthält keine Termine; den Kalender noch einmal herunterladen',
   calendar_is_web_page: () => 'diese Datei ist eine Webseite, kein Kalender; den Spielplan als iCalendar-Datei (.ics) herunterladen',
   not_a_calendar: () => 'diese Datei ist kein Kalender; eine iCalendar-Datei (.ics) wählen',
@@ -339,6 +339,30 @@ export const errors: Catalogue['errors'] = {
   calendar_too_slow: () => 'das Lesen dieses Kalenders dauert zu lange; bitte ohne Serientermine exportieren',
   calendar_unreadable: () =>
     'kein Termin in diesem Kalender hat Namen, gültiges Datum und bekannte Zeitzone; bitte mit Zeiten in UTC exportieren',
+  guests_too_large: (megabytes) =>
+    `diese Datei ist größer als ${megabytes} MB oder hat zu viele Zeilen; nur ein Spiel und nur die Spalte mit den Codes exportieren`,
+  guests_too_slow: () => 'das Lesen dieser Datei dauert zu lange; sie als CSV-Datei speichern',
+  guests_too_many: (max) => `diese Datei hat mehr als ${max} Codes; sie auf mehrere Listen aufteilen`,
+  guests_not_a_table: () =>
+    'diese Datei ist keine Tabelle oder unvollständig; sie erneut als CSV- oder xlsx-Datei exportieren, ohne Passwort',
+  guests_damaged: (row) => `diese Datei ist ab Zeile ${row} beschädigt oder unvollständig; sie erneut exportieren`,
+  guests_no_codes: () =>
+    'diese Datei hat keine Spalte mit Codes; die Tickets mit ihren Barcodes oder eine Liste von Matrikelnummern exportieren',
+  guests_no_barcodes: () =>
+    'dieser Export von Eventbrite hat keine Barcodes; die Spalte „Barcode #“ in den Bericht aufnehmen und erneut exportieren',
+  guests_choose_column: (columns) => `es ist unklar, welche Spalte die Codes enthält; eine von diesen wählen: ${columns}`,
+  guests_none_valid: () =>
+    'jede Zeile ist storniert, unbezahlt oder ohne Code; prüfen, ob es die richtige Datei ist, oder die Liste löschen',
+  guests_bad_code: (row) => `Zeile ${row} hat keinen Code aus 5 bis 256 Zeichen ohne Leerzeichen; diese Zeile korrigieren oder löschen`,
+  guests_bad_date: (row) => `das Datum in Zeile ${row} ist nicht lesbar; diese Zeile korrigieren oder nur einen Termin exportieren`,
+  guests_duplicate: (first, second) =>
+    `die Zeilen ${first} und ${second} haben denselben Code; eine löschen oder eine andere Spalte wählen`,
+  guests_ruined: (row) =>
+    `eine Tabellenkalkulation hat die Codes gerundet, etwa in Zeile ${row}; die Datei erneut als CSV exportieren und importieren, ohne sie zu öffnen`,
+  guests_other_date: (event, dates) =>
+    `diese Datei hat keine Zeile für den Termin von ${event}, nur für ${dates}; das richtige Spiel exportieren`,
+  guests_several_dates: () =>
+    'jeder Code dieser Datei gilt für einen Termin, aber diese Veranstaltungen haben mehrere; je Termin eine Liste anlegen',
   calendar_no_room: (room) => `dieser Standort hat nur noch Platz für ${room} Veranstaltungen; bitte weniger auswählen`,
   events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; einen Preis einer vorhandenen verwenden`,
   category_twice: (category) => `der Preis ${category} kommt zweimal vor; jeden nur einmal nennen`,

@@ -111,7 +111,6 @@ export const calendar: Catalogue['calendar'] = {
   intro: 'Den Kalender der Saison wählen, eine .ics-Datei. Ein späterer Import zeigt, was verlegt wurde, und legt nichts doppelt an.',
   noFiles:
     'Kein Kalender gefunden. Einen USB-Stick anschließen, auf dem die Datei in keinem Ordner liegt, oder sie in „Downloads“ ablegen.',
-  browse: 'Datei wählen',
   search: 'Suche',
   searchHint: 'Sportart, Gegner',
   place: 'Ort',

@@ -24,6 +24,7 @@ export const common: Catalogue['common'] = {
   print: 'Drucken',
   refund: 'Erstatten',
   name: 'Name',
+  chooseFile: 'Datei wählen',
   reason: 'Grund',
   wait: 'Einen Moment …',
   kiosk: (id) => `Kiosk ${id}`,

@@ -109,7 +109,6 @@ export const calendar = {
   title: 'Import a calendar',
   intro: 'Choose the season’s calendar, an .ics file. You can import a newer one later: it shows what has moved, and adds nothing twice.',
   noFiles: 'No calendar found. Plug in a USB stick that has the file at its top level, or put the file in Downloads.',
-  browse: 'Choose a file',
   search: 'Search',
   searchHint: 'Sport or opponent',
   place: 'Place',

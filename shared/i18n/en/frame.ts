@@ -23,6 +23,7 @@ export const common = {
   print: 'Print',
   refund: 'Refund',
   name: 'Name',
+  chooseFile: 'Choose a file',
   reason: 'Reason',
   wait: 'One moment …',
   kiosk: (id: number) => `Kiosk ${id}`,

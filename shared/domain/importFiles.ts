@@ -1,0 +1,28 @@
+import { appError } from '../i18n/messages';
+
+/** The files that a manager imports under Events, with their extensions and their maximum size. */
+export const IMPORT_FILES = {
+  calendar: { extensions: ['.ics', '.ical'], megabytes: 5 },
+  guests: { extensions: ['.csv', '.tsv', '.txt', '.xlsx'], megabytes: 20 },
+} as const;
+export type ImportFileKind = keyof typeof IMPORT_FILES;
+
+/** A file on a drive of the kiosk's machine. */
+export interface ImportFile {
+  readonly path: string;
+  readonly name: string;
+  /** The name of the drive or folder. */
+  readonly folder: string;
+  /** When the file was last changed, in ms since 1970. */
+  readonly modifiedAt: number;
+}
+
+export function getMaxBytes(kind: ImportFileKind): number {
+  return IMPORT_FILES[kind].megabytes * 1024 * 1024;
+}
+
+/** @throws AppError if a file of this many bytes is too large */
+export function checkFileSize(kind: ImportFileKind, size: number): void {
+  if (size > getMaxBytes(kind))
+    throw appError(kind === 'calendar' ? 'calendar_too_large' : 'guests_too_large', IMPORT_FILES[kind].megabytes);
+}

@@ -1,0 +1,113 @@
+// Finds out what the columns of a table hold, from their headers and their cells.
+
+import { LIST_CODE_PATTERN } from '../domain/listCodes';
+import { appError } from '../i18n/messages';
+import { createDateReader } from './dates';
+import type { Column, ColumnChoice, Shop } from './guestFile';
+import type { Table } from './tables';
+
+/** How many rows are looked at to tell what a column holds. */
+const SAMPLE_ROWS = 2_000;
+/** How a spreadsheet shows a long number, whose last digits it has dropped. */
+export const RUINED_PATTERN = /^\d+(?:[.,]\d+)?E\+\d+$/i;
+/** E-mail addresses, links and amounts. */
+const NO_CODE_PATTERN = /.@.+\.|^https?:|^\D?\d+[.,]\d\d$/;
+/** Columns that may look like codes, but name a person or a whole order. */
+const NO_CODE_HEADER = /names?\b|mail|phone|telefon|mobile?$|zip|postal|postleitzahl|^order|^bestell/i;
+const CODE_HEADER = /student|matrikel|perm\b|code|card|karte|ausweis/i;
+const STATUS_HEADER =
+  /^(?:(?:attendee |ticket |order |teilnehmer|bestell)?status|statut|estado|stato|paid|bezahlt|payé|pagado|pagato|betaald)$/i;
+const START_HEADER =
+  /^(?:(?:event )?start date|date attending|start-?datum|anfangsdatum|beginn|date de début|fecha de inicio|data di inizio)$/i;
+/** Only pretix means a series' date by these. Elsewhere they may be the date of the order. */
+const PRETIX_DATE_HEADER = /^(?:date|datum|termin|fecha|data)$/i;
+const ENGLISH_HEADER = /\b(?:date|day|time|starts?)\b(?! d)/i;
+
+/** A shop's column of codes is known by its header, or by its cells, because headers are translated. */
+const SHOPS: readonly { readonly shop: Shop; readonly hasCodes: (header: string, most: (pattern: RegExp) => boolean) => boolean }[] = [
+  { shop: 'pretix', hasCodes: (header) => /^(?:ticket )?secret$/i.test(header) },
+  { shop: 'Hi.Events', hasCodes: (header, most) => /^public id$/i.test(header) || most(/^A-[A-Z0-9]{7}$/) },
+  { shop: 'alf.io', hasCodes: (header, most) => header === 'ID' && most(/^[0-9a-f]{8}-[0-9a-f-]{27}$/) },
+  { shop: 'Eventbrite', hasCodes: (header) => /^barcode[ -](?:#|number|n[or]\.?)$/i.test(header) },
+  { shop: 'pretix', hasCodes: (_, most) => most(/^(?=.*[g-z])[a-z2-9]{12,64}$|^={0,2}[A-Za-z0-9+/]{80,}={0,2}$/) },
+];
+
+export interface Layout {
+  readonly shop: Shop | null;
+  readonly columns: readonly Column[];
+  readonly choice: ColumnChoice;
+  /** The position of the first row below the header. */
+  readonly firstRow: number;
+}
+
+/** @throws AppError if it is Eventbrite's export without barcodes */
+export function findLayout(table: Table): Layout {
+  const top = Math.max(0, table.findIndex(hasCells));
+  const firstRow = isHeader(table[top] ?? [], table.slice(top + 1).find(hasCells) ?? []) ? top + 1 : top;
+  const headers = firstRow > top ? (table[top] ?? []) : [];
+  const rows = table.slice(firstRow).filter(hasCells).slice(0, SAMPLE_ROWS);
+  const width = Math.max(headers.length, ...rows.map(({ length }) => length));
+  const found = Array.from({ length: width }, (_, position) => {
+    const header = headers[position] ?? '';
+    const cells = rows.flatMap((row) => row[position] || []);
+    const isMostly = (test: (cell: string) => boolean) => 2 * cells.filter(test).length > cells.length;
+    const readDate = createColumnDateReader(header, cells);
+    const hasDates = isMostly((cell) => readDate(cell) !== null);
+    const hasCodes = !hasDates && !NO_CODE_HEADER.test(header) && isMostly(looksLikeCode);
+    const shop = hasCodes ? SHOPS.findIndex((other) => other.hasCodes(header, (pattern) => isMostly((cell) => pattern.test(cell)))) : -1;
+    return { position, header, hasDates, hasCodes, shop };
+  });
+  const [ofShop] = found.filter(({ shop }) => shop !== -1).sort((a, b) => a.shop - b.shop);
+  const hasHeader = (pattern: RegExp) => headers.some((header) => pattern.test(header));
+  if (ofShop === undefined && hasHeader(/^order (?:#|id|no\.)$/i) && hasHeader(/^attendee |^ticket type$/i) && !hasHeader(/code/i))
+    throw appError('guests_no_barcodes');
+  const shop = ofShop === undefined ? null : SHOPS[ofShop.shop]!.shop;
+  const candidates = found.filter(({ hasCodes }) => hasCodes);
+  const likely = candidates.length === 1 ? candidates : candidates.filter(({ header }) => CODE_HEADER.test(header));
+  const findDates = (pattern: RegExp) => found.find(({ header, hasDates }) => hasDates && pattern.test(header));
+  const date = shop === null ? undefined : (findDates(START_HEADER) ?? (shop === 'pretix' ? findDates(PRETIX_DATE_HEADER) : undefined));
+  return {
+    shop,
+    columns: found.map(({ position, header, hasCodes, hasDates }) => ({ name: header || toLetters(position), hasCodes, hasDates })),
+    choice: {
+      code: (ofShop ?? (likely.length === 1 ? likely[0] : undefined))?.position ?? null,
+      status: found.find(({ header }) => STATUS_HEADER.test(header))?.position ?? null,
+      date: date?.position ?? null,
+    },
+    firstRow,
+  };
+}
+
+export function createColumnDateReader(header: string, cells: readonly string[]): ReturnType<typeof createDateReader> {
+  return createDateReader(cells, ENGLISH_HEADER.test(header));
+}
+
+export function hasCells(row: readonly string[]): boolean {
+  return row.some((cell) => cell !== '');
+}
+
+export function isCode(cell: string): boolean {
+  return LIST_CODE_PATTERN.test(cell) && !NO_CODE_PATTERN.test(cell);
+}
+
+/** A single code may lack a digit, but a column in which most cells do holds words or names. */
+function looksLikeCode(cell: string): boolean {
+  return isCode(cell) && /\d/.test(cell);
+}
+
+/** The first row is no header if it has an e-mail address, a long number, or a code like the one below it. */
+function isHeader(first: readonly string[], second: readonly string[]): boolean {
+  return !first.some((cell, position) => {
+    const below = second[position] ?? '';
+    if (/.@.+\.|\d{5}/.test(cell) || RUINED_PATTERN.test(cell)) return true;
+    return (
+      looksLikeCode(cell) &&
+      !/^\d+$/.test(below) &&
+      (below === '' ? second.length === 0 : isCode(below) && Math.abs(below.length - cell.length) <= 1)
+    );
+  });
+}
+
+function toLetters(position: number): string {
+  return (position < 26 ? '' : toLetters(Math.floor(position / 26) - 1)) + String.fromCharCode(65 + (position % 26));
+}
