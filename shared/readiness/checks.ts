@@ -8,7 +8,7 @@ import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
 import { SECOND_MS } from '../constants';
 import { isFailure } from '../domain/faults';
-import type { Finding } from '../domain/findings';
+import type { Check, Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
 import type { Catalogue } from '../i18n/catalogue';
 import { isCaughtUp, isKnown, isMember, isNonVoter, isOnline } from './members';
@@ -16,7 +16,7 @@ import { isCaughtUp, isKnown, isMember, isNonVoter, isOnline } from './members';
 export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
 
 /** The parts of a kiosk's view that the checks need. */
-export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending'> & {
+export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending' | 'lists'> & {
   readonly session: Pick<KioskView['session'], 'clerks' | 'hasResetCode' | 'demo'>;
 };
 
@@ -50,6 +50,7 @@ export const KIOSK_CHECKS = {
   }),
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
   reserve: withReport(checkReserve),
+  lists: withReport(checkListKeys),
   backup: withReport(checkBackup),
 } satisfies Record<string, (facts: KioskFacts, texts: ReadinessTexts) => Finding | null>;
 
@@ -116,6 +117,18 @@ export function checkManagers({ session }: SiteFacts, { ready: { managers } }: R
   return warningFinding(managers.noResetCode(what), `${isSingle ? `${managers.singleRemedy} ` : ''}${managers.resetCodeRemedy}`);
 }
 
+/** Returns a check for the guest lists whose first import was broken off, and one for those that should be erased, if there are any. */
+export function checkLists({ lists }: SiteFacts, { ready: { lists: texts } }: ReadinessTexts): Check<'imports' | 'erasing'>[] {
+  const empty = lists.filter(({ count, isExpired }) => count === 0 && !isExpired);
+  const expired = lists.filter(({ isExpired }) => isExpired);
+  return [
+    ...(empty.length === 0 ? [] : [{ name: 'imports', ...warningFinding(texts.empty(formatNames(empty)), texts.emptyRemedy) } as const]),
+    ...(expired.length === 0
+      ? []
+      : [{ name: 'erasing', ...warningFinding(texts.expired(formatNames(expired)), texts.expiredRemedy) } as const]),
+  ];
+}
+
 /** Returns the kiosk with the newest good backup, and that backup's age, or null if none has reported one. */
 export function findNewestBackup(kiosks: readonly KioskSummary[], now: number): { readonly kiosk: number; readonly ageMs: number } | null {
   const backups = kiosks.flatMap((kiosk) => {
@@ -179,6 +192,14 @@ function checkReserve(
   return expectsReserve ? warningFinding(reserve.missing, reserve.missingRemedy) : notApplicableFinding(reserve.none);
 }
 
+/** Checks that a kiosk has the key of each guest list that is in use. Returns null if there is none. */
+function checkListKeys(report: KioskReport, { site }: KioskFacts, { ready: { lists } }: ReadinessTexts): Finding | null {
+  const inUse = site.lists.filter(({ count, isExpired }) => count > 0 && !isExpired);
+  const missing = inUse.filter(({ id }) => !report.lists.includes(id));
+  if (missing.length > 0) return badFinding(lists.lacks(formatNames(missing)), lists.lacksRemedy);
+  return inUse.length === 0 ? null : goodFinding(lists.has(formatNames(inUse)));
+}
+
 function checkBackup(report: KioskReport, { now }: KioskFacts, { ready: { backup } }: ReadinessTexts): Finding {
   if (report.backup === null) return notApplicableFinding(backup.notHere);
   const ageMs = getBackupAgeMs(report, now);
@@ -194,6 +215,10 @@ function withReport(check: (report: KioskReport, facts: KioskFacts, texts: Readi
 
 function formatIds(kiosks: readonly KioskSummary[]): string {
   return kiosks.map(({ id }) => id).join(', ');
+}
+
+function formatNames(lists: SiteFacts['lists']): string {
+  return lists.map(({ name }) => name).join(', ');
 }
 
 function formatDuration(ms: number): string {

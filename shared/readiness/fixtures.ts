@@ -38,5 +38,14 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
     };
   });
   const session = { clerks: [], hasResetCode: false, demo: false };
-  return { session, kiosk: { id: 1, name: 'Gate 1' }, kiosks: summaries, notSellingCause: null, reserves: [], pending: [], ...site };
+  return {
+    session,
+    kiosk: { id: 1, name: 'Gate 1' },
+    kiosks: summaries,
+    notSellingCause: null,
+    reserves: [],
+    pending: [],
+    lists: [],
+    ...site,
+  };
 }

@@ -151,3 +151,16 @@ it.each([
   const clerks = [...managers, { id: 'tom', name: 'Tom', permissions: ['kiosks'] as const, active: true }];
   expect(listFaults([BACKED_UP, {}, {}], { session: { clerks, hasResetCode, demo: false } })).toEqual(faults);
 });
+
+it('says which kiosk lacks the key of a guest list, and which lists are empty or should be erased', () => {
+  const list = (name: string, count: number, isExpired = false) =>
+    ({ id: name, name, count, isExpired, events: [], takesPlaces: false, cards: [], hasKey: true }) as const;
+  const lists = [list('Presale', 9), list('Students', 9), list('Broken', 0), list('Old', 9, true)];
+  const kiosks = [{ report: { ...backupOf(3), lists: ['Presale', 'Students'] } }, { report: { lists: ['Students'] } }];
+  expect(listFaults(kiosks, { lists })).toEqual([
+    'imports, warning: No codes, because the import was broken off: Broken',
+    'erasing, warning: The last event was over 30 days ago: Old',
+    '2 lists, bad: Can’t check Presale',
+  ]);
+  expect(assess(kiosks, { lists }).kiosks[1]!.checks).toContainEqual(expect.objectContaining({ what: 'Can check Presale, Students' }));
+});

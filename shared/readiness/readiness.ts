@@ -1,6 +1,15 @@
 import type { KioskSummary } from '../api/service';
 import type { Check, Finding } from '../domain/findings';
-import { type CheckName, checkCanSell, checkManagers, checkSiteBackup, KIOSK_CHECKS, type ReadinessTexts, type SiteFacts } from './checks';
+import {
+  type CheckName,
+  checkCanSell,
+  checkLists,
+  checkManagers,
+  checkSiteBackup,
+  KIOSK_CHECKS,
+  type ReadinessTexts,
+  type SiteFacts,
+} from './checks';
 import { isMember, isOnline } from './members';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
 
@@ -22,7 +31,7 @@ export interface Readiness {
   /** The worst state of all checks. */
   readonly state: Finding['state'];
   readonly faultCount: number;
-  readonly site: readonly Check<'sales' | 'backups' | 'managers'>[];
+  readonly site: readonly Check<'sales' | 'backups' | 'managers' | 'imports' | 'erasing'>[];
   /** The voters, and the other kiosks that are switched on. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
@@ -36,6 +45,7 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
     { name: 'sales', ...checkCanSell(site, texts) },
     ...(isRemoved ? [] : [{ name: 'backups', ...checkSiteBackup(site, now, texts) } as const]),
     ...(managers === null ? [] : [{ name: 'managers', ...managers } as const]),
+    ...(isRemoved ? [] : checkLists(site, texts)),
   ];
   const kiosks = site.kiosks
     .filter((kiosk) => (isRemoved ? kiosk.isSelf : isMember(kiosk) || isOnline(kiosk)))

@@ -25,6 +25,9 @@ export const ready: Catalogue['ready'] = {
     printer: 'Drucker',
     reserve: 'Vorrat',
     backup: 'Sicherung',
+    lists: 'Gästelisten',
+    imports: 'Importe',
+    erasing: 'Alte Listen',
   },
   sales: {
     good: (running, voters, others) =>
@@ -127,6 +130,16 @@ export const ready: Catalogue['ready'] = {
     noneInSite: 'Kein Kiosk hat eine Sicherung gemeldet',
     ownDiskRemedy: 'Sie liegt auf der Festplatte dieses Kiosks und ginge mit ihm verloren. Wählen Sie dort unter „Kioske“ einen USB-Stick.',
     siteRemedy: 'Stecken Sie einen USB-Stick in einen Kiosk und wählen Sie ihn dort unter „Kioske“ für die Sicherungen.',
+  },
+  lists: {
+    has: (names) => `Kann ${names} prüfen`,
+    lacks: (names) => `Kann ${names} nicht prüfen`,
+    lacksRemedy:
+      'Verbinden Sie ihn mit einem Kiosk, der es kann; er erhält den Schlüssel dann von selbst. Kann es keiner, etwa nach einer Wiederherstellung, löschen Sie die Liste und importieren Sie die Datei als neue.',
+    empty: (names) => `Keine Codes, weil der Import abgebrochen wurde: ${names}`,
+    emptyRemedy: 'Importieren Sie die Datei erneut, unter „Veranstaltungen“, „Gästelisten“.',
+    expired: (names) => `Die letzte Veranstaltung ist über 30 Tage her: ${names}`,
+    expiredRemedy: 'Löschen Sie diese unter „Veranstaltungen“, „Gästelisten“, damit niemand herausfinden kann, wer da war.',
   },
   notApplicable: 'Entfällt',
   canSwitchOff: 'Darf nur ausgeschaltet oder aktualisiert werden, solange die anderen Kioske laufen',

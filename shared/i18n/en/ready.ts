@@ -24,6 +24,9 @@ export const ready = {
     printer: 'Printer',
     reserve: 'Reserve',
     backup: 'Backup',
+    lists: 'Guest lists',
+    imports: 'Imports',
+    erasing: 'Old lists',
   },
   sales: {
     good: (running: number, voters: number, others: number) =>
@@ -118,6 +121,16 @@ export const ready = {
     noneInSite: 'No kiosk has reported a backup',
     ownDiskRemedy: 'It is on that kiosk’s own disk, and would be lost with it. Choose a USB stick there, under Kiosks, Backups.',
     siteRemedy: 'Plug a USB stick into one kiosk, and choose it for backups on the Kiosks screen there.',
+  },
+  lists: {
+    has: (names: string) => `Can check ${names}`,
+    lacks: (names: string) => `Can’t check ${names}`,
+    lacksRemedy:
+      'Link it with a kiosk that can; it then gets the key by itself. If none can, as after a restore, erase the list and import the file as a new one.',
+    empty: (names: string) => `No codes, because the import was broken off: ${names}`,
+    emptyRemedy: 'Import the file again under Events, Guest lists.',
+    expired: (names: string) => `The last event was over 30 days ago: ${names}`,
+    expiredRemedy: 'Erase these under Events, Guest lists, so that nobody can find out who came.',
   },
   notApplicable: 'Does not apply',
   canSwitchOff: 'Can be switched off or updated, but only while the other kiosks stay on',
