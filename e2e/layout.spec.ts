@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
-import { MINUTE_MS } from '../shared/constants';
+import { LIST_NAME_LENGTH_MAX, MINUTE_MS } from '../shared/constants';
 import { LANGUAGES } from '../shared/i18n/languages';
 import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
@@ -32,6 +32,8 @@ async function openVenue(site: Cluster, { kiosk: name, events, clerks, customers
   for (const { id, categories } of events.slice(0, 4))
     for (const { id: category } of categories.slice(0, 2))
       await executeOk(page, { op: 'buy', items: [{ event: id, category, n: 100 }], payment: { kind: 'card' } });
+  const list = { name: events[0]!.name.slice(0, LIST_NAME_LENGTH_MAX), events: events.map(({ id }) => id), codes: ['912345678'] };
+  await executeOk(page, { op: 'list', action: { kind: 'import', ...list } });
   const items = events
     .slice(0, 2)
     .flatMap(({ id, categories }) => categories.slice(0, 2).map((category) => ({ event: id, category: category.id, n: 2 })));
@@ -73,6 +75,13 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     if (screen === 'Log' || screen === 'Events') {
       await page.locator('.log-open, .event-card-actions .button').first().click();
       yield `${screen.toLowerCase()} dialog`;
+      await page.keyboard.press('Escape');
+    }
+    if (screen === 'Events') {
+      await page.locator('.page-actions .button').first().click();
+      yield 'guest lists';
+      await page.locator('.list-card-actions .button').nth(1).click();
+      yield 'guest list dialog';
       await page.keyboard.press('Escape');
     }
   }

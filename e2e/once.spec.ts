@@ -250,6 +250,14 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Edit final').click();
   await button(page, 'Call off this event').click();
   await tapDuringStall(cluster, button(page, 'Call off this event'), text('final is cancelled.'));
+  // An import is several commands, and is refused without a majority. lists.spec.ts taps its button twice.
+  await execute(page, { op: 'list', action: { kind: 'import', name: 'Staff', events: ['match'], codes: ['912345678'] } });
+  await button(page, 'Guest lists').click();
+  await button(page, 'Edit Staff').click();
+  await dialog(page).getByText('Takes places').click();
+  await tapDuringStall(cluster, button(page, 'Save'), text('Staff was saved.'));
+  await button(page, 'Erase Staff').click();
+  await tapDuringStall(cluster, button(page, 'Erase'), text('Staff was erased.'));
 
   await goToScreen(page, 'Clerks');
   await button(page, 'New clerk').click();

@@ -1,4 +1,4 @@
-import { CalendarArrowDown, CalendarClock, CalendarDays, CalendarPlus, CircleSlash, Pencil, Play } from 'lucide-react';
+import { CalendarArrowDown, CalendarClock, CalendarDays, CalendarPlus, CircleSlash, ListChecks, Pencil, Play } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { matchesWords } from '../../shared/calendar/games';
@@ -7,6 +7,7 @@ import { MINUTE_MS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { type EventPhase, getEventPhase, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
+import { countListPlaces } from '../../shared/domain/listEvents';
 import { getSiteTime, useNow } from '../api/clock';
 import { isOffline } from '../features/offline';
 import { getStockLevel, type StockLevel } from '../features/stock';
@@ -25,7 +26,7 @@ import { ImportDialog } from './ImportDialog';
 /** The search field is shown only if there are more events than this. */
 const SEARCH_BOX_THRESHOLD = 6;
 
-export function EventsScreen({ view }: { view: KioskView }) {
+export function EventsScreen({ view, onLists }: { view: KioskView; onLists: () => void }) {
   const [edited, setEdited] = useState<{ event: EventState | null; isNewDate: boolean } | null>(null);
   const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
   const [isImporting, setIsImporting] = useState(false);
@@ -72,6 +73,9 @@ export function EventsScreen({ view }: { view: KioskView }) {
             onValue={setQuery}
           />
         )}
+        <Button icon={ListChecks} onClick={onLists}>
+          {messages.lists.title}
+        </Button>
         <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>
           {messages.calendar.open}
         </Button>
@@ -188,6 +192,7 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
   const counts = [
     texts.sold(formatNumber(event.sold)),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
+    countListPlaces(event) > 0 && messages.lists.places(formatNumber(countListPlaces(event))),
     event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
   ].filter((count) => count !== false);
   const remaining = formatNumber(event.remaining);

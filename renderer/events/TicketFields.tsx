@@ -2,6 +2,7 @@ import { Plus, X } from 'lucide-react';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
+import { countListPlaces } from '../../shared/domain/listEvents';
 import type { VenueSettings } from '../../shared/domain/site';
 import { getSiteTime } from '../api/clock';
 import { CATEGORIES_MAX, type CategoryForm, createFormFromTemplate, type EventForm, toEventForm } from '../features/eventForm';
@@ -26,7 +27,7 @@ interface TicketFieldsProps {
 export function TicketFields({ form, currency, event, onChange }: TicketFieldsProps) {
   const texts = messages.events;
   const sold = event?.sold ?? 0;
-  const held = event ? countHeld(event) + (event.heldBack ?? 0) : 0;
+  const held = event ? countHeld(event) + countListPlaces(event) + (event.heldBack ?? 0) : 0;
   const setCategory = (key: number, patch: Partial<CategoryForm>) =>
     onChange({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
   const addCategory = () => {

@@ -44,6 +44,7 @@ import {
   describeOfflineState,
   hasNoClerks,
   listBackupNotices,
+  listErasingNotices,
   listIncidentNotices,
   listPrinterNotices,
   listStateNotices,
@@ -55,7 +56,7 @@ import {
   useOfflineReportNotices,
 } from './notices';
 import { NavRail } from './Rail';
-import { listAllowedScreens, type Page, SCREENS } from './screens';
+import { getScreenOf, listAllowedScreens, type Page, SCREENS } from './screens';
 import { useUpdate } from './useUpdate';
 
 const loadOtherScreens = () => import('./OtherScreen');
@@ -161,7 +162,7 @@ interface SignedInProps {
 /** The UI for a signed-in clerk. The current sale and any membership change are held here, so that they survive switching screens. */
 function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp }: SignedInProps) {
   const screens = listAllowedScreens(view.session);
-  const requestedTab = requestedScreen === 'ready' ? 'kiosks' : requestedScreen;
+  const requestedTab = getScreenOf(requestedScreen);
   const screen = screens.includes(requestedTab) ? requestedTab : screens[0];
   const mayPrint = hasAccess(view.session, PRINT_ACCESS);
   const [saleToPrint, setSaleToPrint] = useState<string | null>(null);
@@ -238,6 +239,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...listIncidentNotices(view, () => setIncidentsOpen(true)),
     ...listUpdateNotices(view, setFlow),
     ...listBackupNotices(view, getSiteTime(), setFlow, () => setScreen('kiosks')),
+    ...listErasingNotices(view, () => setScreen('lists')),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
   ];
   return (
@@ -277,7 +279,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
                 />
               ) : (
                 <OtherScreen
-                  screen={screen === 'kiosks' && requestedScreen === 'ready' ? 'ready' : screen}
+                  screen={screen === requestedTab && requestedScreen !== 'sell' ? requestedScreen : screen}
                   onNavigate={setScreen}
                   view={view}
                   freshness={freshness}

@@ -11,6 +11,7 @@ import type { Flow } from '../kiosks/flows/flow';
 import { KiosksScreen } from '../kiosks/KiosksScreen';
 import type { KioskActivity } from '../kiosks/useKioskActivity';
 import type { ChangeController } from '../kiosks/useMembershipChange';
+import { ListsScreen } from '../lists/ListsScreen';
 import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
 import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
@@ -70,7 +71,9 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'reports':
       return <ReportsScreen view={view} />;
     case 'events':
-      return <EventsScreen view={view} />;
+      return <EventsScreen view={view} onLists={() => onNavigate('lists')} />;
+    case 'lists':
+      return <ListsScreen view={view} onBack={() => onNavigate('events')} />;
     case 'clerks':
       return <ClerksScreen view={view} />;
     case 'kiosks':

@@ -28,6 +28,7 @@ import '../gate/gate.css';
 import '../shift/shift.css';
 import '../reports/reports.css';
 import '../events/events.css';
+import '../lists/lists.css';
 import '../clerks/clerks.css';
 import '../incidents/incidents.css';
 import '../kiosks/kiosks.css';

@@ -128,6 +128,16 @@ export function listBackupNotices(
   return [{ id: 'backup', kind: 'note', title: singleKiosk, text: singleKioskText, action: { label: messages.nav.kiosks, run: onKiosks } }];
 }
 
+/** Reminds managers to erase each guest list whose last event is long over. */
+export function listErasingNotices({ lists, session }: KioskView, showLists: () => void): readonly Notice[] {
+  if (!hasAccess(session, ['events'])) return [];
+  const { expired, expiredText, title } = messages.lists;
+  const action = { label: title, run: showLists };
+  return lists.flatMap(({ id, name, isExpired }) =>
+    isExpired ? { id: 'erase-list', key: id, kind: 'note', title: expired(name), text: expiredText, action } : [],
+  );
+}
+
 /** Returns the notices about an update. `onFlowChange` is null if nobody is signed in. */
 export function listUpdateNotices(view: KioskView, onFlowChange: ((flow: Flow) => void) | null): readonly Notice[] {
   const { installed, turn, isUnfinished } = view.update;

@@ -22,9 +22,14 @@ const ACCESS = {
 } as const satisfies Record<string, Access>;
 
 export type Screen = keyof typeof ACCESS;
-/** A screen, or the "Ready for tonight?" page. The navigation treats that page as a part of the Kiosks screen. */
-export type Page = Screen | 'ready';
+/** The pages that have no tab, each with the screen of which the navigation treats it as a part. */
+const PARENTS = { ready: 'kiosks', lists: 'events' } as const satisfies Record<string, Screen>;
+export type Page = Screen | keyof typeof PARENTS;
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
+
+export function getScreenOf(page: Page): Screen {
+  return page in PARENTS ? PARENTS[page as keyof typeof PARENTS] : (page as Screen);
+}
 
 export function listAllowedScreens(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {
   return SCREENS.filter((screen) => hasAccess(session, ACCESS[screen]));

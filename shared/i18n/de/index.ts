@@ -6,6 +6,7 @@ export * from './flows';
 export * from './frame';
 export * from './incidents';
 export * from './kiosks';
+export * from './lists';
 export * from './log';
 export * from './printing';
 export * from './protocol';

@@ -1,0 +1,91 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { buildWorkbook } from '../shared/testing/workbook';
+import { expect, SEASON_ARGS, test } from './harness/cluster';
+import { runInKioskThread } from './harness/kioskThread';
+import { call, execute, executeOk } from './helpers/api';
+import { button, goToScreen, openMessages, openSoloKiosk, press, resize } from './helpers/clerk';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
+
+test.use({ site: SEASON_ARGS });
+
+test('a manager imports a guest list, imports it again, and erases it when reminded', async ({ soloSite }, info) => {
+  const { app, page } = await openSoloKiosk(soloSite);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await resize(app, page, 1_024, 600);
+  const dialog = page.getByRole('dialog');
+  const card = page.getByTestId('guest-list');
+  const checkLayout = async (name: string) => {
+    await auditScreen(page, name);
+    await resize(app, page, 560, 860);
+    await page.screenshot({ path: info.outputPath(`${name}, upright.png`) });
+    await expectCleanLayout(page, `${name}, upright`);
+    await resize(app, page, 1_024, 600);
+  };
+  const downloads = path.join(soloSite.folder, 'Downloads');
+  await mkdir(downloads);
+  await runInKioskThread(app, (home) => Object.assign(process.getBuiltinModule('node:os'), { homedir: () => home }), soloSite.folder);
+  const codes = Array.from({ length: 3_000 }, (_, index) => `A-${1_000_000 + index}`);
+  // The sheet is so large that the library would unpack it in a worker of its own, which the page may not start.
+  const rows = codes.map((code, index) => [`Lopez ${'ñ'.repeat(50)}`, index < 30 ? 'ACTIVE' : 'CANCELLED', code]);
+  await writeFile(path.join(downloads, 'Presale.xlsx'), buildWorkbook([['Last Name', 'Status', 'Public ID'], ...rows]));
+  const laterRows = [...codes.slice(10, 30), 'A-NEW1234'].map((code, index) => `${100_000 + index};${code.replace('A-', 'B')};${code}`);
+  await writeFile(path.join(downloads, 'later.csv'), ['Row;Seat;Ticket', ...laterRows].join('\r\n'));
+  await writeFile(path.join(downloads, 'ruined.csv'), 'Barcode #\n7.52327E+20\n');
+  const { id: event, capacity } = (await call(page, 'view')).events[0]!;
+  const countLeft = async () => (await call(page, 'view')).events[0]!.remaining;
+  await executeOk(page, { op: 'list', action: { kind: 'import', name: 'Staff', events: [event], codes: codes.slice(28, 30) } });
+
+  await goToScreen(page, 'Events');
+  await press(page, 'Guest lists', 'New guest list', /^ruined\.csv/);
+  await expect(dialog.getByRole('alert')).toContainText('A spreadsheet has rounded the codes, as in row 2');
+  await expect(button(dialog, 'Continue')).toBeDisabled();
+  await press(page, 'Cancel', 'New guest list', /^Presale\.xlsx/);
+  await expect(dialog.getByRole('status')).toHaveText('Export of Hi.Events · 30 codes');
+  await dialog.getByRole('checkbox').first().check();
+  await dialog.getByText('Takes places').click();
+  await dialog.getByLabel('Name', { exact: true }).fill('staff');
+  await press(dialog, 'Continue');
+  await expect(dialog.getByRole('alert')).toContainText('There is a list Staff already');
+  await checkLayout('list-settings');
+  await dialog.getByLabel('Name', { exact: true }).fill('Presale');
+  await press(dialog, 'Continue');
+  await expect(dialog).toContainText(/Staff has 2 of these codes too.*Codes on the list30Left out: cancelled2,970/);
+  await button(dialog, 'Import').dblclick();
+  await expect(page.getByTestId('toast')).toHaveText('Presale was imported: 30 codes.');
+  expect(await countLeft()).toBe(capacity - 30);
+  await executeOk(page, { op: 'admit', code: codes[0]!, gate: event });
+
+  await press(page, 'Import again: Presale', /^later\.csv/);
+  await dialog.getByLabel('Column of codes').selectOption('Seat');
+  await press(dialog, 'Continue');
+  await expect(dialog.getByRole('alert')).toContainText('This file has none of the codes of Presale');
+  await dialog.getByLabel('Column of codes').selectOption('Ticket');
+  await press(dialog, 'Continue');
+  await expect(dialog).toContainText(/This removes a large part.*Codes on the list21Added1Removed10Removed, but already used: 1\./);
+  await checkLayout('list-difference');
+  expect(await countLeft()).toBe(capacity - 30);
+  await press(dialog, 'Remove 10 and import');
+  await expect(card.first()).toContainText('21 codes');
+  expect(await execute(page, { op: 'admit', code: codes[1]!, gate: event })).toMatchObject({ reason: 'unlisted' });
+  await press(page.getByRole('main'), 'Events');
+  await expect(page.getByTestId(`event-${event}`)).toContainText('22 for lists');
+  await page.screenshot({ path: info.outputPath('events.png') });
+
+  await press(page, 'Guest lists', 'Erase Presale');
+  await expect(dialog).toContainText('the places of unused codes go back on sale');
+  await checkLayout('list-erase');
+  await press(dialog, 'Erase');
+  await expect(card).toHaveCount(1);
+  expect(await countLeft()).toBe(capacity - 1);
+
+  await goToScreen(page, 'Sell');
+  await expect(page.getByTestId('erase-list')).toBeHidden();
+  await executeOk(page, { op: 'event', action: { kind: 'change', event, starts: '2020-11-28T19:00:00-08:00' } });
+  await press(await openMessages(page), 'Guest lists');
+  await expect(card).toContainText('Its last event was over 30 days ago');
+  await checkLayout('lists');
+  await press(page, 'Erase Staff', 'Erase');
+  await expect(page.getByText('No guest lists')).toBeVisible();
+  await expect(page.getByTestId('erase-list')).toBeHidden();
+});

@@ -1,0 +1,149 @@
+import { ArrowLeft, CreditCard, FileUp, ListPlus, Pencil, Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
+import type { ListView } from '../../shared/domain/lists';
+import { CardDialog } from '../features/CardDialog';
+import { listEventOptions } from '../features/filters';
+import { toast } from '../features/Toast';
+import { useAction } from '../features/useAction';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { ErrorLine, inputError } from '../ui/errors';
+import { formatNumber, formatTimestamp } from '../ui/format';
+import { EmptyState, PageHeader } from '../ui/layout';
+import { getSettings, ListFields } from './ListFields';
+import { ListImportDialog } from './ListImportDialog';
+
+/** How many of a list's events its card names. */
+const NAMED_EVENTS_MAX = 3;
+const DIALOGS = { import: ListImportDialog, edit: EditDialog, card: CardDialog, erase: EraseDialog } as const;
+type DialogKind = keyof typeof DIALOGS;
+
+/** The guest lists, newest first. Those that should be erased come before the others. */
+export function ListsScreen({ view, onBack }: { view: KioskView; onBack: () => void }) {
+  const texts = messages.lists;
+  const [isCreating, setIsCreating] = useState(false);
+  const [opened, setOpened] = useState<{ kind: DialogKind; list: ListView } | null>(null);
+  const lists = view.lists.toReversed().sort((a, b) => Number(b.isExpired) - Number(a.isExpired));
+  const OpenDialog = opened && DIALOGS[opened.kind];
+  return (
+    <div className="page">
+      <PageHeader title={texts.title}>
+        <Button icon={ArrowLeft} onClick={onBack}>
+          {messages.events.title}
+        </Button>
+        <Button kind="primary" icon={ListPlus} onClick={() => setIsCreating(true)}>
+          {texts.create}
+        </Button>
+      </PageHeader>
+      {lists.length === 0 && <EmptyState title={texts.none} hint={texts.noneHint} />}
+      <ul className="stack">
+        {lists.map((list) => (
+          <ListCard key={list.id} list={list} view={view} onOpen={(kind) => setOpened({ kind, list })} />
+        ))}
+      </ul>
+      {isCreating && <ListImportDialog list={null} view={view} onClose={() => setIsCreating(false)} />}
+      {OpenDialog && (
+        <OpenDialog list={lists.find(({ id }) => id === opened.list.id) ?? opened.list} view={view} onClose={() => setOpened(null)} />
+      )}
+    </div>
+  );
+}
+
+function ListCard({ list, view, onOpen }: { list: ListView; view: KioskView; onOpen: (kind: DialogKind) => void }) {
+  const texts = messages.lists;
+  const { name, count, takesPlaces, importedAt, cards, hasKey, isExpired } = list;
+  const { timeZone } = view.site;
+  const eventIds = getSettings(list).events;
+  const events = listEventOptions(
+    view.events.filter(({ id }) => eventIds.includes(id)),
+    timeZone,
+  );
+  const facts = [
+    texts.codes(count, formatNumber(count)),
+    importedAt !== undefined && texts.importedAt(formatTimestamp(importedAt, timeZone)),
+    cards.length > 0 && texts.readsCards,
+  ];
+  const warning = isExpired ? texts.expiredText : !hasKey ? texts.noKey : count === 0 ? texts.noCodes : null;
+  return (
+    <li className="card list-card" data-testid="guest-list">
+      <div className="list-card-text">
+        <p className="list-card-name flex-row">
+          <strong>{name}</strong>
+          <span className={`chip ${takesPlaces ? 'chip-member' : 'chip-closed'}`}>{texts.kinds[takesPlaces ? 'places' : 'counted']}</span>
+        </p>
+        <p className="hint numeric">{facts.filter(Boolean).join(' · ')}</p>
+        <ul className="hint">
+          {events.slice(0, NAMED_EVENTS_MAX).map(({ value, label }) => (
+            <li key={value}>{label}</li>
+          ))}
+          {events.length > NAMED_EVENTS_MAX && <li>{texts.moreEvents(events.length - NAMED_EVENTS_MAX)}</li>}
+        </ul>
+      </div>
+      <div className="list-card-actions">
+        <Button icon={FileUp} aria-label={texts.importAgainLabel(name)} disabled={!hasKey} onClick={() => onOpen('import')}>
+          {texts.importAgain}
+        </Button>
+        <Button icon={Pencil} aria-label={messages.common.editLabel(name)} onClick={() => onOpen('edit')}>
+          {messages.common.edit}
+        </Button>
+        <Button icon={CreditCard} aria-label={texts.teachLabel(name)} onClick={() => onOpen('card')}>
+          {texts.teach}
+        </Button>
+        <Button icon={Trash2} kind={isExpired ? 'danger' : undefined} aria-label={texts.eraseLabel(name)} onClick={() => onOpen('erase')}>
+          {texts.erase}
+        </Button>
+      </div>
+      {warning !== null && <p className="dialog-warning">{warning}</p>}
+    </li>
+  );
+}
+
+interface ListDialogProps {
+  readonly list: ListView;
+  readonly view: KioskView;
+  readonly onClose: () => void;
+}
+
+function EditDialog({ list, view, onClose }: ListDialogProps) {
+  const { name } = list;
+  const [settings, setSettings] = useState(() => getSettings(list));
+  const { run, busy, error, setError, dialog } = useAction(onClose);
+  const save = async () => {
+    if (settings.events.length === 0) return setError(inputError(() => messages.lists.needsEvents));
+    if (!(await run({ op: 'list', action: { kind: 'change', name, ...settings } }))?.ok) return;
+    onClose();
+    toast(messages.common.saved(name));
+  };
+  return (
+    <Dialog className="list-dialog" title={messages.common.editLabel(name)} onClose={onClose}>
+      <DialogForm onSubmit={save}>
+        <ListFields list={list} view={view} settings={settings} onChange={setSettings} />
+      </DialogForm>
+      <ErrorLine error={error} />
+      <DialogActions confirm={messages.common.save} disabled={busy} />
+      {dialog}
+    </Dialog>
+  );
+}
+
+function EraseDialog({ list: { name, takesPlaces, isExpired }, onClose }: ListDialogProps) {
+  const texts = messages.lists;
+  const { run, busy, error, dialog } = useAction(onClose);
+  const erase = async () => {
+    if (!(await run({ op: 'list', action: { kind: 'erase', name } }))?.ok) return;
+    onClose();
+    toast(texts.erased(name));
+  };
+  return (
+    <Dialog className="list-dialog" title={texts.eraseTitle(name)} onClose={onClose}>
+      <p>{texts.eraseText}</p>
+      {takesPlaces && !isExpired && <p>{texts.erasePlaces}</p>}
+      <p className="hint">{texts.eraseLimits}</p>
+      <ErrorLine error={error} />
+      <DialogActions focusClose danger close={texts.keep} confirm={texts.erase} disabled={busy} onConfirm={() => void erase()} />
+      {dialog}
+    </Dialog>
+  );
+}
