@@ -1,7 +1,10 @@
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { fetchMembers, putLeaderInSight, renewSeason } from '../scripts/start/demo.mjs';
+import { addGuestList, fetchMembers, putLeaderInSight, renewSeason } from '../scripts/start/demo.mjs';
 import { createSeason } from '../scripts/start/season.mjs';
+import { isHousekeeping } from '../shared/api/housekeeping';
+import { DEMO_LIST } from '../shared/constants';
 import { LiveSite, THREE_KIOSKS } from './harness/liveSite';
 
 const YEAR_MS = 365 * 24 * 60 * 60 * 1_000;
@@ -34,6 +37,36 @@ it('npm start does not take a site that is not founded yet for one whose season 
   await site.expectStatus(1, { leader: 1 });
   await putLeaderInSight(site.siteFile);
   await site.expectStatus(1, { leader: 3 });
+
+  // The demo gets its guest list once, as housekeeping, and has no fewer tickets for it.
+  for (const _ of [1, 2]) await addGuestList(site.siteFile);
+  const steps = (await site.checkLogs()).flatMap(({ commands }) => commands).filter(({ op }) => op === 'list');
+  expect(steps.map(isHousekeeping)).toEqual([true, true, true]);
+  const { id, remaining, capacity } = await site.firstEvent(1);
+  expect(remaining).toBe(capacity);
+  await site.askUntilOk(1, { op: 'admit', code: DEMO_LIST.code, gate: id });
+});
+
+it('list import shows the difference, asks before a large removal, and takes the list’s date from a series', async () => {
+  const site = await LiveSite.create({ kiosks: 1, members: 1 });
+  await site.editSite((file) => ({
+    ...file,
+    timeZone: 'UTC',
+    events: [{ ...file.events[0]!, id: 'derby', starts: '2090-10-03T19:00:00Z' }],
+  }));
+  await site.start(1);
+  const file = path.join(site.folder, 'the series.csv');
+  const write = (...rows: string[]) => writeFile(file, ['Secret,Paid,Start date', ...rows].join('\n'));
+  await write('code2,Yes,2090-10-03', 'code3,Yes,2090-10-03', 'code4,No,2090-10-03', 'code5,Yes,2090-10-10');
+  await site.askUntilOk(1, { op: 'buy', items: [{ n: 1 }] });
+  const command = `list import ${file} --name Early birds`;
+  expect(await site.runTextCommand(1, `${command} --events derby --places yes`)).toContain(
+    'left out: 1 not paid, 1 for other dates\nnew list Early birds: 2 codes\nit admits to derby, and takes places\nimported',
+  );
+  await write('code2,Yes,2090-10-03');
+  expect(await site.runJsonCommand(1, `${command} --dry-run --yes`)).toMatchObject({ ok: true, dryRun: true, preview: { removed: 1 } });
+  expect(await site.runTextCommand(1, command)).toMatch(/1 to remove.*must be confirmed.*--yes/s);
+  expect(await site.runJsonCommand(1, `${command} --yes`)).toMatchObject({ ok: true, count: 1, removed: 1, file: { shop: 'pretix' } });
 });
 
 it('npm start renews a season that is over once, even if the first kiosk is gone', async () => {

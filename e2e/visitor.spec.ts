@@ -5,12 +5,13 @@ import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { computeTileBounds } from '../main/window/layout';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
+import { DEMO_LIST } from '../shared/constants';
 import { expect, NIGHTLY, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness/cluster';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
 import { call, execute } from './helpers/api';
-import { button, press, resultPanel, sell } from './helpers/clerk';
+import { button, goToScreen, press, resultPanel, sell } from './helpers/clerk';
 import { expectSameMessages } from './helpers/diagram';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
 
@@ -100,7 +101,7 @@ test(
     // The log opens on the story. It names the new leader at once, and folds the reserves and shifts.
     await expect(logPage.locator('.log-leader').first()).toHaveText(/^Kiosk 2 leads, in ballot \d+\.1\.2$/);
     await expect(logPage.locator('.log-rows')).toContainText('housekeeping');
-    await expect(logPage.locator('.log-rows')).not.toContainText(/Take a reserve|Shift opened|Clerk demo/);
+    await expect(logPage.locator('.log-rows')).not.toContainText(/Take a reserve|Shift opened|Clerk demo|Guest list/);
 
     await sell(buyPage, 2);
     await expect(logPage.locator('.log-row', { hasNotText: 'housekeeping' }).first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
@@ -182,6 +183,9 @@ test(
     await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
     await demoButton(buyPage, 'Plug in').click();
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d-]+ reported/ })).toBeVisible();
+    await goToScreen(buyPage, 'Gate');
+    await expect(buyPage.getByTestId('verdict')).toContainText(`type ${DEMO_LIST.code} and press Enter`);
+    await expectCleanLayout(buyPage, 'the gate of the demo');
   },
 );
 

@@ -12,6 +12,7 @@ import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
 import {
   ALL_KIOSKS,
+  addGuestList,
   DEMO_KIOSKS,
   demoFolder,
   endSlowMotion,
@@ -315,6 +316,8 @@ async function main() {
       if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
       return putLeaderInSight(site);
     });
+    // The welcome does not wait for this.
+    void renewal.then(() => addGuestList(site));
     await Promise.race([Promise.all([renewal, waitForPictures(pictures)]), sleep(WELCOME_DELAY_MAX_MS)]);
     const members = await fetchMembers(site);
     // A kiosk whose port is in use runs in another terminal.

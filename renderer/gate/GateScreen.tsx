@@ -26,6 +26,7 @@ import { useEffect } from '../ui/effects';
 import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { DemoCode } from './DemoCode';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { type GateMode, ManualEntry, parseTicketNumber, type TicketInput } from './ManualEntry';
 import { findIdPrompt, findTicket, formatVerdictTitle, getVerdictTone, isUndoable, ResponseVerdict, Verdict } from './Verdict';
@@ -267,6 +268,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             ) : (
               <Verdict tone="wait" title={idleTitle}>
                 <p>{idleText}</p>
+                <DemoCode view={view} />
               </Verdict>
             )}
           </section>

@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isAlive, withLock } from '../setup/lock.mjs';
-import { builtProgramPath, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
+import { builtProgramPath, ROOT, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
 import { errorCode, log, SetupError } from '../setup/report.mjs';
 import { createSeason, writeSeasonFile } from './season.mjs';
 
@@ -18,6 +18,9 @@ const LOCK_FILE = 'start.pid';
 /** The reasons of refusals that come from one kiosk or its client, and not from the log. */
 const UNDECIDED = ['unreachable', 'no_majority', 'timeout', 'faulty'];
 const RETRY_MS = 250;
+const LIST_FILE = path.join(ROOT, 'docs', 'examples', 'ucsb-soccer', 'presale.csv');
+/** As `DEMO_LIST` in shared/constants.ts. */
+const LIST_NAME = 'Online presale';
 /** How long an event without an end lasts at most: a whole day on which the clocks go back. */
 const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
 /** As in shared/constants.ts. */
@@ -173,6 +176,19 @@ export async function renewSeason(siteFile) {
     if ((await askMajority(siteFile, 'event', 'create', id, ...options, '--id', `season-${id}`))?.ok) isRenewed = true;
   }
   return isRenewed;
+}
+
+/**
+ * Gives the season a guest list, unless it has had one. The list is only counted, so all tickets stay for sale, and it admits to every game,
+ * whichever the gate accepts. The request's id marks it as housekeeping.
+ * @param {string} siteFile
+ */
+export async function addGuestList(siteFile) {
+  const response = await askMajority(siteFile, 'show');
+  const events = response?.ok && response.op === 'show' ? response.state.events.filter((event) => !haveSalesEnded(event)) : [];
+  if (events.length === 0 || events.some(({ lists }) => lists?.some(({ count }) => count > 0))) return;
+  const options = ['--name', LIST_NAME, '--events', events.map(({ id }) => id).join(','), '--id', `demo-list-${Date.now()}`];
+  await askMajority(siteFile, 'list', 'import', LIST_FILE, ...options);
 }
 
 /**

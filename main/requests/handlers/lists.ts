@@ -8,7 +8,7 @@ import {
   type ListPreviewRequest,
   type ListRequest,
 } from '../../../shared/commands/list';
-import { LIST_CARD_RULES_MAX } from '../../../shared/constants';
+import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../shared/constants';
 import { learnCardRules, normalizeCode } from '../../../shared/domain/listCodes';
 import type { GuestList } from '../../../shared/domain/lists';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
@@ -107,8 +107,17 @@ async function stageImport(
   const steps: ListCommand['action'][] = existing === undefined ? [{ kind: 'create', events, takesPlaces }] : [];
   for (let start = 0; start < count; start += DIGESTS_PER_COMMAND)
     steps.push({ kind: 'stage', draft, isFirst: start === 0, digests: digests.slice(start, start + DIGESTS_PER_COMMAND).join('') });
+  // The steps of the demo's import are housekeeping too.
+  const idPrefix = base.requestId.startsWith(DEMO_REQUEST_PREFIX) ? DEMO_REQUEST_PREFIX : '';
   for (const action of steps) {
-    const response = await submit({ op: 'list', ...submitter.buildBaseFields({ clerk: base.clerk }, base.approver), list, name, action });
+    const id = `${idPrefix}${submitter.newRequestId()}`;
+    const response = await submit({
+      op: 'list',
+      ...submitter.buildBaseFields({ id, clerk: base.clerk }, base.approver),
+      list,
+      name,
+      action,
+    });
     if (response.ok) continue;
     // Whatever becomes of this step, the import can't take effect without its last command.
     const isLost = response.reason === 'timeout' || response.reason === 'no_majority';
