@@ -47,6 +47,7 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await dialog.getByLabel('Name', { exact: true }).fill('staff');
   await press(dialog, 'Continue');
   await expect(dialog.getByRole('alert')).toContainText('There is a list Staff already');
+  await expect(dialog.getByRole('checkbox').first()).toBeInViewport();
   await checkLayout('list-settings');
   await dialog.getByLabel('Name', { exact: true }).fill('Presale');
   await press(dialog, 'Continue');
@@ -72,7 +73,10 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await expect(page.getByTestId(`event-${event}`)).toContainText('22 for lists');
   await page.screenshot({ path: info.outputPath('events.png') });
 
-  await press(page, 'Guest lists', 'Erase Presale');
+  await press(page, 'Guest lists', 'Teach a card: Presale');
+  await expect(dialog.getByRole('heading').first()).toContainText('Presale');
+  await page.keyboard.press('Escape');
+  await press(page, 'Erase Presale');
   await expect(dialog).toContainText('the places of unused codes go back on sale');
   await checkLayout('list-erase');
   await press(dialog, 'Erase');

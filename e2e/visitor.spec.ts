@@ -186,6 +186,11 @@ test(
     await goToScreen(buyPage, 'Gate');
     await expect(buyPage.getByTestId('verdict')).toContainText(`type ${DEMO_LIST.code} and press Enter`);
     await expectCleanLayout(buyPage, 'the gate of the demo');
+    // The first game may be tomorrow.
+    await buyPage.getByLabel('Entry for').selectOption({ index: 1 });
+    await buyPage.locator('.gate-code input').fill(DEMO_LIST.code);
+    await buyPage.keyboard.press('Enter');
+    await expect(buyPage.getByTestId('verdict')).toHaveAttribute('data-tone', 'good');
   },
 );
 

@@ -268,7 +268,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             ) : (
               <Verdict tone="wait" title={idleTitle}>
                 <p>{idleText}</p>
-                <DemoCode view={view} />
+                <DemoCode view={view} hasEvents={events.length > 0} />
               </Verdict>
             )}
           </section>

@@ -163,7 +163,7 @@ function ImportSteps({ list, view, source, onClose }: ImportProps & { readonly s
     file.dates.length > 1 && texts.dates(file.dates.length),
   ];
   return (
-    <Dialog key="settings" className="list-dialog" title={messages.calendar.fileTitle(source.fileName)} onClose={onClose}>
+    <Dialog key="settings" className="list-dialog list-import" title={messages.calendar.fileTitle(source.fileName)} onClose={onClose}>
       <DialogForm onSubmit={checking.mutate}>
         {file.problem !== null && !isWaiting ? (
           <ErrorLine error={messageError(file.problem)} />

@@ -53,7 +53,7 @@ export const lists: Catalogue['lists'] = {
   noCodes: 'Diese Liste hat keine Codes, weil ihr Import abgebrochen wurde. Wählen Sie „Neu importieren“, oder löschen Sie sie.',
   noKey:
     'Diesem Kiosk fehlt der Schlüssel der Liste, daher kann er ihre Codes nicht prüfen. Er erhält ihn, sobald er mit einem Kiosk verbunden ist, der ihn hat. Hat ihn keiner, etwa nach einer Wiederherstellung, löschen Sie die Liste und importieren Sie die Datei als neue.',
-  expired: (name) => `Gästeliste ${name} löschen`,
+  expired: (name) => `Die Gästeliste ${name} ist veraltet`,
   expiredText: 'Ihre letzte Veranstaltung ist über 30 Tage her. Löschen Sie sie, damit niemand herausfinden kann, wer da war.',
   erase: 'Löschen',
   eraseLabel: (name) => `${name} löschen`,
@@ -67,4 +67,5 @@ export const lists: Catalogue['lists'] = {
   erased: (name) => `${name} wurde gelöscht.`,
   places: (count) => `${count} für Listen`,
   demoCode: (code) => `Oder einen Code aus dem Vorverkauf probieren: ${code} tippen und Enter drücken.`,
+  demoGame: 'Zuerst unter „Einlass für“ ein Spiel wählen.',
 };

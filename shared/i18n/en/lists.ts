@@ -52,7 +52,7 @@ export const lists = {
   noCodes: 'This list has no codes, because its import was broken off. Choose Import again, or erase it.',
   noKey:
     'This kiosk lacks the list’s key, so it can’t check its codes. It gets the key once it is linked with a kiosk that has it. If none has, as after a restore, erase the list and import the file as a new one.',
-  expired: (name: string) => `Erase the guest list ${name}`,
+  expired: (name: string) => `The guest list ${name} is out of date`,
   expiredText: 'Its last event was over 30 days ago. Erase it, so that nobody can find out who came.',
   erase: 'Erase',
   eraseLabel: (name: string) => `Erase ${name}`,
@@ -66,4 +66,5 @@ export const lists = {
   erased: (name: string) => `${name} was erased.`,
   places: (count: string) => `${count} for lists`,
   demoCode: (code: string) => `Or try a code of the online presale: type ${code} and press Enter.`,
+  demoGame: 'First choose a game under Entry for.',
 };
