@@ -183,14 +183,14 @@ test(
     await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
     await demoButton(buyPage, 'Plug in').click();
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d-]+ reported/ })).toBeVisible();
-    await goToScreen(buyPage, 'Gate');
-    await expect(buyPage.getByTestId('verdict')).toContainText(`type ${DEMO_LIST.code} and press Enter`);
-    await expectCleanLayout(buyPage, 'the gate of the demo');
+    await goToScreen(restartedPage, 'Gate');
+    await expect(restartedPage.getByTestId('verdict')).toContainText(`type ${DEMO_LIST.code} and press Enter`);
+    await expectCleanLayout(restartedPage, 'the gate of the demo');
     // The first game may be tomorrow.
-    await buyPage.getByLabel('Entry for').selectOption({ index: 1 });
-    await buyPage.locator('.gate-code input').fill(DEMO_LIST.code);
-    await buyPage.keyboard.press('Enter');
-    await expect(buyPage.getByTestId('verdict')).toHaveAttribute('data-tone', 'good');
+    await restartedPage.getByLabel('Entry for').selectOption({ index: 1 });
+    await restartedPage.locator('.gate-code input').fill(DEMO_LIST.code);
+    await restartedPage.keyboard.press('Enter');
+    await expect(restartedPage.getByTestId('verdict')).toHaveAttribute('data-tone', 'good');
   },
 );
 
