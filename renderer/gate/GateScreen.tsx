@@ -27,6 +27,7 @@ import { useEffect } from '../ui/effects';
 import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { DemoCode } from './DemoCode';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { type GateMode, ManualEntry, parseTicketNumber, type TicketInput } from './ManualEntry';
 import {
@@ -292,6 +293,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             ) : (
               <Verdict tone="wait" title={idleTitle}>
                 <p>{idleText}</p>
+                <DemoCode view={view} hasEvents={events.length > 0} />
               </Verdict>
             )}
           </section>
