@@ -65,7 +65,7 @@ it('list import shows the difference, asks before a large removal, and takes the
   );
   await write('code2,Yes,2090-10-03');
   expect(await site.runJsonCommand(1, `${command} --dry-run --yes`)).toMatchObject({ ok: true, dryRun: true, preview: { removed: 1 } });
-  expect(await site.runTextCommand(1, command)).toMatch(/1 to remove.*must be confirmed.*--yes/s);
+  expect(await site.runTextCommand(1, command)).toMatch(/1 to remove.*confirm it.*--yes/s);
   expect(await site.runJsonCommand(1, `${command} --yes`)).toMatchObject({ ok: true, count: 1, removed: 1, file: { shop: 'pretix' } });
 });
 

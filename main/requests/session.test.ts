@@ -547,6 +547,7 @@ it('every command is checked for every role, and refused when signed out or lock
   const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
     ['backups', 'kiosks'] as const,
     ['attendance', 'reports'],
+    ...(['list', 'list-preview', 'lists'] as const).map((op) => [op, 'events'] as const),
     ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
     ...(['show', 'status', 'trace', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
     // These need a PIN from everybody.

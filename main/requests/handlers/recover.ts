@@ -1,7 +1,7 @@
 import type { Response } from '../../../shared/api/responses';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { RecoverRequest } from '../../../shared/commands/recover';
-import { countHeld } from '../../../shared/domain/holds';
+import { countUnsold } from '../../../shared/domain/holds';
 import { suggestUnseenCount } from '../../../shared/domain/unseen';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { generateLogTag } from '../../site/logTag';
@@ -29,11 +29,9 @@ export async function handleRecover({ site, unseen = [], nothingSince }: Recover
   const unknownEntry = unseen.find(({ event }) => !eventIds.includes(event));
   if (unknownEntry !== undefined) return refuse('unknown_event', unknownEventMessage(unknownEntry.event, eventIds));
   const unreachableKiosks = replica.members.map(({ node }) => node).filter((kiosk) => kiosk !== deps.self.id);
-  const missingEvents = events.filter(
-    (event) => event.remaining + countHeld(event) > 0 && !unseen.some((entry) => entry.event === event.id),
-  );
+  const missingEvents = events.filter((event) => countUnsold(event) > 0 && !unseen.some((entry) => entry.event === event.id));
   if (nothingSince !== true && missingEvents.length > 0) {
-    const eventsToAsk = missingEvents.map((event) => ({ id: event.id, n: suggestUnseenCount(event.remaining + countHeld(event)) }));
+    const eventsToAsk = missingEvents.map((event) => ({ id: event.id, n: suggestUnseenCount(countUnsold(event)) }));
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
   deps.driver.dispatch({

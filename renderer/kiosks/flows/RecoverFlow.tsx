@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { RecoverRequest } from '../../../shared/commands/recover';
-import { countHeld } from '../../../shared/domain/holds';
+import { countUnsold } from '../../../shared/domain/holds';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
 import { toUnseenField, useEventFields } from '../../features/useEventFields';
@@ -21,9 +21,7 @@ export function RecoverFlow() {
   const [checkedIds, checkbox] = useCheckedKiosks();
   const [hasContinued, setHasContinued] = useState(false);
   const { fields, numbers } = useEventFields(
-    view.events
-      .filter((event) => event.remaining + countHeld(event) > 0)
-      .map((event) => toUnseenField(event, event.remaining + countHeld(event))),
+    view.events.filter((event) => countUnsold(event) > 0).map((event) => toUnseenField(event, countUnsold(event))),
   );
   const { mutate, data: response, isPending } = useMutation({ mutationFn: (request: RecoverRequest) => send(request, approval) });
   if (response?.ok) return <NextSteps />;
