@@ -1,22 +1,28 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ElectronApplication, Page } from '@playwright/test';
+import type { Refusal } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
 import { HOUR_MS } from '../shared/constants';
 import { CODE_HEAD_LENGTH } from '../shared/domain/codes';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, test } from './harness/cluster';
+import { runInKioskThread } from './harness/kioskThread';
 import { call, execute, executeOk } from './helpers/api';
 import {
+  createManager,
   enterPin,
   goToScreen,
   lockScreen,
   openKioskWithShift,
+  openShift,
   press,
   resize,
   SCREEN_NAMES,
   scanBarcode,
   scanWithGermanLayout,
+  signIn,
+  signOut,
   typeAsScanner,
 } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
@@ -297,6 +303,69 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     const contents = files.map(({ parentPath, name }) => readFileSync(path.join(parentPath, name)));
     expect(contents.some((bytes) => bytes.includes('Presale'))).toBe(true);
     expect(files.filter((_, index) => contents[index]!.includes(NUMBER) || contents[index]!.includes(NUMBER, 0, 'utf16le'))).toEqual([]);
+  });
+});
+
+test('a steward at a cut-off gate, which has slept for a week', async ({ cluster }) => {
+  const { app, page } = await cluster.openSite(1);
+  await createManager(page, 'Maria', '4711');
+  await openShift(page, 0);
+  const [old] = await sellGame(page, 'women', WOMEN, { starts: inHours(0) });
+  const [student] = await sellGame(page, 'men', MEN, { starts: inHours(7 * 24) });
+  await executeOk(page, { op: 'event', action: { kind: 'change', event: 'men', idChecks: ['price-0'] } });
+  await executeOk(page, { op: 'clerk', action: { kind: 'add', target: 'sam', name: 'Sam', pin: '2222', permissions: ['admit'] } });
+  const [verdict, entryFor] = [page.getByTestId('verdict'), page.getByLabel('Entry for')];
+  await goToScreen(page, 'Gate');
+  await entryFor.selectOption('match');
+  await executeOk(page, { op: 'event', action: { kind: 'cancel', event: 'match' } });
+  await expect(entryFor.getByRole('option')).toHaveText(['What is on now', /Women's/, /Men's/]);
+  await expect(page.getByTestId('gate-events')).toContainText(WOMEN);
+  await entryFor.selectOption('women');
+
+  await test.step('who may only scan can’t admit by number, but sees the price', async () => {
+    await signOut(page, 'Maria');
+    await signIn(page, 'Sam', '2222');
+    await expect(verdict).toContainText('call a manager');
+    await expect(page.getByRole('button', { name: 'By number' })).toBeHidden();
+    expect(await execute(page, { op: 'admit', ticket: { number: 1 } })).toMatchObject({ reason: 'not_permitted', needs: 'manual' });
+    await scanBarcode(page, student);
+    await expect(verdict).toContainText(/Wrong event.*No\. 1 · Adult/);
+  });
+
+  await test.step('it asks for the day, and last week’s choice has ended', async () => {
+    await cluster.killKiosks([2, 3]);
+    const moveClock = (ms: number) => {
+      const { now } = Date;
+      Date.now = () => now() + ms;
+    };
+    await runInKioskThread(app, moveClock, 7 * 24 * HOUR_MS);
+    await page.evaluate(moveClock, 7 * 24 * HOUR_MS);
+    await enterPin(page, 'Sam', '2222');
+    await expect(verdict).toBeVisible();
+    await expect.poll(async () => (await call(page, 'view')).clockJumpMs).not.toBeNull();
+    await scanBarcode(page, old);
+    await expect(page.locator('.gate-outcome').first()).toHaveText('Ticket not checked');
+    await expect(verdict).toContainText('Which day is it?');
+    expect(await cluster.ask(1, { op: 'verify', code: old })).toMatchObject({
+      reason: 'clock_jumped',
+      message: expect.stringContaining('clock machine'),
+    });
+    await auditSizes(app, page, 'which-day');
+    await verdict.getByRole('button').first().click();
+    await expect(entryFor).toHaveValue('');
+    await scanBarcode(page, old);
+    await expect(verdict).toContainText('Wrong event');
+  });
+
+  await test.step('a guest without an ID gets the ticket back', async () => {
+    await scanBarcode(page, student);
+    await expect(verdict).toContainText('Adult: check ID');
+    await page.screenshot({ path: test.info().outputPath('check-id.png') });
+    await press(verdict, 'No ID: give the ticket back');
+    await expect(verdict).toContainText('Undone');
+    expect(await cluster.ask(1, { op: 'admit', code: student })).toMatchObject({ ok: true, offline: true });
+    const refusal = (await cluster.ask(1, { op: 'verify', code: student })) as Refusal;
+    expect(refusal.first!.at).toBeGreaterThan(Date.now() + 6 * 24 * HOUR_MS);
   });
 });
 

@@ -81,8 +81,10 @@ export const LIST_CARD_RULES_MAX = 12;
 export const LIST_EXPIRY_MS = 30 * DAY_MS;
 
 /** The permissions that a clerk can have. A clerk with the `clerks` permission is a manager, and can grant any permission. */
-export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;
+export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'manual', 'reports', 'events', 'kiosks', 'clerks'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
+/** The permissions of a new clerk, unless a manager chooses others. */
+export const DEFAULT_PERMISSIONS: readonly Permission[] = ['sell', 'reprint', 'admit', 'manual'];
 
 /** The time limit for a clerk to undo their own sale or scan without a manager's approval. */
 export const UNDO_WINDOW_MS = 60_000;

@@ -195,3 +195,42 @@ it('carries the time on after the only possible clock has left', () => {
   clocks.run();
   expect(clocks.timeErrors()).toEqual([0]);
 });
+
+describe.each([7 * DAY, -7 * DAY])('a clock that jumps by %i ms', (error) => {
+  const listJumps = ({ nodes }: Clocks) => nodes.map(({ jumpMs }) => jumpMs);
+
+  it.each(['machine', 'site'] as const)(
+    'is questioned at a cut-off node, which goes by the %s until a majority tells the time',
+    (right) => {
+      const clocks = startCorrect(3);
+      const node = clocks.nodes[0]!;
+      // The node has not noticed yet that its links are gone.
+      clocks.linked = [1, 2];
+      clocks.errors[0] = error;
+      clocks.run(ROUND_TRIP_MAX_MS + 2_000);
+      expect(listJumps(clocks)).toEqual([error, null, null]);
+      const { confirmedTime } = node;
+      node.onChosen(right);
+      expect(node.confirmedTime).toBe(confirmedTime);
+      clocks.run(3 * CLOCK_JUMP_WAIT_MS);
+      const chosenError = right === 'machine' ? error : 0;
+      expect([node.jumpMs, clocks.timeErrors([0])]).toEqual([null, [chosenError]]);
+      clocks.errors[0] = 2 * error;
+      expect(node.jumpMs).toBe(2 * error - chosenError);
+      clocks.linked = [0, 1, 2];
+      clocks.run(1_000);
+      expect([node.jumpMs, node.isChosenByClerk, clocks.timeErrors()]).toEqual([null, false, [0]]);
+    },
+  );
+
+  it('is not questioned while another clock tells the time, nor once a majority has seen it', () => {
+    const clocks = startCorrect(5);
+    clocks.errors[0] = error;
+    clocks.run();
+    for (const index of [0, 1, 2]) clocks.disconnect(index);
+    clocks.errors[3] = error;
+    clocks.errors[1] = 5 * MINUTE;
+    clocks.run();
+    expect(listJumps(clocks)).toEqual(Array(5).fill(null));
+  });
+});

@@ -1,5 +1,7 @@
 import type { NodeId } from '../../shared/ballot';
 import { doClocksAgree, isClearlyAfter, isPossibleTime } from '../../shared/clocks';
+import type { ClockRequest } from '../../shared/commands/clock';
+import { HOUR_MS } from '../../shared/constants';
 import type { ShopStatus } from '../log/messages';
 import { type Identity, isMember, type Millis, ROUND_TRIP_MAX_MS } from '../paxos';
 import type { EngineState } from './config';
@@ -14,6 +16,9 @@ type Offset = number;
 const CONFIRMED_OFFSETS_MAX = 4;
 /** The choice is made again between two ticks if the local clock has moved by more than this. */
 const RECHOOSE_AFTER_MS: Millis = 1_000;
+
+/** A smaller jump changes little at a gate, and is not worth a question. */
+const QUESTIONED_JUMP_MS: Millis = HOUR_MS;
 
 interface Reading {
   readonly peer: Identity;
@@ -53,7 +58,8 @@ export interface ClockDispute {
  * 4. The time that most clocks show, preferring one that is not behind the log's time.
  * 5. The time that was chosen last.
  *
- * Among equals the earlier time wins, because a time that is too late would let deadlines pass.
+ * Among equals the earlier time wins, because a time that is too late would let deadlines pass. A time that a clerk has chosen (see `jumpMs`)
+ * comes before rule 2.
  */
 export class ClusterTime {
   private readonly readings = new Map<NodeId, Reading>();
@@ -63,6 +69,10 @@ export class ClusterTime {
   private confirmedLocalOffsets: readonly Offset[] = [];
   /** Since when a majority has contradicted `agreedOffset`, or null if it does not. */
   private contradictedSince: Millis | null = null;
+  /** The setting of the local clock when a majority or a clerk last told the time, or null if none has. */
+  private checkedLocalOffset: Offset | null = null;
+  /** The time that a clerk has chosen since a majority last told it. It is never reported to the peers. */
+  private clerkOffset: Offset | null = null;
   private cachedChoice: Choice | null = null;
 
   constructor(private readonly deps: EngineState) {}
@@ -85,6 +95,21 @@ export class ClusterTime {
   /** How far the local clock is ahead of the cluster time, or 0 if they agree. */
   get skewMs(): Millis {
     return this.computeSkewMs(this.deps.config.clock());
+  }
+
+  /**
+   * How far the local clock is ahead of the cluster time, if it has jumped and no other clock says which of the two is right; otherwise null.
+   * Either the clock is wrong, or the machine has slept unnoticed while the monotonic clock stood still. Only a person can tell.
+   */
+  get jumpMs(): Millis | null {
+    const { localOffset, readings, majority, chosen } = this.getChoice();
+    if (majority !== null || chosen === null || this.checkedLocalOffset === null || !this.isPossible(localOffset)) return null;
+    const hasJumped = [this.checkedLocalOffset, chosen].every((offset) => Math.abs(localOffset - offset) >= QUESTIONED_JUMP_MS);
+    return hasJumped && !readings.some(({ offset }) => doClocksAgree(offset, chosen)) ? localOffset - chosen : null;
+  }
+
+  get isChosenByClerk(): boolean {
+    return this.clerkOffset !== null;
   }
 
   /** The confirmed time that this node reports to its peers, in milliseconds since 1970, or undefined if it knows none. */
@@ -116,6 +141,17 @@ export class ClusterTime {
     const confirmedOffset = confirmedTime === undefined ? null : confirmedTime - now;
     this.readings.set(peer.node, { peer, readAt: now, offset: clock - now, confirmedOffset });
     this.update();
+    // A tick must not do this: after an unnoticed sleep, the readings from before it still look fresh.
+    const { majority, localOffset } = this.getChoice();
+    if (majority !== null) this.checkedLocalOffset = localOffset;
+  }
+
+  /** Goes by the time that a clerk has chosen, until a majority tells the time again. */
+  onChosen(right: ClockRequest['right']): void {
+    const { localOffset, chosen } = this.getChoice();
+    this.clerkOffset = right === 'machine' ? localOffset : chosen;
+    this.checkedLocalOffset = localOffset;
+    this.update();
   }
 
   onDisconnected(node: NodeId): void {
@@ -127,6 +163,7 @@ export class ClusterTime {
   onSlept(): void {
     this.readings.clear();
     this.agreedOffset = null;
+    this.clerkOffset = null;
     this.confirmedLocalOffsets = [];
     this.cachedChoice = null;
     this.update();
@@ -141,6 +178,7 @@ export class ClusterTime {
     this.contradictedSince = majority === null || majority === chosen ? null : (this.contradictedSince ?? now);
     if (majority === null || majority !== chosen) return;
     this.agreedOffset = majority;
+    this.clerkOffset = null;
     if (doClocksAgree(localOffset, majority) && !this.wasConfirmed(localOffset))
       this.confirmedLocalOffsets = [...this.confirmedLocalOffsets, localOffset].slice(-CONFIRMED_OFFSETS_MAX);
   }
@@ -163,7 +201,7 @@ export class ClusterTime {
     const { config } = this.deps;
     const { voters } = this.deps.replica;
     const now = this.deps.now();
-    const { agreedOffset, contradictedSince } = this;
+    const { clerkOffset, agreedOffset, contradictedSince } = this;
     const readings = [...this.readings.values()].filter(({ peer, readAt }) => now - readAt <= ROUND_TRIP_MAX_MS && isMember(voters, peer));
     const votes = [...(isMember(voters, config.self) ? [localOffset] : []), ...readings.map(({ offset }) => offset)];
     const possible = votes.filter((offset) => this.isPossible(offset));
@@ -180,8 +218,9 @@ export class ClusterTime {
     if (first !== undefined && 2 * countVotes(first) > voters.length) {
       const isRecentJump =
         agreedOffset !== null && !doClocksAgree(first, agreedOffset) && now - (contradictedSince ?? now) < CLOCK_JUMP_WAIT_MS;
-      return decide(first, isRecentJump ? agreedOffset : first);
+      return decide(first, isRecentJump && clerkOffset === null ? agreedOffset : first);
     }
+    if (clerkOffset !== null) return decide(null, clerkOffset);
     const carriedOffset = confirmed[0] ?? null;
     const bestGuess = byVotes.find((offset) => countVotes(offset) === countVotes(first!) && !isBehindLog(offset)) ?? first;
     return decide(

@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { ClockRequest } from '../../shared/commands/clock';
 import type { CommandResult } from '../../shared/commands/results';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
@@ -65,6 +66,8 @@ export type Event =
   | { readonly type: 'greeting'; readonly link: string; readonly greeting: Greeting }
   /** Starts a new log at this kiosk; see `forceRecovery`. */
   | Omit<Extract<LogInput, { readonly type: 'recover' }>, 'keys' | 'replacements'>
+  /** A clerk has said which time is right; see `ClusterTime.jumpMs`. */
+  | { readonly type: 'clock-chosen'; readonly right: ClockRequest['right'] }
   /** The kiosk is about to shut down gracefully, and should return its offline reserve to the pool. */
   | { readonly type: 'stopping' }
   /** The kiosk has failed, or is shutting down if `failure` is null. All pending and future requests and reads end immediately. */
@@ -133,7 +136,7 @@ export interface EngineDeps extends EngineState {
   /** What the components may ask the `Forwarder`. */
   readonly forwarder: { isSending(id: RequestId): boolean };
   readonly statuses: Readonly<Omit<ShopStatuses, 'onInput' | 'addTo'>>;
-  readonly progress: Readonly<Omit<ProgressMonitor, 'update'>>;
+  readonly progress: Readonly<Omit<ProgressMonitor, 'update' | 'onSlept'>>;
   /** Has an input handled before the current step ends. */
   readonly enqueueInput: (input: LogInput) => void;
   /** Like `enqueueInput`, but for a client's command. `Escrow`, which handles offline work, sees the command first and may intercept it. */

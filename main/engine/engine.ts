@@ -219,6 +219,21 @@ export class Engine {
     return this.problem === null && this.progress.isOnline;
   }
 
+  /** Whether a gate must wait for the log instead of deciding by its own copy; see `ProgressMonitor`. */
+  get isLogOutdated(): boolean {
+    return !this.stopped && this.progress.isLogOutdated;
+  }
+
+  /** Whether this kiosk has just started or slept, and still looks for a leader. That takes at most CUT_OFF_MS. */
+  get isConnecting(): boolean {
+    return this.progress.isConnecting;
+  }
+
+  /** How far the machine's clock is ahead of `siteTime` if a clerk has to say which is right, and otherwise null. */
+  get clockJumpMs(): Millis | null {
+    return this.statuses.clusterTime.jumpMs;
+  }
+
   /** The time until the next tick. The interval is longer while the site is idle. */
   get tickMs(): Millis {
     return this.replica.tickMs;
@@ -307,6 +322,12 @@ export class Engine {
       case 'recover':
         this.enqueueInput({ ...event, keys: this.config.keyring.keys, replacements: this.forwarder.planRecovery() });
         return;
+      case 'clock-chosen':
+        this.statuses.clusterTime.onChosen(event.right);
+        return;
+      case 'slept':
+        this.progress.onSlept();
+        break;
       case 'leave':
         this.guard.onLeave();
         break;

@@ -5,5 +5,6 @@ export type { EngineView } from './consensus';
 export type { Effect, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';
 export { NO_MAJORITY_MS } from './pendingRequests';
+export { CUT_OFF_MS } from './progress';
 export { RIGHTS, type Standing, type Statement } from './rights';
 export { DISK_STALL_MS } from './splitBrainGuard';

@@ -134,7 +134,8 @@ export class OfflineHandler {
   /** This kiosk's best estimate of the site's time, in ms since 1970. */
   private get siteTime(): number {
     const { statuses, tickets } = this.deps;
-    return Math.max(tickets().now, statuses.clusterTime.now);
+    const { now, isChosenByClerk } = statuses.clusterTime;
+    return isChosenByClerk ? now : Math.max(tickets().now, now);
   }
 
   private dependsOnLedger(command: Command): boolean {
@@ -157,6 +158,11 @@ export class OfflineHandler {
       deriveSubject(command) === deriveSubject(scan) &&
       tickets().findKnownResult(command) === null;
     return [...this.requests.all()].some(isOtherScan);
+  }
+
+  /** Reports whether a command is an entry, and the ticket may have been used in a part of the log that this kiosk is about to get. */
+  private mustWaitForLog(command: Command): boolean {
+    return command.op === 'admit' && command.action === 'in' && this.deps.progress.isLogOutdated;
   }
 
   /** Reports whether a command must wait until related offline work has been reported to the log. */
@@ -182,8 +188,10 @@ export class OfflineHandler {
     const result = this.ledger.findKnownResult(command) ?? (command.op === 'cancel' ? this.findCancelRefusal(command) : null);
     if (result !== null) this.writer.respond(command, result);
     else if (this.mustWaitForOtherScan(command)) return false;
-    else if (isOfflineCommand(command) && this.ledger.mustExecuteLocally(command)) this.execute(command);
-    else if (this.mustWaitForReport(command)) return command.op === 'buy' && this.serveIfStalled(command);
+    else if (isOfflineCommand(command) && this.ledger.mustExecuteLocally(command)) {
+      if (this.mustWaitForLog(command)) return false;
+      this.execute(command);
+    } else if (this.mustWaitForReport(command)) return command.op === 'buy' && this.serveIfStalled(command);
     else this.deps.submit({ type: 'propose', command: this.withLedgerFields(command) });
     return true;
   }
@@ -196,7 +204,7 @@ export class OfflineHandler {
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
     if (tickets().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
-    if (!this.canExecute(command)) return false;
+    if (!this.canExecute(command) || this.mustWaitForLog(command)) return false;
     this.execute(command);
     return true;
   }

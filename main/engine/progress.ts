@@ -1,6 +1,7 @@
 import { isSameBallot, type Slot } from '../../shared/ballot';
 import type { Shop } from '../log/values';
 import { type Millis, type Replica, STALL_MS } from '../paxos';
+import { LoadMonitor } from './loadMonitor';
 
 /** The limit while the leader's majority needs a disk that is slow but within STALL_MS. It leaves just enough time to serve offline. */
 const SLOW_STALL_MS: Millis = 1_400;
@@ -40,12 +41,16 @@ export class ProgressMonitor {
   /** How long the log may go without a commit. */
   private stallMs = STALL_MS;
   private commitIndex: Slot;
+  /** Whether this kiosk has had a route to a leader since it started or slept. */
+  private hasHadRoute = false;
+  private readonly load: LoadMonitor;
 
   constructor(
     private readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>,
     private readonly statuses: { readonly leaderVoteMs: Millis },
   ) {
     this.commitIndex = replica.commitIndex;
+    this.load = new LoadMonitor(replica);
   }
 
   /** Whether this kiosk has a route to a leader, and the log is not stalled. */
@@ -57,6 +62,21 @@ export class ProgressMonitor {
     return this.leaderlessSince !== null && this.replica.health.runningMs - this.leaderlessSince >= CUT_OFF_MS;
   }
 
+  /** Whether this kiosk has just started or slept, and has neither found a leader nor given up on one. */
+  get isConnecting(): boolean {
+    return !this.hasHadRoute && !this.isCutOff;
+  }
+
+  /** Whether this kiosk may have missed a part of the log, and can expect to get it. A gate then waits, instead of working offline. */
+  get isLogOutdated(): boolean {
+    return this.isConnecting || this.load.isLoading;
+  }
+
+  onSlept(): void {
+    this.hasHadRoute = false;
+    this.leaderlessSince = null;
+  }
+
   mark(): Mark {
     return { at: this.replica.health.runningMs, committedCount: this.committedCount };
   }
@@ -66,6 +86,8 @@ export class ProgressMonitor {
     const { canPropose, commitIndex, health, route } = this.replica;
     if (route !== null) this.leaderlessSince = null;
     else this.leaderlessSince ??= health.runningMs;
+    this.hasHadRoute ||= route !== null;
+    this.load.update();
     const hasAdvanced = commitIndex > this.commitIndex;
     this.commitIndex = commitIndex;
     if (canPropose && oldestCommand === null && !this.awaitsSlot) this.waitingSince = null;

@@ -35,7 +35,7 @@ export function createEngineConfig(
     mayBootstrap: mayBootstrap && files.keyring.log === null,
     random: Math.random,
     createId: () => randomBytes(8).toString('hex'),
-    clock: Date.now,
+    clock: () => Date.now(),
     supports: COMMANDS_VERSION,
     bootstrapVersion: COMMANDS_VERSION,
     keyring: files.keyring,

@@ -2,6 +2,8 @@ import { expect, it, type TestContext } from 'vitest';
 import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
+import type { BuyResponse } from '../../shared/commands/buy';
+import { encodeTicket, readSaleSecret } from './testing/codes';
 import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** Tests real kiosks on slow and lossy links, which the simulator can't cover because it does not model TCP. */
@@ -51,22 +53,37 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
   await Promise.all(NETWORKS.map(runOnNetwork));
 });
 
-it('a kiosk that was off catches up over a slow link and says so, installs a snapshot, and fetches the older history', async (context) => {
+it('a kiosk that was off catches up over a slow link and says so, admits no used ticket, installs a snapshot, and fetches the older history', async (context) => {
   const { network, site } = await openSite(context);
   await site.startAll(THREE_KIOSKS);
   await site.sellWithRetry(3, 'first');
   await site.kill(3);
   await site.sellUpTo(1, 2_500, 2);
+  // The gate knows the first ticket, but not that it was used. It does not know the second at all.
+  const admitAtFirst = async (id: string) => {
+    const { sale, tickets } = await site.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }], id });
+    const code = await encodeTicket(site, { event: 'match', number: tickets[0]!, sale, secret: await readSaleSecret(site, 1, id) });
+    await site.askUntilOk(1, { op: 'admit', code, id: `scan-${id}` });
+    return code;
+  };
+  await site.sellWithRetry(1, 'last');
+  const [first, last] = [await admitAtFirst('first'), await admitAtFirst('last')];
+  const scans: Promise<Response>[] = [];
   const { applied } = await site.status(1);
   network.setQuality(3, { delayMs: 150, kbitPerSecond: 1_000 });
   const bytesBeforeLog = network.receivedBytes(3);
   await site.start(3);
   const responses: Response[] = [];
   const sellAndGetApplied = async () => {
+    for (const code of [first, last]) scans.push(site.ask(3, { op: 'admit', code }), site.ask(3, { op: 'verify', code }));
     responses.push(await site.buy(3));
     return (await site.status(3)).applied;
   };
   await expect.poll(sellAndGetApplied).toBeGreaterThanOrEqual(applied);
+  const verdicts = new Set((await Promise.all(scans)).map((scan) => (scan.ok ? 'valid' : scan.reason)));
+  expect(verdicts).toContain('loading');
+  expect(['loading', 'already_used']).toEqual(expect.arrayContaining([...verdicts]));
+  expect((await site.status(3)).reserve?.scans ?? 0).toBe(0);
   const behindRefusal = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };
   expect(responses).toContainEqual(expect.objectContaining(behindRefusal));
   expect(network.receivedBytes(3) - bytesBeforeLog).toBeLessThan(2_000_000);

@@ -22,7 +22,7 @@ export { createRecordSchema, type JournalRecord, type PersistedState } from './j
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
 export { type Leadership, Replica } from './replica';
 export type { RoundTripEstimate } from './roundTrip';
-export { ALPHA, HEARTBEAT_MS, IDLE_AFTER_MS, type Millis, ROUND_TRIP_MAX_MS, SLOW_MS, STALL_MS, TICK_MS } from './timing';
+export { ALPHA, HEARTBEAT_MS, IDLE_AFTER_MS, LAG_SLOTS_MAX, type Millis, ROUND_TRIP_MAX_MS, SLOW_MS, STALL_MS, TICK_MS } from './timing';
 export {
   type App,
   type AppSchemas,

@@ -447,6 +447,16 @@ export class Replica<A extends App = AnyApp> {
     return this.learner.lag;
   }
 
+  /** How many chunks of snapshots have arrived since this node started. */
+  get snapshotChunkCount(): number {
+    return this.snapshots.chunkCount;
+  }
+
+  /** Whether a peer's snapshot has arrived, and is being saved. */
+  get isInstalling(): boolean {
+    return this.core.installing;
+  }
+
   /** Whether this node has caught up and has a route to a leader. The log may be stalled all the same. */
   get canPropose(): boolean {
     return this.isReady && this.route !== null;

@@ -40,6 +40,8 @@ interface Download {
  * A snapshot is identified by a digest of its bytes, because two nodes may encode the same state differently.
  */
 export class SnapshotExchange {
+  /** How many chunks have arrived since this node started, including those that came too late to be used. */
+  chunkCount = 0;
   private newest: Snapshot | null = null;
   /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
   private readonly pinned = new Map<string, { readonly snapshot: Snapshot; requestedAt: Millis }>();
@@ -91,6 +93,7 @@ export class SnapshotExchange {
   }
 
   onPage(from: Identity, message: MessageOf<'snapshot-page'>): void {
+    this.chunkCount += 1;
     if (this.download === null || this.download.from !== from.node) return;
     if (message.slot <= this.core.log.commitIndex) {
       this.download = null;

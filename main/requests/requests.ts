@@ -35,6 +35,7 @@ import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addCodeDigests } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
 import { handleAttendance } from './handlers/attendance';
+import { checkGateReady, excuseWhileLoading, handleClock } from './handlers/gate';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { handleImport } from './handlers/import';
 import { createInviter, handleInvite } from './handlers/invite';
@@ -166,6 +167,8 @@ export class Requests implements KioskService {
       this.metrics.record(response, performance.now() - startedAt);
       return response;
     };
+    const wait = request.op === 'admit' || request.op === 'verify' ? await checkGateReady(request, this.deps) : null;
+    if (wait !== null) return measure(wait);
     if (!isMutating(request)) return measure(await this.execute(request, approver));
     const command = await this.buildCommand(request, this.submitter.buildBaseFields(request, approver));
     if ('ok' in command) return measure(command);
@@ -247,6 +250,8 @@ export class Requests implements KioskService {
     switch (request.op) {
       case 'verify':
         return handleVerify(request, deps);
+      case 'clock':
+        return handleClock(request, deps);
       case 'list-preview':
         return previewImport(request, deps);
       case 'lists':
@@ -314,7 +319,7 @@ export class Requests implements KioskService {
       case 'reprint':
         return this.reprinter.reprint(request, base.requestId);
       case 'admit':
-        return buildAdmit(request, base, deps);
+        return buildAdmit(request, base, deps).then((built) => ('ok' in built ? excuseWhileLoading(built, deps) : built));
       case 'list':
         return buildListCommand(request, base, submitter, deps);
       case 'import':
@@ -359,7 +364,7 @@ export class Requests implements KioskService {
   /** Adds to a refusal what this kiosk knows about the command. */
   private explain(command: Command, refusal: Refusal): Refusal {
     const { reason } = refusal;
-    if (command.op === 'admit') return addRefusalDetails(refusal, command, this.deps);
+    if (command.op === 'admit') return addRefusalDetails(excuseWhileLoading(refusal, this.deps), command, this.deps);
     // A cancellation is journaled at once, and takes effect when it is committed.
     if (command.op === 'cancel' && reason === 'timeout') return { ...refusal, ...messageFields('cancelling', command.target) };
     // Say why the offline reserve couldn't make the sale. Keep the reason, because the outbox would treat the reserve's reason as final.

@@ -154,7 +154,7 @@ it.each([
   ['printDecision', { id: 'other', decision: 'printed' }, 'sell reprint'],
   ['openFile', 'bob.pdf', 'reprint'],
   ['setSetting', { language: 'de' }, 'anyone'],
-  ['setSetting', { gate: 'match' }, 'admit'],
+  ['setSetting', { gate: { event: 'match', chosenAt: 0 } }, 'admit'],
   ['setSetting', { printsAtOnce: true }, 'sell reprint'],
   ['approve', { request: { op: 'stop' }, approval: { clerk: 'mia', pin: '4711' } }, 'anyone'],
 ])('%s %j is for: %s', async (name, argument, roles) => {
@@ -171,7 +171,7 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
   // A new route must call `requireLog`, unless its handler asks the session, or it neither changes the machine nor reveals a secret.
   const harmless = `view windowMode settings checkout saveCheckout signIn checkResetCode resetPin signOut lock execute approve console
     actions acknowledge freshness log trace traceVersion traceTopics membershipChanges invitation cancelInvitation
-    checkManager machine imports importFiles importFile stepUpdate restartForUpdate startOver sale search codeLength
+    checkManager machine imports importFiles importFile stepUpdate restartForUpdate startOver sale search codeLength ticketCategory
     gateTickets refunds report attendance lastCount shifts printShiftReport shiftReport exportCsv exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget emergencySheet drawResetCode
     printEmergencySheet backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteRefusedSale startKiosk`;

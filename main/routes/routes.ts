@@ -373,7 +373,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
-    gateTickets: route(['admit'], gateQuerySchema, (query) => service.gateTickets(query)),
+    gateTickets: route(['manual'], gateQuerySchema, (query) => service.gateTickets(query)),
+    /** The name of a ticket's price, or null if this kiosk does not know the ticket. */
+    ticketCategory: route(
+      ['admit'],
+      z.strictObject({ sale: saleIdSchema, event: nameIdSchema, number: z.int().min(1) }),
+      ({ sale, event, number }) =>
+        service.sale(sale)?.items.find((item) => item.event === event && item.tickets.includes(number))?.categoryName ?? null,
+    ),
     codeLength: route(['admit'], z.string().length(CODE_HEAD_LENGTH), (head) => service.codeLength(head)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),

@@ -21,7 +21,7 @@ describe('settings of the window', () => {
   });
 
   it('are kept if a newer version has added one', async () => {
-    const saved = { ...DEFAULT_SETTINGS, gate: 'match' };
+    const saved = { ...DEFAULT_SETTINGS, gate: { event: 'match', chosenAt: 0 } };
     await new Collection({ file: tempPath('window.db'), schema: z.unknown(), log: expect.unreachable }).set('window', {
       ...saved,
       later: 1,

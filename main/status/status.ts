@@ -175,6 +175,7 @@ export class Status {
   /** Builds everything that this kiosk's screens show. */
   view(): Omit<KioskView, 'version'> {
     const { self, files, engine, driver, links } = this.deps;
+    const { clockJumpMs } = engine;
     const cluster = buildClusterView({
       replica: driver.view(),
       faults: this.listFaults(),
@@ -197,6 +198,8 @@ export class Status {
     return {
       ...cluster,
       site: { id: files.site.site, ...getVenueSettings(this.deps) },
+      clockJumpMs: clockJumpMs && Math.round(clockJumpMs / MINUTE_MS) * MINUTE_MS,
+      isLogOutdated: engine.isLogOutdated,
       events: engine.tickets.events(),
       lists: listGuestLists(this.deps),
       session: this.requests.session.view(),

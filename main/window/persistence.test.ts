@@ -49,7 +49,7 @@ const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unkno
     read: async () => (await openRecords().load()).receiptPrinters,
   },
   settings: {
-    write: async () => (await openSettings()).set({ ...DEFAULT_SETTINGS, gate: 'written' }),
+    write: async () => (await openSettings()).set({ ...DEFAULT_SETTINGS, gate: { event: 'written', chosenAt: 0 } }),
     read: async () => (await openSettings()).get(),
   },
 };

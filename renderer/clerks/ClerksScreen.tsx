@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { hasManagerPermission } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { ClerkRequest } from '../../shared/commands/clerk';
-import { PERMISSIONS, type Permission } from '../../shared/constants';
+import { DEFAULT_PERMISSIONS, PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import { makeSlug } from '../../shared/domain/slug';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
@@ -82,7 +82,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   // The state holds only the edited fields, so that the others keep showing the latest values from the log.
   const [name = clerk?.name ?? '', setName] = useState<string>();
   const [permissionEdits, setPermissionEdits] = useState<Partial<Record<Permission, boolean>>>({});
-  const savedPermissions = clerk?.permissions ?? ['sell', 'reprint', 'admit'];
+  const savedPermissions = clerk?.permissions ?? DEFAULT_PERMISSIONS;
   const permissions = PERMISSIONS.filter((permission) => permissionEdits[permission] ?? savedPermissions.includes(permission));
   const [pins, setPins] = useState({ pin: '', confirmation: '' });
   const { pin } = pins;

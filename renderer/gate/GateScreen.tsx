@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { DoorOpen, Hash, ScanLine, TriangleAlert, Undo2, Users, X } from 'lucide-react';
 import { type SyntheticEvent, useRef, useState } from 'react';
+import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
@@ -11,7 +12,6 @@ import { messageFields } from '../../shared/i18n/messages';
 import { send } from '../api/call';
 import { getSiteTime } from '../api/clock';
 import { routeQuery } from '../api/queries';
-import { useSettings } from '../api/useSettings';
 import { ALL, listEventOptions, Picker } from '../features/filters';
 import { isGateConflict } from '../features/offline';
 import { playSound } from '../features/sound';
@@ -27,8 +27,10 @@ import { useEffect } from '../ui/effects';
 import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { listChoosableEvents, useChosenEvent } from './chosenEvent';
 import { DemoCode } from './DemoCode';
 import { GateEvents, useGateEvents } from './GateEvents';
+import { GateWait, mustWait } from './GateWait';
 import { type GateMode, ManualEntry, parseTicketNumber, type TicketInput } from './ManualEntry';
 import {
   findIdPrompt,
@@ -38,6 +40,7 @@ import {
   getVerdictTone,
   isUndoable,
   isUnmatchedExit,
+  isWait,
   ResponseVerdict,
   Verdict,
 } from './Verdict';
@@ -93,8 +96,9 @@ export function GateScreen({ view }: { view: KioskView }) {
   });
   /** The key of the last scan whose result has been cleared. */
   const [clearedKey, setClearedKey] = useState(0);
-  const [settings, setSettings] = useSettings();
-  const { events, waiting } = useGateEvents(view, settings.gate);
+  const [chosenEvent, chooseEvent] = useChosenEvent(view);
+  const mayType = hasAccess(view.session, ['manual']);
+  const { events, waiting } = useGateEvents(view, chosenEvent);
   const action = useAction();
   const field = useRef<HTMLInputElement>(null);
   const scanSequence = useRef({ started: 0, shown: 0 });
@@ -106,16 +110,15 @@ export function GateScreen({ view }: { view: KioskView }) {
   const modes: readonly GateMode[] = events.some(({ reentry }) => reentry) ? ['in', 'out', 'verify'] : ['in', 'verify'];
   if (!modes.includes(mode)) setMode('in');
   useResumedChoice(view, 'gateMode', { value: mode, options: modes, restore: setMode });
-  const gateField = settings.gate === null ? {} : { gate: settings.gate };
+  const gateField = chosenEvent === null ? {} : { gate: chosenEvent };
 
   const [lastScan] = scans;
   const result = lastScan !== undefined && lastScan.key > clearedKey && !action.busy && !isReading ? lastScan : undefined;
   const shownTicket = result && findTicket(result.response);
-  const { data: matches } = useQuery({
-    ...routeQuery('gateTickets', { ticket: shownTicket?.sale === undefined ? {} : shownTicket, action: 'in', ...gateField }),
+  const { data: category } = useQuery({
+    ...routeQuery('ticketCategory', { sale: shownTicket?.sale ?? '', event: shownTicket?.event ?? '', number: shownTicket?.number ?? 0 }),
     enabled: shownTicket?.sale !== undefined,
   });
-  const category = matches?.find(({ sale, number }) => sale === shownTicket?.sale && number === shownTicket?.number)?.category;
   const clearResult = () => setClearedKey(scanSequence.current.shown);
   useEffect(() => {
     if (result === undefined) return undefined;
@@ -215,7 +218,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     };
     void showOutcome(ticket, false, runAsClerkOrManager());
   };
-  const [idleTitle, idleText] = describeIdleState(isReading, action.busy);
+  const [idleTitle, idleText] = describeIdleState(isReading, action.busy, mayType);
   const refusedEvent = lastScan?.response.ok === false ? lastScan.response.event : undefined;
   const waitingEvent = mode === 'in' ? waiting.find(({ id }) => id === refusedEvent) : undefined;
   const lastManualSale = lastScan?.ticket.ticket?.sale;
@@ -247,9 +250,11 @@ export function GateScreen({ view }: { view: KioskView }) {
             {messages.common.cancel}
           </Button>
         ) : text.trim() === '' ? (
-          <Button icon={Hash} onClick={ignoreDoubleTap(() => resetInput(''))}>
-            {messages.gate.byNumber}
-          </Button>
+          mayType && (
+            <Button icon={Hash} onClick={ignoreDoubleTap(() => resetInput(''))}>
+              {messages.gate.byNumber}
+            </Button>
+          )
         ) : (
           <Button kind="primary" onClick={submit}>
             {messages.gate.submit}
@@ -269,26 +274,29 @@ export function GateScreen({ view }: { view: KioskView }) {
             <Picker
               label={messages.gate.events}
               all={messages.gate.current}
-              value={settings.gate ?? ALL}
-              options={listEventOptions(view.events, view.site.timeZone)}
-              onChange={(event) => setSettings({ gate: event === ALL ? null : event })}
+              value={chosenEvent ?? ALL}
+              options={listEventOptions(listChoosableEvents(view), view.site.timeZone)}
+              onChange={(event) => chooseEvent(event === ALL ? null : event)}
             />
           </div>
         )}
       </form>
       {isManual ? (
-        <ManualEntry text={text} onTextChange={setText} mode={mode} gateEventId={settings.gate} view={view} onChoose={scan} />
+        <ManualEntry text={text} onTextChange={setText} mode={mode} gateEventId={chosenEvent} view={view} onChoose={scan} />
       ) : (
         <div className="gate-columns">
           <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
-            {result !== undefined ? (
+            {mustWait(view) && (result === undefined || isWait(result.response)) ? (
+              <GateWait view={view} onAnswer={() => resetInput(null)} />
+            ) : result !== undefined ? (
               <ResponseVerdict
                 response={result.response}
                 view={view}
                 hasEvents={events.length > 0}
                 isEntry={result.isEntry}
                 isRepeat={result.isRepeat}
-                category={category}
+                category={category ?? undefined}
+                onNoId={() => undo(result)}
               />
             ) : (
               <Verdict tone="wait" title={idleTitle}>
@@ -313,7 +321,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                 ) : (
                   <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
                 )}
-                {lastManualSale !== undefined && (
+                {lastManualSale !== undefined && mayType && (
                   <Button icon={Users} onClick={ignoreDoubleTap(() => resetInput(lastManualSale))}>
                     {messages.gate.restOfSale(lastManualSale)}
                   </Button>
@@ -370,9 +378,10 @@ function listReadings({ code, otherLayout }: TicketInput, isTicket: boolean): st
 }
 
 /** Returns the title and text to show while there is no scan result. */
-function describeIdleState(isReading: boolean, isBusy: boolean): [title: string, text: string] {
+function describeIdleState(isReading: boolean, isBusy: boolean, mayType: boolean): [title: string, text: string] {
   if (isReading) return [messages.gate.reading, messages.gate.readingText];
-  return isBusy ? [messages.actions.checking, messages.result.sellingHint] : [messages.gate.ready, messages.gate.readyText];
+  if (isBusy) return [messages.actions.checking, messages.result.sellingHint];
+  return [messages.gate.ready, mayType ? messages.gate.readyText : messages.gate.scanOnlyText];
 }
 
 interface UndoButtonProps {

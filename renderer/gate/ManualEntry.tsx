@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { GateTicket, KioskView } from '../../shared/api/service';
 import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
@@ -43,14 +44,16 @@ interface ManualEntryProps {
 export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onChoose }: ManualEntryProps) {
   const texts = messages.gate.manual;
   const ticket = parseTicketNumber(text);
+  const isPermitted = hasAccess(view.session, ['manual']);
   const { data: tickets } = useQuery({
     ...routeQuery('gateTickets', {
       ticket: ticket ?? {},
       action: mode === 'out' ? mode : 'in',
       ...(gateEventId === null ? {} : { gate: gateEventId }),
     }),
-    enabled: ticket !== null,
+    enabled: ticket !== null && isPermitted,
   });
+  if (!isPermitted) return <EmptyState title={texts.title} hint={texts.notPermitted} />;
   const code = text.trim();
   const mayBeListed = view.lists.length > 0 && ticket?.sale === undefined && LIST_CODE_PATTERN.test(code);
   const noneHint = ticket?.sale === undefined ? texts.noneHint : texts.noSaleHint;
@@ -75,7 +78,12 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
           </div>
         )}
         {!mayBeListed && ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}
-        {!mayBeListed && tickets?.length === 0 && <EmptyState title={texts.none} hint={isOffline(view) ? texts.offlineHint : noneHint} />}
+        {!mayBeListed && tickets?.length === 0 && (
+          <EmptyState
+            title={texts.none}
+            hint={view.isLogOutdated ? messages.gate.wait.loading : isOffline(view) ? texts.offlineHint : noneHint}
+          />
+        )}
         {tickets !== undefined && tickets.length > 0 && (
           <>
             <p className="hint">{texts.compare}</p>

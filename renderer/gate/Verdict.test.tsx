@@ -34,6 +34,18 @@ it('refuses plainly what must wait for an update', () => {
   expect(render({ ...refusal, said: { code: 'not_yet', values: [] } })).toMatch(/data-tone="bad".*Entry refused/);
 });
 
+it.each(['loading', 'clock_jumped'])('does not turn a guest away for the reason %s', (reason) => {
+  const html = render({ ok: false, op: 'admit', reason, said: { code: 'gate_loading', values: [] } });
+  expect(html).toMatch(/data-tone="warn".*Ticket not checked/);
+  expect(html).not.toMatch(/Do not admit|gate_loading/);
+});
+
+it('offers to give a ticket back only if an entry has used it up, and needs an ID', () => {
+  const admission = { ok: true, op: 'admit', action: 'in', event: 'match', number: 1, sale: '4.1', check: 'Student' };
+  const responses = [admission, { ...admission, op: 'verify' }, { ...admission, check: null }, { ...admission, action: 'undo' }];
+  expect(responses.map((response) => render(response).includes('give the ticket back'))).toEqual([true, false, false, false]);
+});
+
 it('makes the ID check the headline, but not for a guest who leaves', () => {
   const admission = { ok: true, op: 'admit', action: 'in', event: 'match', number: 1, sale: '4.1', check: 'Student' };
   expect(render(admission)).toMatch(/verdict-warn.*<h2>Student: check ID/);

@@ -1,10 +1,12 @@
-import { CircleCheckBig, CircleX, IdCard, ScanLine, TriangleAlert } from 'lucide-react';
+import { CircleCheckBig, CircleX, IdCard, ScanLine, TriangleAlert, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { getSiteTime } from '../api/clock';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import { formatShortDateTime } from '../ui/format';
 import { EventLine } from './GateEvents';
@@ -42,7 +44,9 @@ function isUnconfirmed({ reason, said }: Refusal): boolean {
 }
 
 /** Returns the title for a scan that was not checked, and so says nothing about the guest, or null for any other refusal. */
-function findUncheckedTitle({ reason, said }: Refusal): string | null {
+function findUncheckedTitle(refusal: Refusal): string | null {
+  const { reason, said } = refusal;
+  if (isWait(refusal)) return messages.gate.notChecked;
   if (reason === 'cannot_check') return messages.gate.lists.cannotCheck;
   return said?.code === 'code_incomplete' ? messages.gate.lists.incomplete : null;
 }
@@ -50,6 +54,11 @@ function findUncheckedTitle({ reason, said }: Refusal): string | null {
 /** Whether an exit was recorded although nobody is known to be inside with the ticket. */
 export function isUnmatchedExit(response: Response): boolean {
   return response.ok && response.op === 'admit' && response.unmatched === true;
+}
+
+/** Whether the gate has not looked at the ticket, because it is loading the log or has to be told the date. */
+export function isWait(response: Response): boolean {
+  return !response.ok && (response.reason === 'loading' || response.reason === 'clock_jumped');
 }
 
 /** Returns `good` for admitted, `warn` for an unknown outcome, `bad` for refused, and `wait` for an undone scan. */
@@ -115,10 +124,12 @@ interface ResponseVerdictProps {
   readonly isRepeat?: boolean | undefined;
   /** The name of the ticket's category, if it is known. */
   readonly category?: string | undefined;
+  /** Undoes the entry, because the guest has no ID. */
+  readonly onNoId?: () => void;
 }
 
 /** Shows the result of a scan. From top to bottom: the verdict, an instruction for the clerk, the ticket number, and the details. */
-export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, category }: ResponseVerdictProps) {
+export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, category, onNoId }: ResponseVerdictProps) {
   const title = isRepeat ? messages.gate.repeated[isEntry ? 'in' : 'out'] : formatVerdictTitle(response);
   const idPrompt = findIdPrompt(response);
   const ticket = findTicket(response);
@@ -134,6 +145,11 @@ export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, 
         </p>
       )}
       {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, hasEvents }} />}
+      {idPrompt !== null && response.op === 'admit' && (
+        <Button icon={Undo2} onClick={ignoreDoubleTap(() => onNoId?.())}>
+          {messages.gate.noId}
+        </Button>
+      )}
     </Verdict>
   );
 }

@@ -104,6 +104,7 @@ describe('a correct line', () => {
     ['event postpone match', { op: 'event', action: { kind: 'postpone', event: 'match' } }],
     ['event revalidate match', { op: 'event', action: { kind: 'revalidate', event: 'match' } }],
     ['event cancel match', { op: 'event', action: { kind: 'cancel', event: 'match' } }],
+    ['clock machine', { op: 'clock', right: 'machine' }],
     ['backups', { op: 'backups' }],
     ['backups /media/Stick', { op: 'backups', target: '/media/Stick' }],
     ['backups /media/USB DISK', { op: 'backups', target: '/media/USB DISK' }],
@@ -218,14 +219,17 @@ describe('a correct line', () => {
           kind: 'add',
           target: 'ann',
           name: 'Ann of the north gate',
-          permissions: ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'],
+          permissions: ['sell', 'void', 'reprint', 'admit', 'manual', 'reports', 'events', 'kiosks', 'clerks'],
           pin: '4711',
         },
       },
     ],
     [
       'clerk add bob --pin 12345',
-      { op: 'clerk', action: { kind: 'add', target: 'bob', name: 'Bob', permissions: ['sell', 'reprint', 'admit'], pin: '12345' } },
+      {
+        op: 'clerk',
+        action: { kind: 'add', target: 'bob', name: 'Bob', permissions: ['sell', 'reprint', 'admit', 'manual'], pin: '12345' },
+      },
     ],
     [
       'clerk change ann --may sell,void --pin 0000',

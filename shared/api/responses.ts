@@ -25,6 +25,10 @@ export type LocalRefusalReason =
   | 'not_permitted'
   /** This kiosk lacks the key of a guest list. */
   | 'cannot_check'
+  /** The gate is loading the log, and decides no entry until it has it. */
+  | 'loading'
+  /** The gate decides no entry until a `clock` request says which time is right. */
+  | 'clock_jumped'
   | 'wrong_pin';
 export type RefusalReason = AppliedRefusalReason | LocalRefusalReason;
 
@@ -71,7 +75,7 @@ export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal
 
 /** Reports whether a retry would get the same response. It may not after these refusals, which come from the kiosk and not the log. */
 export function isFinal(response: Response): boolean {
-  return response.ok || !['timeout', 'no_majority', 'faulty'].includes(response.reason);
+  return response.ok || !['timeout', 'no_majority', 'faulty', 'loading', 'clock_jumped'].includes(response.reason);
 }
 
 /** Returns the client's exit status for a response. An interactive session exits with the highest status of its responses. */

@@ -123,6 +123,10 @@ export interface KioskView {
   readonly appVersion: string;
   /** How far this machine's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   readonly clockOffMs: number;
+  /** How far this machine's clock is ahead of the site's time, in ms, if a clerk has to say which is right (`clock`); otherwise null. */
+  readonly clockJumpMs: number | null;
+  /** True while the gate decides no entry, because this kiosk has just started or is loading the log. */
+  readonly isLogOutdated: boolean;
   /** The requests sent by this kiosk that are still awaiting a response. */
   readonly pending: readonly PendingRequestView[];
   /** True if this kiosk has lost its data. It may still sell, and gets its vote back once it has loaded the log. */

@@ -16,7 +16,10 @@ export const settingsSchema = z.strictObject({
   printsAtOnce: z.boolean(),
   /** If true, a sound signals the success or failure of a sale or a scan. */
   sound: z.boolean(),
-  /** The event whose tickets this kiosk accepts at the gate, or null to accept tickets for the events that are on. */
-  gate: nameIdSchema.nullable(),
+  /**
+   * The event whose tickets this kiosk accepts at the gate, or null to accept tickets for the events that are on. `chosenAt` is in ms since
+   * 1970; see `getGateChoiceEnd`.
+   */
+  gate: z.strictObject({ event: nameIdSchema, chosenAt: z.int() }).nullable(),
 });
 export type Settings = z.infer<typeof settingsSchema>;

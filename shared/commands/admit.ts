@@ -130,7 +130,7 @@ const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 
  */
 export const admit = {
   op: 'admit',
-  permission: (admission: AdmitRequest) => (admission.manager === true ? 'clerks' : 'admit'),
+  permission: ({ manager, ticket, manual }: AdmitRequest) => (manager ? 'clerks' : (ticket ?? manual) ? 'manual' : 'admit'),
   refusalPhrase: 'let_in',
   requestSchema,
   commandSchema,

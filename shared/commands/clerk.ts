@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { PERMISSIONS, type Permission } from '../constants';
+import { DEFAULT_PERMISSIONS, PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinSchema } from '../domain/clerks';
 import { pinHashSchema, resetCodeHashSchema } from '../domain/pinHash';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -89,7 +89,7 @@ export const clerk = {
       case 'add': {
         const target = parseClerkId(positional, kind);
         if (pin === undefined) throw new ParseError('say a PIN of 4 to 12 digits: --pin PIN');
-        const permissions: Permission[] = permissionList === undefined ? ['sell', 'reprint', 'admit'] : parsePermissions(permissionList);
+        const permissions = permissionList === undefined ? [...DEFAULT_PERMISSIONS] : parsePermissions(permissionList);
         return { op: 'clerk', action: { kind, target, name: text ?? idToDisplayName(target), permissions, pin }, ...requestOptions };
       }
       case 'change': {

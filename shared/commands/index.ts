@@ -6,6 +6,7 @@ import { buy } from './buy';
 import { cancel } from './cancel';
 import { addKiosk, change, retire } from './change';
 import { clerk } from './clerk';
+import { clock } from './clock';
 import { confirm } from './confirm';
 import { exit, help, stop } from './control';
 import type { CommandDefinition, EntryDefinition } from './definition';
@@ -49,6 +50,7 @@ export const COMMANDS = [
   replace,
   admit,
   verify,
+  clock,
   list,
   listPreview,
   lists,

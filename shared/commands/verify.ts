@@ -34,7 +34,7 @@ export interface VerifyResponse extends ScannedTicketRef {
 /** Checks a ticket without admitting anybody. It works without a network. */
 export const verify = {
   op: 'verify',
-  permission: 'clerk',
+  permission: ({ ticket }: VerifyRequest) => (ticket === undefined ? 'clerk' : 'manual'),
   requestSchema,
   help: [
     { usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' },

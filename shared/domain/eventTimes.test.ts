@@ -1,5 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { type EventTimes, gateAcceptsEvent, getEventPhase, getSalesEndTime, isOnDay, isOver, sortByDate } from './eventTimes';
+import {
+  type EventTimes,
+  gateAcceptsEvent,
+  getEventPhase,
+  getGateChoiceEnd,
+  getSalesEndTime,
+  isOnDay,
+  isOver,
+  sortByDate,
+} from './eventTimes';
 
 const starts = '2026-12-18T19:00:00-08:00';
 const decemberTime = (time: string) => Date.parse(`2026-12-${time}-08:00`);
@@ -96,4 +105,15 @@ describe('a gate that lets in the events of a day', () => {
     const events = [{ id: 'game', starts }, { id: 'tba', starts: '2026-12-18T00:00:00-08:00', allDay: true as const }, { id: 'parking' }];
     expect(listAccepted(events, time)).toBe('game tba parking');
   });
+});
+
+it.each([
+  ['an hour after its event', { starts }, '18T17:00:00', '18T23:00:00'],
+  ['with an event of several days', { starts, ends: '2026-12-20T18:00:00-08:00' }, '18T17:00:00', '20T19:00:00'],
+  ['with its event if it was made the night before', { starts }, '17T22:00:00', '18T23:00:00'],
+  ['after 12 hours if the event was over', { starts }, '18T22:30:00', '19T10:30:00'],
+  ['after 12 hours if the event is days away', { starts }, '11T18:00:00', '12T06:00:00'],
+  ['after 12 hours if the event has no date', {}, '18T17:00:00', '19T05:00:00'],
+])("the choice of a gate's event ends %s", (_, event, chosenAt, end) => {
+  expect(getGateChoiceEnd(event, decemberTime(chosenAt))).toBe(decemberTime(end));
 });

@@ -1,4 +1,4 @@
-import { HOUR_MS } from '../constants';
+import { DAY_MS, HOUR_MS } from '../constants';
 import type { DayRange } from './day';
 
 // The page loads this file at start-up, so it must not import schemas.
@@ -11,6 +11,8 @@ const DOORS_OPEN_BEFORE_MS = HOUR_MS;
 const EARLY_ENTRY_MS = 2 * HOUR_MS;
 /** How long after its scheduled end a gate still admits for an event, because it may have started late or run long. */
 const OVERRUN_MS = HOUR_MS;
+/** How long a gate stays set to an event whose own end says nothing about this evening. */
+const GATE_CHOICE_MS = 12 * HOUR_MS;
 
 /** When an event takes place and when its sales end. All times are ISO 8601 with offset. */
 export interface EventTimes {
@@ -96,6 +98,15 @@ export function sortByDate<E extends EventTimes>(events: readonly E[], now: numb
 
 /** Which tickets a gate accepts: those for one event (given by its id), or those for whatever is on during a given day. */
 export type GateScope = string | DayRange;
+
+/**
+ * Returns when a gate that was set to an event at `chosenAt` follows the clock again. Both are in ms since 1970. The choice ends with the
+ * event. If that has no date, was over, or is more than a day away, it lasts for one evening.
+ */
+export function getGateChoiceEnd(event: EventTimes, chosenAt: number): number {
+  const isNear = event.starts !== undefined && Date.parse(event.starts) < chosenAt + DAY_MS && !isOver(event, chosenAt);
+  return isNear ? getEndTime(event)! + OVERRUN_MS : chosenAt + GATE_CHOICE_MS;
+}
 
 /**
  * Reports whether a gate accepts tickets for an event. A gate that was not set to one event accepts those of the day, except while it is

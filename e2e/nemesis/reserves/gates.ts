@@ -7,7 +7,7 @@ import { makeBuyCall, RESERVE_EVENT } from './clients';
 
 const TIMEOUT_MS = 30_000;
 /** The reasons for a refusal that have nothing to do with the ticket. A scan that is refused for one of them is repeated. */
-const TRANSIENT_REASONS = ['no_majority', 'timeout', 'unreachable', 'faulty'];
+const TRANSIENT_REASONS = ['no_majority', 'loading', 'timeout', 'unreachable', 'faulty'];
 
 /** Checks offline admission: two tickets are scanned at a gate that is cut off, and the second is also scanned at another gate. */
 export class GateCheck {

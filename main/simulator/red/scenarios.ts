@@ -28,6 +28,7 @@ export {
 } from '../scenarios/adversary';
 export { sellDuringDispute } from '../scenarios/dispute';
 export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from '../scenarios/keys';
+export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';
 export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';
 export { addLeftBehindKiosk, meetOtherLog, startOldMinority } from '../scenarios/recovery';

@@ -375,6 +375,12 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
     caughtBy: /void should be refused/,
   },
   {
+    name: 'admits by its old log while it loads the new one',
+    patches: [patch(OFFLINE, '&& this.deps.progress.isLogOutdated', '&& false')],
+    scenario: (scenarios) => scenarios.scanWhileLoading(),
+    caughtBy: /a loading gate has decided/,
+  },
+  {
     name: 'sends two scans of one ticket at once',
     patches: [patch(OFFLINE, '.some(isOtherScan)', '.some(() => false)')],
     scenario: (scenarios) => scenarios.scanTwiceAtOnce(),

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { Command } from '../../../shared/commands';
 import { sample } from '../../../shared/testing/depth';
 import { EPOCH_MS } from '../kiosk';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell, waitUntil } from './harness';
+import { reconnect, sellThree } from './offline';
 import { fromNow, HOUR_MS, jumpAndReturn, sellOfflineWithWrongClock, YEAR_MS } from './wrongClocks';
 
 describe.each(SEEDS)('clocks, seed %i', (seed) => {
@@ -107,4 +109,22 @@ it('four months of break pass without a question', () => {
   }
   waitUntil(site, () => site.kiosk(1).tickets.events()[0]!.ended === true, 3_000);
   expect([1, 2, 3].map((id) => site.view(id).clockDispute)).toEqual([null, null, null]);
+});
+
+it.each([1, -1])('a cut-off gate whose clock jumps by %i weeks dates its scans as the clerk says', (weeks) => {
+  const { site, scan } = sellThree(1);
+  const gate = site.kiosk(3);
+  site.isolate(3, true);
+  site.run(1_000);
+  const before = gate.engine!.siteTime;
+  gate.wallClockErrorMs = weeks * 7 * 24 * HOUR_MS;
+  site.run(100);
+  expect(gate.engine!.clockJumpMs).not.toBeNull();
+  gate.input({ type: 'clock-chosen', right: 'machine' });
+  scan(3);
+  const [{ at }] = gate.engine!.escrow.ledger.unreportedCommands() as [Command];
+  expect(Math.abs(at - before - gate.wallClockErrorMs)).toBeLessThan(60_000);
+  reconnect(site);
+  expect(Math.abs(gate.engine!.siteTime - before)).toBeLessThan(60_000);
+  expect(scan(1)).toMatchObject({ reason: 'already_used' });
 });

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { GateAction } from '../../../shared/commands/admit';
+import { CUT_OFF_MS } from '../../engine';
 import type { Site, SiteOptions } from '../site';
 import { ALL_SEEDS, awaitResult, openSite, restartOffline, sell } from './harness';
 
@@ -12,8 +13,9 @@ export function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
   awaitResult(site, site.buy(1));
   site.run(1_000);
   const print = (id: number, number = 1) => awaitResult(site, site.print(id, sale, [number]), 1_000);
+  const scanMs = (id: number) => 1_000 + (site.kiosk(id).engine!.isConnecting ? CUT_OFF_MS : 0);
   const scan = (id: number, number = 1, action: GateAction = 'in', saleId = sale) =>
-    awaitResult(site, site.submit(id, { op: 'admit', action, sale: saleId, event: 'demo', number, gate: 'demo' }), 1_000);
+    awaitResult(site, site.submit(id, { op: 'admit', action, sale: saleId, event: 'demo', number, gate: 'demo' }), scanMs(id));
   return { site, sale, print, scan };
 }
 

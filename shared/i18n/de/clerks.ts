@@ -103,6 +103,7 @@ export const clerks: Catalogue['clerks'] = {
     void: 'Erstatten',
     reprint: 'Nachdrucken',
     admit: 'Einlass',
+    manual: 'Einlass per Nummer',
     reports: 'Berichte ansehen',
     events: 'Veranstaltungen verwalten',
     kiosks: 'Kioske verwalten',

@@ -54,6 +54,7 @@ const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_per
   void: 'zum Erstatten',
   reprint: 'zum Nachdrucken',
   admit: 'für den Einlass',
+  manual: 'für den Einlass per Nummer',
   reports: 'für Berichte',
   events: 'zum Verwalten von Veranstaltungen',
   kiosks: 'zum Verwalten von Kiosken',
@@ -577,6 +578,10 @@ export const errors: Catalogue['errors'] = {
   states_differ: (self, others) =>
     `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen anhalten, am anderen den Standort wiederherstellen und dann am falschen neu anfangen`,
 
+  gate_loading: () => 'dieser Einlass lädt die neuesten Scans und Verkäufe; nichts wurde entwertet. Bitte warten und erneut scannen',
+  clock_jumped: (machineTime, siteTime) =>
+    `die Uhr dieses Rechners ist auf ${machineTime} gesprungen, für den Standort gilt hier aber noch ${siteTime}; nichts wurde entwertet. Bitte angeben, was stimmt`,
+  clock_not_in_doubt: () => 'dieser Kiosk kennt die Zeit; es gibt nichts zu wählen',
   clock_ahead: (seconds, time, siteTime) =>
     `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${formatAge(seconds)} vor: sie zeigt ${time}, die anderen zeigen ${siteTime}. Deren Zeit gilt, bis die Uhren übereinstimmen; bitte Uhr und Zeitzone prüfen`,
   clock_behind: (seconds, time, siteTime) =>

@@ -102,6 +102,7 @@ export const clerks = {
     void: 'Refund sales',
     reprint: 'Reprint',
     admit: 'Check in',
+    manual: 'Admit by number',
     reports: 'View reports',
     events: 'Manage events',
     kiosks: 'Manage kiosks',

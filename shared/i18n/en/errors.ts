@@ -109,6 +109,7 @@ const PERMITTED_ACTIONS = {
   void: 'refunding a sale',
   reprint: 'reprinting tickets',
   admit: 'admitting people',
+  manual: 'admitting people by number',
   reports: 'viewing reports',
   events: 'changing events',
   kiosks: 'changing the kiosks of the site',
@@ -575,6 +576,10 @@ export const errors = {
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, stop the wrong one, recover the site at the other, and then start over on the wrong one`,
 
   // Warnings.
+  gate_loading: () => 'this gate is loading the latest scans and sales; nothing was used up. Wait, and scan again',
+  clock_jumped: (machineTime: string, siteTime: string) =>
+    `this machine's clock has jumped to ${machineTime}, but the site's time is still ${siteTime} here; nothing was used up. Say which is right`,
+  clock_not_in_doubt: () => 'this kiosk knows the time; there is nothing to choose',
   clock_ahead: (seconds: number, time: string, siteTime: string) =>
     `this machine's clock is ${formatAge(seconds)} ahead of the other kiosks: it says ${time}, and they say ${siteTime}. Their time applies until the clocks agree; check the clock and the time zone`,
   clock_behind: (seconds: number, time: string, siteTime: string) =>
