@@ -14,7 +14,7 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
     history: { firstSlot: 1 },
     backups: { state: { target: null } },
     incidents: { report: () => ({ rows: [], marks: [] }) },
-    links: { reports: { announce } },
+    links: { reports: { announce }, listKeys: { ids: [] } },
   };
   new Status(deps as never, { oldLedgers: { unreportedCount: 0 }, updater: { view: () => ({ installed: null }) } } as never).announce();
   expect(announce).toHaveBeenCalledWith(expect.objectContaining({ isSelling: false }));

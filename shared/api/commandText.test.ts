@@ -50,6 +50,9 @@ const FULL_RESULT = {
   items: [{ event: 'e7003', tickets: [7009] }],
   copies: [0, 1],
   hold: '7010.1',
+  count: 7014,
+  added: 7015,
+  removed: 7016,
   total: 714,
   refund: { cash: 714, card: 0 },
   payment: { kind: 'card' },
@@ -164,7 +167,13 @@ describe('the words for a command in the log', () => {
 
   it.each(Object.keys(COMMAND_TEXTS) as CommandView['op'][])('of %s are translated, with the same values', (op) => {
     const action = ACTIONS.find((other) => other.op === op);
-    const command = { ...FULL_COMMAND, op, action, ...(op === 'admit' && { change: 'in' }) } as CommandView;
+    const command = {
+      ...FULL_COMMAND,
+      op,
+      action,
+      ...(op === 'admit' && { change: 'in' }),
+      ...(op === 'list' && { change: 'import', name: 'n7007' }),
+    } as CommandView;
     const [english, german] = (['en', 'de'] as const).map((language) => {
       const site = { ...SITE, messages: CATALOGUES[language] };
       return [describeCommand(command, site), describeResult(command, FULL_RESULT as ResultView<typeof op>, site)];

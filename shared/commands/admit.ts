@@ -23,7 +23,7 @@ import {
 } from './parsing';
 
 const opSchema = z.literal('admit');
-/** What a scan does: `in` admits the ticket holder, `out` checks them out, and `undo` reverts the ticket's last scan. */
+/** What a scan does: `in` admits the ticket holder, `out` checks them out, and `undo` takes the ticket's last entry back. */
 const actionSchema = z.enum(['in', 'out', 'undo']);
 /** Set if a manager has approved the request. A manager can undo a scan that is more than a minute old or was made by another clerk. */
 const managerFlagSchema = z.literal(true).optional();

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { CODE_LENGTH_MAX, LIST_CODES_MAX } from '../constants';
 import { LIST_CODE_PATTERN } from '../domain/listCodes';
+import { listEventIds } from '../domain/listEvents';
 import { cardRulesSchema, LIST_DIGEST_LENGTH, type ListView, listEventsSchema, listIdSchema, listNameSchema } from '../domain/lists';
 import { type AppliedResult, type CommandDefinition, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { codeSchema, commandFields, recallFields, requestFields } from './fields';
@@ -208,9 +209,8 @@ export const lists = {
 } as const satisfies CommandDefinition;
 
 function formatList({ name, count, events, takesPlaces, cards, hasKey, isExpired }: ListView): string {
-  const eventIds = events.flatMap(({ event, removed }) => (removed ? [] : event));
   return [
-    `${name}: ${count} codes for ${eventIds.join(', ')}`,
+    `${name}: ${count} codes for ${listEventIds({ events }).join(', ')}`,
     takesPlaces ? 'takes places' : 'only counted',
     ...(cards.length > 0 ? ['reads cards'] : []),
     ...(hasKey ? [] : ["can't be checked here, because this kiosk lacks its key"]),

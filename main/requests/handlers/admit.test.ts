@@ -51,11 +51,11 @@ describe.each(['online', 'offline'] as const)('an %s gate, given the numbers of 
     expect(office.tickets.sale('4.1')!.items.map(({ manual }) => manual)).toEqual([undefined, [12]]);
   });
 
-  it('checks out, admits again and undoes', async () => {
+  it('records an exit without an entry, undoes, and admits again after an exit', async () => {
     const { enter } = openGate(mode);
     const results = [];
     for (const action of ['out', 'in', 'undo', 'in', 'out', 'in'] as const) results.push((await enter({ number: 11 }, { action })).ok);
-    expect(results).toEqual([false, true, true, true, true, true]);
+    expect(results).toEqual(Array(6).fill(true));
   });
 
   it('refuses what it would refuse with the code', async () => {
@@ -111,8 +111,8 @@ it('admits a ticket that the gate itself has sold offline, and reports the sale 
   expect(office.execute(office.ledger.listReportableCommands(1)[0]!)).toMatchObject({ ok: true, manual: true });
 });
 
-it('lets no request choose the flag, and does not let the flag replace the secret', () => {
-  for (const fields of [{}, { code: 'QK3', manual: true }, { code: 'QK3', ticket: { number: 1 } }, { ticket: { event: 'match' } }])
+it('wants either a code or the numbers, and does not let the flag replace the secret', () => {
+  for (const fields of [{}, { code: 'QK3', ticket: { number: 1 } }, { ticket: { event: 'match' } }])
     expect(requestSchema.safeParse({ op: 'admit', ...fields }).success).toBe(false);
   const command = { op: 'admit', action: 'in', sale: '4.1', event: 'match', number: 11, gate: 'match', manual: true };
   expect(openGate('online').office.execute(command)).toMatchObject({ reason: 'bad_code' });

@@ -69,10 +69,7 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     ]);
   });
 
-  it.each([
-    ['undo', []],
-    ['out', [{ note: { kind: 'admitted_twice' } }]],
-  ] as const)('ends its own admission with %s, and leaves the admission at another gate alone', (action, alarms) => {
+  it.each(['undo', 'out'] as const)('ends its own admission with %s, and leaves a later one at another gate alone', (action) => {
     const { site, scan } = sellThree(seed);
     awaitResult(site, site.submit(3, { op: 'event', action: { kind: 'change', event: 'demo', reentry: true } }));
     scan(1, 2);
@@ -80,7 +77,7 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     site.isolate(3);
     expect([scan(3), scan(3, 1, action), scan(3, 2, 'out'), scan(1)]).toMatchObject(Array(4).fill({ ok: true }));
     reconnect(site);
-    expect([scan(3), scan(1, 2), site.kiosk(1).tickets.reserves.alarms]).toMatchObject([{ first: { kiosk: 1 } }, { ok: true }, alarms]);
+    expect([scan(3), scan(1, 2), site.kiosk(1).tickets.reserves.alarms]).toMatchObject([{ first: { kiosk: 1 } }, { ok: true }, []]);
   });
 
   it('lists a conflict although the other gate has checked its visitor out since, but not a real re-entry', () => {
