@@ -80,3 +80,9 @@ describe('a campus’s cards', () => {
     expect(listPossibleCodes([';0912345678=?'], rules)).toEqual([';0912345678=?', '912345678']);
   });
 });
+
+it('keeps a name out of a rule, even if the track begins with it', () => {
+  const rules = learnCardRules(['%DOE/JANE^912345678?'], '912345678')!;
+  expect(JSON.stringify(rules)).not.toMatch(/D|OE/);
+  expect(listPossibleCodes(['%ROE/RICHARD^912345679?'], rules)).toContain('912345679');
+});

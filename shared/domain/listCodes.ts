@@ -11,11 +11,13 @@ const SCANNER_PREFIX_PATTERN = /^(?:\][A-Za-z][0-9A-Za-z])?(?:\\0000\d\d)?/;
 const ALFIO_PATTERN = /^([0-9a-f-]{36})\/[A-Za-z0-9+/=]{44}$/;
 /** A magnetic track runs from its start sentinel to a question mark (ISO 7811). */
 const TRACK_PATTERN = /[%;+][^?]*\?/g;
-/** A track's start sentinel. On track 1, a format code follows it. */
-const SENTINEL_PATTERN = /^(?:%[A-Z]?|[;+])?/;
+/** A track's start sentinel. On track 1, the format code B usually follows it. */
+const SENTINEL_PATTERN = /^(?:%B?|[;+])?/;
 const FIELD_END_PATTERN = /[=^?]/;
 /** The first six digits of a card's number name its issuer (ISO 7812). Later ones may be personal, and stay out of a rule. */
 const ISSUER_LENGTH = 6;
+/** A first field without the number may be a serial number, so a rule keeps less of it. */
+const FIRST_FIELD_LENGTH = 4;
 
 /** Returns the form in which a code is compared. A number loses its leading zeros, as it does in a spreadsheet. Nothing else changes. */
 export function normalizeCode(code: string): string {
@@ -80,7 +82,9 @@ function deriveRule(track: string, number: string): CardRule | null {
   const end = text.indexOf(number) + number.length;
   // Zeros that pad the number to the start of its field belong to it: another student's number may be longer.
   const start = /^0*$/.test(text.slice(0, end - number.length)) ? 0 : end - number.length;
-  const lengthBefore = fields.slice(0, field).reduce((sum, { length }) => sum + length + 1, start);
-  const prefix = track.slice(0, SENTINEL_PATTERN.exec(track)![0].length + Math.min(lengthBefore, ISSUER_LENGTH));
+  const [sentinel] = SENTINEL_PATTERN.exec(track)!;
+  const before = field === 0 ? text.slice(0, Math.min(start, ISSUER_LENGTH)) : fields[0]!.slice(0, FIRST_FIELD_LENGTH);
+  // A track may begin with the holder's name.
+  const prefix = sentinel + (isSwipe(track) ? /^\d*/.exec(before)![0] : before);
   return start === 0 && end === text.length ? { prefix, field } : { prefix, field, part: { start, end, length: text.length } };
 }

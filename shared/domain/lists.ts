@@ -15,9 +15,9 @@ export const listEventsSchema = z
   .max(LIST_EVENTS_MAX)
   .refine((events) => new Set(events).size === events.length, 'an event is given twice');
 
-/** Says where the number is in what a reader types for a card. It holds nothing about the card that it was learned from. */
+/** Says where the number is in what a reader types for a card. It holds neither a card's number nor a name. */
 export const cardRuleSchema = z.strictObject({
-  /** How the track begins: its start sentinel, and up to six characters that come before the number, such as the campus's prefix. */
+  /** How the track begins: its start sentinel, and up to six digits that come before the number, such as the campus's prefix. */
   prefix: z.string().max(8),
   /** The position of the field that holds the number, counting from 0. Fields end with `=`, `^` or `?`. */
   field: z.int().min(0),
