@@ -11,7 +11,7 @@ type Gate = Pick<AdmitCommand, 'gate' | 'at'>;
 
 /**
  * Returns what a scan may stand for: a ticket for each list that has or had its code, and each of that list's events that the gate
- * accepts, the earliest first. If the gate accepts none of them, it returns the nearest one, so that the refusal can name it.
+ * accepts, the earliest first. If the gate accepts none of them, it returns the nearest one, so that the refusal can name it, unless the code may be on a list that this kiosk can't check.
  * @param readings the scan in each keyboard layout
  */
 export function findListTickets(readings: readonly string[], gate: Gate, deps: HandlerDeps): ListTicket[] {
@@ -26,7 +26,7 @@ export function findListTickets(readings: readonly string[], gate: Gate, deps: H
   const dated = matches.map((ticket) => ({ ...inventory.get(ticket.event)!.spec, ticket }));
   const tickets = sortByDate(dated, gate.at).map(({ ticket }) => ticket);
   const accepted = tickets.filter(({ event }) => isAccepted(event, gate, deps));
-  return accepted.length > 0 ? accepted : tickets.slice(0, 1);
+  return accepted.length > 0 || findUncheckableList(gate, deps) !== undefined ? accepted : tickets.slice(0, 1);
 }
 
 /** Returns a list for one of the gate's events whose key this kiosk lacks, if there is one. */

@@ -57,6 +57,8 @@ describe('a list that takes places', () => {
     expect(scan(1)).toMatchObject({ reason: 'already_used' });
     run({ kind: 'erase' });
     expect(office.matchEvent).toMatchObject({ remaining: 98, inside: 2, lists: [{ count: 3, places: 2 }] });
+    const lateReport = { op: 'admit', action: 'in', list: LIST.list, event: 'match', number: 6, gate: 'match', offline: 'late' };
+    expect(office.execute(lateReport)).toMatchObject({ reason: 'unlisted' });
   });
 
   it('leaves the figures of a game that is over, so that a sold-out game does not stop it from growing', () => {
@@ -68,6 +70,12 @@ describe('a list that takes places', () => {
     office.apply({ kind: 'batch', at: 2 * DAY_MS, commands: [] });
     expect(importCodes([1, 2, 3], { events })).toMatchObject({ ok: true });
     expect(office.tickets.events()).toMatchObject([{ lists: [{ count: 3, places: 3 }] }, { lists: [{ count: 2, places: 2 }] }]);
+
+    const move = (day: number) => office.changeEvent({ event: 'opener', starts: new Date(day * DAY_MS).toISOString() });
+    move(9);
+    expect(office.tickets.events()[1]).toMatchObject({ lists: [{ count: 3, places: 3 }] });
+    expect(office.tickets.inventory.describeOverbooking()).toMatchObject([{ values: ['Event opener', 1] }]);
+    move(1);
 
     run({ kind: 'change', events: ['opener'], takesPlaces: true });
     const { lists, inventory } = office.tickets;

@@ -143,15 +143,13 @@ async function checkImport(request: Import, refuse: Refuse, deps: HandlerDeps): 
 
   const overlaps: { name: string; count: number }[] = [];
   const sample = codes.filter((_, index) => index % Math.ceil(codes.length / SAMPLE_COUNT) === 0);
+  // The same students may well be on the lists of two terms.
+  const isForOneGame = request.isPresale || (takesPlaces && !sample.every((code) => /^\d+$/.test(code)));
   for (const other of lists.current.filter(({ id }) => id !== current?.id)) {
     if (listEventIds(other).some((event) => events.includes(event))) {
       const count = (await findListed(other, codes, deps))?.size ?? 0;
       if (count > 0) overlaps.push({ name: other.name, count });
-    } else if (
-      oldCount === 0 &&
-      (request.isPresale || takesPlaces) &&
-      ((await findListed(other, sample, deps))?.size ?? 0) > sample.length / 2
-    )
+    } else if (oldCount === 0 && isForOneGame && ((await findListed(other, sample, deps))?.size ?? 0) > sample.length / 2)
       return refuse('bad_request', messageFields('list_of_other_game', other.name));
   }
 

@@ -2,7 +2,7 @@ import type { Slot } from '../../../shared/ballot';
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { MAX_CAPACITY, UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
-import { gateAcceptsEvent } from '../../../shared/domain/eventTimes';
+import { gateAcceptsEvent, isOver } from '../../../shared/domain/eventTimes';
 import type { ReconciliationNote } from '../../../shared/domain/reserves';
 import type { Admission } from '../../../shared/domain/sales';
 import type { TicketKey } from '../admissions';
@@ -120,8 +120,10 @@ function applyReport(state: State, command: AdmitCommand, ticket: FoundTicket | 
 function acceptScan(state: State, ticket: FoundTicket, command: AdmitCommand, scan: RecordedScan): AdmitResult {
   const { pool, key, reversalRefusal, scans } = ticket;
   recordScan(state, pool, identifyScan(pool, command), scan);
-  // A refund has kept the number of a used ticket off sale, so that ticket stays marked.
-  if (key !== null && scan.action !== 'out' && reversalRefusal === null) state.admissions.set(key, findLastEntry([...scans, scan]));
+  const entry = findLastEntry([...scans, scan]);
+  // A refund has kept the number of a used ticket off sale, so that ticket stays marked. So does a number that another code has used.
+  const isMarkOwn = reversalRefusal === null && (entry ?? findLastEntry(scans)) !== null;
+  if (key !== null && scan.action !== 'out' && isMarkOwn) state.admissions.set(key, entry);
   return toAdmitResult(ticket, command, scan.slot);
 }
 
@@ -313,7 +315,9 @@ function findListCode(state: State, scan: Scan): FoundTicket | Refused {
   const isOfList = list?.events.some((other) => other.event === event) && state.lists.hasNumber(list.id, number);
   if (list === undefined || !isOfList) return refuse('admit', 'bad_code', 'code_not_listed');
   const pool = state.inventory.get(event)!;
-  const isListed = state.lists.isListed(number) && listEventIds(list).includes(event);
+  // A cut-off gate may not know that the list is erased, and that its places are on sale again.
+  const hasLostPlace = list.erased && list.takesPlaces && !isOver(pool.spec, state.now);
+  const isListed = state.lists.isListed(number) && listEventIds(list).includes(event) && !hasLostPlace;
   return {
     ok: true,
     pool,

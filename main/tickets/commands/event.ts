@@ -7,6 +7,7 @@ import { Pool } from '../pool';
 import { refuse, refuseUnknownCategory, refuseUnknownEvent } from '../refusals';
 import { revalidateTickets } from './admit';
 import type { CommandHandler, State } from './handler';
+import { followLists } from './list';
 import { checkAvailability, recallIfNeeded } from './recall';
 
 /** The maximum number of categories of an event, including removed ones. */
@@ -59,6 +60,7 @@ export const event: CommandHandler<EventCommand> = {
         break;
       }
     }
+    if (!pool.isCancelled) followLists(state, action.event);
     inventory.updateDeadline();
     return { ok: true, op: 'event', event: action.event, slot };
   },

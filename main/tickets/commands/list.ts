@@ -87,6 +87,21 @@ export function checkListPlan(state: State, current: GuestList | undefined, plan
   );
 }
 
+/**
+ * Brings an event's share of its lists up to date after it has got a new date. While it was over, it did not follow their imports. The codes
+ * admit to it anyway, so they take their places even if that overbooks it.
+ */
+export function followLists(state: State, event: string): void {
+  const { lists } = state;
+  for (const current of lists.current) {
+    if (!current.events.some((old) => old.event === event && !old.removed && old.count !== current.count)) continue;
+    const plan = { ...current, events: listEventIds(current), isListed: (number: number) => lists.isListed(number) };
+    const events = planEvents(state, current, plan);
+    takePlaces(state, current, events);
+    lists.set({ ...current, events });
+  }
+}
+
 /** Returns those of a list's code numbers with which somebody has entered an event. */
 export function listUsedNumbers(state: State, list: string, event: string, numbers: readonly number[]): readonly number[] {
   const pool = state.inventory.get(event)!;

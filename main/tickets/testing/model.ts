@@ -527,7 +527,7 @@ export class Model {
     if (command.list !== undefined) {
       const list = this.lists.get(command.list);
       if (!list?.allEvents.has(event) || ![...list.numbers.values()].includes(number)) return refuse('bad_code');
-      const isListed = list.listed.has(number) && list.events.includes(event);
+      const isListed = list.listed.has(number) && list.events.includes(event) && !(list.isErased && list.takesPlaces);
       return { revoked: isListed ? null : refuse('unlisted'), fields: { list: command.list, listName: list.name, check: null } };
     }
     const sale = this.sales.get(command.sale!);
