@@ -13,7 +13,7 @@ import { GRAY_PARTS } from './gray';
 import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
 import { checkBound, drawChart, formatGrid, formatTable, type Row } from './report';
-import { measureSellOut } from './sellOut';
+import { measureImport, measureSellOut } from './sellOut';
 import { ensureInstalled, logProgress } from './system';
 import {
   measureFirstByte,
@@ -44,7 +44,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
   growth: { growth: measureGrowth },
   durability: { durability: checkDurability },
   flapping: { flapping: measureFlapping },
-  gate: { gate: measureSellOut },
+  gate: { import: measureImport, rush: measureSellOut },
   gray: GRAY_PARTS,
   flood: FLOOD_PARTS,
 };

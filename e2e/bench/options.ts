@@ -33,7 +33,8 @@ Benches and their parts:
   growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
   flapping    how many of --rounds customers per kiosk get a printed ticket in time while links come and go; needs root
-  gate        a sell-out: 17,000 guests with tickets, presale codes and cards at nine gates; needs root
+  gate        import    the time, the pauses and the memory of importing 25,000 student numbers
+              rush      a sell-out: 17,000 guests with tickets, presale codes and cards at nine gates; needs root
   gray        the slowest sale at a healthy kiosk while others are half broken; needs root
               hung      fsync hangs, next to etcd
               slow      fsync takes 3 s
@@ -59,7 +60,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .addHelpText('after', BENCHES_HELP)
     .addArgument(new Argument('[bench]', 'the bench to run').choices(benches).default('compare'))
-    .option('--only <part>', 'run one part of compare, window, gray or flood')
+    .option('--only <part>', 'run one part of compare, window, gate, gray or flood')
     .option(
       '--passes <n>',
       'how often latency, evening, protocol, growth and flood repeat a measurement',

@@ -23,6 +23,7 @@ const GATES = [4, 5, 6, 7, 8, 9, 10, 11, 12];
 const [CUT_OFF_GATE, RESTARTED_GATE] = GATES;
 const GUEST_COUNT = 17_000;
 const STUDENT_COUNT = 25_000;
+const IMPORT_MS_MAX = 10_000;
 const GAMES = Array.from({ length: 20 }, (_, index) => `game${index + 1}`);
 const TONIGHT = GAMES[0]!;
 const KINDS = ['ticket', 'presale code', 'card'] as const;
@@ -39,7 +40,6 @@ interface Guest {
 
 /** A sold-out game: three voters and nine gates without windows, each on a host of its own. One gate is cut off, and one is killed. */
 export async function measureSellOut(folder: string): Promise<Row[]> {
-  const memoryRow = await measureListMemory(folder);
   const kiosks = [...VOTERS, ...GATES];
   const site = await createSite(path.join(folder, 'site'), kiosks.length);
   const hosts = await Hosts.open(kiosks);
@@ -56,16 +56,7 @@ export async function measureSellOut(folder: string): Promise<Row[]> {
     op: 'list',
     action: { kind: 'import', name: 'Presale', events: [TONIGHT], takesPlaces: true, codes: presale },
   });
-  const importing = await watchPauses(site, kiosks, async () => {
-    const startedAt = performance.now();
-    await importStudents(site, GAMES);
-    for (const kiosk of kiosks)
-      await waitFor('the list to reach every kiosk', async () => {
-        const response = await site.ask(kiosk, { op: 'lists' });
-        return response.ok && response.op === 'lists' && response.lists.some(({ count, hasKey }) => count === STUDENT_COUNT && hasKey);
-      });
-    return performance.now() - startedAt;
-  });
+  const importMs = await importStudents(site, kiosks, GAMES);
   await site.askUntilOk(1, {
     op: 'list',
     action: { kind: 'card', name: 'Students', number: STUDENTS[0]!, readings: [swipe(STUDENTS[0]!)] },
@@ -100,9 +91,12 @@ export async function measureSellOut(folder: string): Promise<Row[]> {
     atMost: 0,
   });
   return [
-    { what: `import of ${STUDENT_COUNT} codes, until all kiosks have them`, unit: 'ms', samples: [importing.result], atMost: 10_000 },
-    { what: '  longest pause of any kiosk', unit: 'ms', samples: [importing.pauseMs], atMost: 100 },
-    memoryRow,
+    {
+      what: `import of ${STUDENT_COUNT} codes, until all ${kiosks.length} kiosks have them`,
+      unit: 'ms',
+      samples: [importMs],
+      atMost: IMPORT_MS_MAX,
+    },
     ...KINDS.slice(1).map((kind) => ({
       what: `verdict for a ${kind}, p50`,
       unit: 'ms',
@@ -158,24 +152,32 @@ async function sellTickets(site: Site, count: number): Promise<string[]> {
   return codes;
 }
 
-/** Compares the memory of two single kiosks that have the same list, for all games and for one. */
-async function measureListMemory(folder: string): Promise<Row> {
-  const samples: number[] = [];
-  for (const events of [GAMES, [TONIGHT]]) {
-    const site = await createSite(path.join(folder, `memory-${events.length}`), 1);
-    await site.start(1);
-    await importStudents(site, events);
-    samples.push(readMemoryMb(site.process(1).pid));
+/**
+ * Imports the students at a site of three, once for all games and once for one. With more kiosks on one machine, a pause would only show
+ * how long a process waits for a core.
+ */
+export async function measureImport(folder: string): Promise<Row[]> {
+  const measure = async (events: string[]) => {
+    const site = await createSite(path.join(folder, String(events.length)), VOTERS.length);
+    await site.startAll(VOTERS);
+    await site.waitForConvergence(VOTERS);
+    const { result: ms, pauseMs } = await watchPauses(site, VOTERS, () => importStudents(site, VOTERS, events));
+    const memoryMb = readMemoryMb(site.process(2).pid);
     await site.killAll();
-  }
-  const reference = { name: 'one game', samples: samples.slice(1) };
-  return {
-    what: `memory of a kiosk with that list for ${GAMES.length} games`,
-    unit: 'MB',
-    samples: samples.slice(0, 1),
-    reference,
-    atMost: 1.1,
+    return { ms, pauseMs, memoryMb };
   };
+  const [season, game] = [await measure(GAMES), await measure([TONIGHT])];
+  const reference = { name: 'one game', samples: [game.memoryMb] };
+  return [
+    {
+      what: `import of ${STUDENT_COUNT} codes, until three kiosks have them`,
+      unit: 'ms',
+      samples: [season.ms, game.ms],
+      atMost: IMPORT_MS_MAX,
+    },
+    { what: '  longest pause of any kiosk', unit: 'ms', samples: [Math.max(season.pauseMs, game.pauseMs)], atMost: 100 },
+    { what: `memory of a kiosk with that list for ${GAMES.length} games`, unit: 'MB', samples: [season.memoryMb], reference, atMost: 1.1 },
+  ];
 }
 
 async function createSite(folder: string, kiosks: number): Promise<Site> {
@@ -184,8 +186,16 @@ async function createSite(folder: string, kiosks: number): Promise<Site> {
   return site.createFiles({ name: 'bench', kiosks, events: GAMES.map((game) => `${game}=${GUEST_COUNT}:1200`) });
 }
 
-function importStudents(site: Site, events: string[]): Promise<unknown> {
-  return site.askUntilOk(1, { op: 'list', action: { kind: 'import', name: 'Students', events, codes: STUDENTS } });
+/** Returns how many ms it takes until each of the kiosks can check the codes. */
+async function importStudents(site: Site, kiosks: readonly number[], events: string[]): Promise<number> {
+  const startedAt = performance.now();
+  await site.askUntilOk(1, { op: 'list', action: { kind: 'import', name: 'Students', events, codes: STUDENTS } });
+  for (const kiosk of kiosks)
+    await waitFor('the list to reach every kiosk', async () => {
+      const response = await site.ask(kiosk, { op: 'lists' });
+      return response.ok && response.op === 'lists' && response.lists.some(({ count, hasKey }) => count === STUDENT_COUNT && hasKey);
+    });
+  return performance.now() - startedAt;
 }
 
 function isSelling({ notSelling }: { readonly notSelling: string | null }): boolean {

@@ -31,9 +31,8 @@ export function findListTickets(readings: readonly string[], gate: Gate, deps: H
 
 /** Returns a list for one of the gate's events whose key this kiosk lacks, if there is one. */
 export function findUncheckableList(gate: Gate, deps: HandlerDeps): GuestList | undefined {
-  const { ids } = deps.links.listKeys;
   const isUncheckable = (list: GuestList) =>
-    list.count > 0 && !ids.includes(list.id) && listEventIds(list).some((event) => isAccepted(event, gate, deps));
+    list.count > 0 && !deps.links.listKeys.ids.includes(list.id) && listEventIds(list).some((event) => isAccepted(event, gate, deps));
   return deps.engine.tickets.lists.current.find(isUncheckable);
 }
 
