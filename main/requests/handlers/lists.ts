@@ -103,6 +103,7 @@ async function stageImport(
   if (digest === null) return refuse('cannot_check', messageFields('list_key_missing', name));
   // The order of the file might tell who is behind a digest.
   const digests = (await mapCodes(request.codes, digest)).sort();
+  await setImmediate();
   const draft = submitter.newRequestId();
   const steps: ListCommand['action'][] = existing === undefined ? [{ kind: 'create', events, takesPlaces }] : [];
   for (let start = 0; start < count; start += DIGESTS_PER_COMMAND)
@@ -134,7 +135,9 @@ async function checkImport(request: Import, refuse: Refuse, deps: HandlerDeps): 
   const name = current?.name ?? request.name;
   const { events, takesPlaces } = resolveSettings(request, current);
   if (events.length === 0) return refuse('bad_request', messageFields('list_needs_events', name));
-  const duplicateCount = codes.length - new Set(codes.map(normalizeCode)).size;
+  const distinctCodes = new Set<string>();
+  await mapCodes(codes, (code) => distinctCodes.add(code));
+  const duplicateCount = codes.length - distinctCodes.size;
   if (duplicateCount > 0) return refuse('bad_request', messageFields('list_duplicates', duplicateCount));
   const kept = current === undefined ? new Set<number>() : await findListed(current, codes, deps);
   if (kept === null) return refuse('cannot_check', messageFields('list_key_missing', name));
