@@ -390,7 +390,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
     name: "checks out another gate's visitor",
     patches: [patch(SCANS, 'other.slot <= knownSlot', 'true')],
     scenario: (scenarios) => scenarios.checkOutOffline(),
-    caughtBy: /model: admit/,
+    caughtBy: /conflicts listed/,
   },
   {
     name: 'does not count whom an offline gate has let in with a copy',
