@@ -106,7 +106,8 @@ it('an import shows its difference, refuses a wrong file, and after a restore th
   // A code on two lists admits once for each, and a repeated request takes no second one.
   const passes = { name: 'Passes', events: ['match'], codes: ['A-1234567'] };
   expect(await site.ask(2, { op: 'list-preview', ...passes })).toMatchObject({ isNew: true, overlaps: [{ name, count: 1 }] });
-  await change(2, { kind: 'import', ...passes });
+  for (const _ of [1, 2]) expect(await change(2, { kind: 'import', ...passes }, 'passes')).toMatchObject({ added: 1 });
+  expect(await change(2, { kind: 'import', ...passes, codes: ['A-7654321'] }, 'passes')).toMatchObject({ reason: 'id_reused' });
   const responses = [];
   for (const id of ['a', 'a', 'b', 'c']) responses.push(await admit(2, 'A-1234567', id));
   expect(responses).toMatchObject([{ listName: name }, { listName: name }, { listName: 'Passes' }, { reason: 'already_used' }]);

@@ -59,6 +59,7 @@ describe('a list that takes places', () => {
     expect(office.matchEvent).toMatchObject({ remaining: 98, inside: 2, lists: [{ count: 3, places: 2 }] });
     const lateReport = { op: 'admit', action: 'in', list: LIST.list, event: 'match', number: 6, gate: 'match', offline: 'late' };
     expect(office.execute(lateReport)).toMatchObject({ reason: 'unlisted' });
+    expect(office.matchEvent).toMatchObject({ remaining: 97, inside: 3 });
   });
 
   it('leaves the figures of a game that is over, so that a sold-out game does not stop it from growing', () => {

@@ -148,6 +148,11 @@ function isKnownTo({ knownSlot, kiosk }: RecordedScan, other: RecordedScan): boo
   return knownSlot === null || other.slot <= knownSlot || other.kiosk === kiosk;
 }
 
+/** Reports whether anybody has come in with a ticket, rightly or not. */
+export function hasEntry(scans: readonly RecordedScan[]): boolean {
+  return orderScans(scans).some(({ action }) => action === 'in');
+}
+
 /** Returns the last valid entry among a ticket's scans, or null if the ticket is unused. */
 export function findLastEntry(scans: readonly RecordedScan[]): Admission | null {
   const entry = orderValidScans(scans).findLast(({ action }) => action === 'in');

@@ -39,13 +39,13 @@ function isRetry(command: AdmitCommand, { engine }: HandlerDeps): boolean {
 
 /** A code may be on several lists, or for several events that are on. Returns the scan that does what the clerk wants, if one does. */
 function chooseListScan<S extends Scan>(scans: readonly S[], { engine }: HandlerDeps): S {
-  // Entries use the tickets up from the first, so an exit or an undo concerns the last one that is used.
-  const candidates = (scans[0]!.action === 'in' ? scans : scans.toReversed()).map((scan) => {
+  const candidates = scans.map((scan, index) => {
     const verdict = engine.escrow.ledger.checkScan(scan);
     const rank = verdict.ok ? (verdict.unmatched ? 1 : 0) : verdict.reason === 'already_used' || verdict.reason === 'too_late' ? 2 : 3;
-    return { scan, rank };
+    // Entries use the tickets up from the first. So an exit or an undo concerns the last known entry, or else the first ticket.
+    return { scan, rank, order: scan.action === 'in' || rank === 1 ? index : -index };
   });
-  return candidates.sort((a, b) => a.rank - b.rank)[0]!.scan;
+  return candidates.sort((a, b) => a.rank - b.rank || a.order - b.order)[0]!.scan;
 }
 
 /** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */

@@ -52,6 +52,10 @@ export async function buildListCommand(
   if (action.kind === 'import' && (earlier === undefined || current === undefined))
     return stageImport(action, base, (command) => submitter.submit(command, timeoutMs), submitter, deps);
   if (current === undefined) return refuse('unknown_list', messageFields('unknown_list', action.name));
+  const isOtherFile = async (codes: readonly string[]) =>
+    codes.length !== current.count || (await findListed(current, codes, deps))?.size !== codes.length;
+  if (action.kind === 'import' && earlier?.ok && (await isOtherFile(action.codes)))
+    return refuse('id_reused', messageFields('id_reused', requestId));
   const fields = { op: 'list', ...base, list: current.id, name: current.name } as const;
   switch (action.kind) {
     case 'import':

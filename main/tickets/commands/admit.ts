@@ -25,6 +25,7 @@ import {
   countInside,
   findLastEntry,
   findUndoneEntry,
+  hasEntry,
   identifyTicket,
   listConflicts,
   orderScans,
@@ -35,6 +36,7 @@ import {
 } from '../scans';
 import { checkSigner, findHeldBackReserve, findSignerStanding } from '../signers';
 import type { CommandHandler, State } from './handler';
+import { addListPlace } from './list';
 
 export type Scan = Pick<
   AdmitCommand,
@@ -108,6 +110,9 @@ function applyReport(state: State, command: AdmitCommand, ticket: FoundTicket | 
   for (const pair of before) if (!isIn(after, pair)) withdrawAlarm(state, command, pair);
   for (const pair of after)
     if (!isIn(before, pair)) raiseAlarm(state, command, ...(pair[0] === scan ? pair : ([pair[1], pair[0]] as const)));
+  // A used code keeps its place, so one that was removed before its gate had reported takes it back.
+  const isRemovedCode = command.list !== undefined && ticket.ok && ticket.reversalRefusal !== null;
+  if (isRemovedCode && !hasEntry(scans) && action === 'in') addListPlace(state, pool, command.list!);
   if (!ticket.ok || refusal !== null) {
     recordScan(state, pool, id, recorded);
     return refusal!;

@@ -3,8 +3,9 @@ import { LIST_CODES_MAX, MAX_LISTS } from '../../../shared/constants';
 import { isOver } from '../../../shared/domain/eventTimes';
 import { type GuestList, LIST_DIGEST_LENGTH, type ListEvent } from '../../../shared/domain/lists';
 import { listEventIds } from '../guestLists';
+import type { Pool } from '../pool';
 import { type Refused, refuse, refuseUnknownEvent } from '../refusals';
-import { findLastEntry, identifyTicket } from '../scans';
+import { hasEntry, identifyTicket } from '../scans';
 import type { CommandHandler, State } from './handler';
 import { checkAvailability, type Demand, recallIfNeeded } from './recall';
 
@@ -106,7 +107,16 @@ export function followLists(state: State, event: string): void {
 export function listUsedNumbers(state: State, list: string, event: string, numbers: readonly number[]): readonly number[] {
   const pool = state.inventory.get(event)!;
   if (!pool.hasScans) return [];
-  return numbers.filter((number) => findLastEntry(state.scans.list(identifyTicket(pool, { list, number }))) !== null);
+  return numbers.filter((number) => hasEntry(state.scans.list(identifyTicket(pool, { list, number }))));
+}
+
+/** Gives a list one more place of an event, even if that overbooks it. A list that is only counted gets none. */
+export function addListPlace({ lists }: State, pool: Pool, id: string): void {
+  const current = lists.get(id)!;
+  if (!current.takesPlaces) return;
+  pool.listPlaces += 1;
+  const events = current.events.map((old) => (old.event === pool.spec.id ? { ...old, places: old.places + 1 } : old));
+  lists.set({ ...current, events });
 }
 
 function checkEvents({ inventory }: State, events: readonly string[]): Refused | null {

@@ -584,6 +584,10 @@ export class Model {
       if (action === 'undo' && !manager && (Math.abs(at - last!.at) > UNDO_WINDOW_MS || last!.clerk !== clerk)) return refuse('too_late');
     }
     const unmatched = (action === 'out' && visits.inside === 0) || undefined;
+    if (isReport && action === 'in' && revoked !== null && this.lists.get(command.list ?? '')?.takesPlaces && !visits.hasEntry) {
+      const { listPlaces } = this.event(command);
+      listPlaces.set(command.list!, (listPlaces.get(command.list!) ?? 0) + 1);
+    }
     const pairsBefore = visits.listDoubleEntries(reentry);
     if (action === 'undo') {
       const entry = visits.findUndone(scan);
@@ -639,7 +643,7 @@ export class Model {
       const event = this.event({ event: eventId });
       const before = event.listPlaces.get(id) ?? 0;
       const admits = (number: number) => action.kind === 'change' && events.includes(eventId) && listed.has(number);
-      const isUsed = (number: number) => this.findVisits(id, { event: eventId, number }).isUsed;
+      const isUsed = (number: number) => this.findVisits(id, { event: eventId, number }).hasEntry;
       const places = takesPlaces ? [...list.numbers.values()].filter((number) => admits(number) || isUsed(number)).length : 0;
       const isFrozen = event.status === 'cancelled' && this.listCounts.get(`${id} ${eventId}`);
       return { eventId, event, before, places: isFrozen ? before : places, isFrozen };

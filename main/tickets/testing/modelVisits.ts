@@ -32,6 +32,10 @@ export class ModelVisits {
     return this.valid.findLast(({ action }) => action === 'in');
   }
 
+  get hasEntry(): boolean {
+    return this.timeline.some(({ action }) => action === 'in');
+  }
+
   get isUsed(): boolean {
     return this.staysUsed || this.lastEntry !== undefined;
   }
