@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LIST_CODE_PATTERN, learnCardRules, listPossibleCodes, normalizeCode } from './listCodes';
+import { LIST_CODE_PATTERN, learnCardRules, listPossibleCodes, normalizeCode, readsBankCards } from './listCodes';
 import { cardRulesSchema } from './lists';
 
 const digits = (length: number) => fc.string({ unit: fc.constantFrom(...'0123456789'), minLength: length, maxLength: length });
@@ -81,8 +81,15 @@ describe('a campus’s cards', () => {
   });
 });
 
-it('keeps a name out of a rule, even if the track begins with it', () => {
-  const rules = learnCardRules(['%DOE/JANE^912345678?'], '912345678')!;
+it.each(['%DOE/JANE^912345678?', 'DOE/JANE^912345678'])('keeps the name in %s out of its rule', (card) => {
+  const rules = learnCardRules([card], '912345678')!;
   expect(JSON.stringify(rules)).not.toMatch(/D|OE/);
-  expect(listPossibleCodes(['%ROE/RICHARD^912345679?'], rules)).toContain('912345679');
+  expect(listPossibleCodes([card.replace('DOE/JANE^912345678', 'ROE/RICHARD^912345679')], rules)).toContain('912345679');
+});
+
+it("takes no stranger's card for a student's, whichever card it was taught", () => {
+  const read = (card: string, number: string, other: string) => listPossibleCodes([other], learnCardRules([card], number)!).slice(1);
+  expect(read(';6397120123456012=2806?', '123456', ';6397129234567012=2806?')).toEqual(['9234567']);
+  expect(read(';1570=912345678=00?', '912345678', ';15709999=912345678=00?')).toEqual([]);
+  expect(learnCardRules([';4111115000000012=2806?'], '4111115')!.map(readsBankCards)).toEqual([true]);
 });

@@ -14,8 +14,11 @@ const TRACK_PATTERN = /[%;+][^?]*\?/g;
 /** A track's start sentinel. On track 1, the format code B usually follows it. */
 const SENTINEL_PATTERN = /^(?:%B?|[;+])?/;
 const FIELD_END_PATTERN = /[=^?]/;
-/** The first six digits of a card's number name its issuer (ISO 7812). Later ones may be personal, and stay out of a rule. */
-const ISSUER_LENGTH = 6;
+/** Up to eight digits of a card's number name its issuer (ISO 7812). Later ones may be personal, and stay out of a rule. */
+const ISSUER_LENGTH = 8;
+const BANK_NUMBER_LENGTH_MIN = 13;
+/** The start of a card that is no name: a single letter, digits, and the end of their field. */
+const IMPERSONAL_PATTERN = /^(?:[A-Za-z](?![A-Za-z]))?(?:\d+[=^]?)?/;
 /** A first field without the number may be a serial number, so a rule keeps less of it. */
 const FIRST_FIELD_LENGTH = 4;
 
@@ -53,6 +56,11 @@ export function learnCardRules(readings: readonly string[], number: string): Car
   return null;
 }
 
+/** Reports whether a rule would take a number from any bank card, because it reads a part of a long number, and has no prefix. */
+export function readsBankCards({ prefix, field, part }: CardRule): boolean {
+  return /^(?:%B|;)$/.test(prefix) && field === 0 && (part?.length ?? 0) >= BANK_NUMBER_LENGTH_MIN;
+}
+
 function isSwipe(text: string): boolean {
   return /^[%;+].*\?/s.test(text);
 }
@@ -80,11 +88,10 @@ function deriveRule(track: string, number: string): CardRule | null {
   const text = fields[field];
   if (text === undefined) return null;
   const end = text.indexOf(number) + number.length;
-  // Zeros that pad the number to the start of its field belong to it: another student's number may be longer.
-  const start = /^0*$/.test(text.slice(0, end - number.length)) ? 0 : end - number.length;
+  // Zeros before the number may be padding, where another student's number has digits.
+  const start = text.slice(0, end - number.length).replace(/0+$/, '').length;
   const [sentinel] = SENTINEL_PATTERN.exec(track)!;
-  const before = field === 0 ? text.slice(0, Math.min(start, ISSUER_LENGTH)) : fields[0]!.slice(0, FIRST_FIELD_LENGTH);
-  // A track may begin with the holder's name.
-  const prefix = sentinel + (isSwipe(track) ? /^\d*/.exec(before)![0] : before);
+  const length = field === 0 ? Math.min(start, ISSUER_LENGTH) : FIRST_FIELD_LENGTH + Number(fields[0]!.length <= FIRST_FIELD_LENGTH);
+  const prefix = sentinel + IMPERSONAL_PATTERN.exec(track.slice(sentinel.length, sentinel.length + length))![0];
   return start === 0 && end === text.length ? { prefix, field } : { prefix, field, part: { start, end, length: text.length } };
 }

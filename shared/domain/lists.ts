@@ -17,8 +17,8 @@ export const listEventsSchema = z
 
 /** Says where the number is in what a reader types for a card. It holds neither a card's number nor a name. */
 export const cardRuleSchema = z.strictObject({
-  /** How the track begins: its start sentinel, and up to six digits that come before the number, such as the campus's prefix. */
-  prefix: z.string().max(8),
+  /** How the track begins: its start sentinel, and up to eight digits that come before the number, such as the campus's prefix. */
+  prefix: z.string().max(10),
   /** The position of the field that holds the number, counting from 0. Fields end with `=`, `^` or `?`. */
   field: z.int().min(0),
   /** Set if the number is only the characters from `start` up to `end` of a field of this `length`. */

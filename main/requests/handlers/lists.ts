@@ -9,7 +9,7 @@ import {
   type ListRequest,
 } from '../../../shared/commands/list';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../shared/constants';
-import { learnCardRules, normalizeCode } from '../../../shared/domain/listCodes';
+import { learnCardRules, normalizeCode, readsBankCards } from '../../../shared/domain/listCodes';
 import type { GuestList } from '../../../shared/domain/lists';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../tickets';
@@ -68,6 +68,7 @@ export async function buildListCommand(
     case 'card': {
       const learned = learnCardRules(action.readings, action.number);
       if (learned === null) return refuse('bad_request', messageFields('card_lacks_number'));
+      if (learned.some(readsBankCards)) return refuse('not_allowed', messageFields('card_like_bank_card'));
       const rules = [...current.cards, ...learned.filter((rule) => !current.cards.some((other) => isDeepStrictEqual(rule, other)))];
       if (rules.length > LIST_CARD_RULES_MAX) return refuse('not_allowed', messageFields('card_rules_full', current.name));
       return { ...fields, action: { kind: 'cards', rules } };

@@ -413,6 +413,7 @@ export const errors: Catalogue['errors'] = {
     `die Liste braucht ${needed} weitere Plätze für ${event}, aber nur ${remaining} sind verfügbar, weil ein Kiosk mit Reserve nicht antwortet; ihn einschalten`,
   card_lacks_number: () =>
     'die Karte enthält diese Nummer nicht; die Nummer wie auf der Karte gedruckt eingeben und die Karte erneut durchziehen',
+  card_like_bank_card: () => 'nichts unterscheidet diese Karte von einer Bankkarte; die Nummer prüfen oder den Barcode der Karte scannen',
   card_rules_full: (list) => `${list} kennt zu viele Arten von Karten; sie vergessen lassen und nur die gebräuchlichen neu anlernen`,
   code_incomplete: () =>
     'der Scanner hat vor Enter oder Tab aufgehört; erneut scannen, und wenn das jedes Mal passiert, den Scanner so einstellen, dass er mit Enter endet',

@@ -411,6 +411,7 @@ export const errors = {
   list_places_lent: (event: string, needed: number, remaining: number) =>
     `the list needs ${needed} more places for ${event}, but only ${remaining} can be had, because a kiosk that holds a reserve does not answer; switch it on`,
   card_lacks_number: () => 'the card does not hold this number; type the number as it is printed on the card, and swipe it again',
+  card_like_bank_card: () => "nothing tells this card from a bank card; check the number, or scan the card's barcode instead",
   card_rules_full: (list: string) => `${list} knows too many kinds of card; let it forget them, and teach it those that are in use`,
   code_incomplete: () =>
     'the scanner stopped before Enter or Tab; scan it again, and if this happens every time, set the scanner to end with Enter',
