@@ -8,8 +8,8 @@ import type { Table } from './tables';
 
 /** How many rows are looked at to tell what a column holds. */
 const SAMPLE_ROWS = 2_000;
-/** How a spreadsheet shows a long number, whose last digits it has dropped. */
-export const RUINED_PATTERN = /^\d+(?:[.,]\d+)?E\+\d+$/i;
+/** How a spreadsheet shows a number: without its last digits, with a decimal place, or in groups of three. */
+export const RUINED_PATTERN = /^(?:\d+(?:[.,]\d+)?E\+\d+|\d{5,}[.,]0|\d{1,3}(?:[.,]\d{3}){2,})$/i;
 /** E-mail addresses, links and amounts. */
 const NO_CODE_PATTERN = /.@.+\.|^https?:|^\D?\d+[.,]\d\d$/;
 /** Columns that may look like codes, but name a person or a whole order. */
@@ -53,17 +53,28 @@ export function findLayout(table: Table): Layout {
     const isMostly = (test: (cell: string) => boolean) => 2 * cells.filter(test).length > cells.length;
     const readDate = createColumnDateReader(header, cells);
     const hasDates = isMostly((cell) => readDate(cell) !== null);
-    const hasCodes = !hasDates && !NO_CODE_HEADER.test(header) && isMostly(looksLikeCode);
-    const shop = hasCodes ? SHOPS.findIndex((other) => other.hasCodes(header, (pattern) => isMostly((cell) => pattern.test(cell)))) : -1;
-    return { position, header, hasDates, hasCodes, shop };
+    const mayHaveCodes = !hasDates && !NO_CODE_HEADER.test(header) && isMostly(isCode);
+    const shop = mayHaveCodes
+      ? SHOPS.findIndex((other) => other.hasCodes(header, (pattern) => isMostly((cell) => pattern.test(cell))))
+      : -1;
+    // In a short file, most of a shop's random codes may lack a digit. Only the last shop is known by nothing but its cells.
+    const isCertain = shop !== -1 && shop < SHOPS.length - 1;
+    const hasCodes = mayHaveCodes && (isCertain || isMostly(looksLikeCode));
+    return { position, header, hasDates, hasCodes, shop: hasCodes ? shop : -1 };
   });
   const [ofShop] = found.filter(({ shop }) => shop !== -1).sort((a, b) => a.shop - b.shop);
   const hasHeader = (pattern: RegExp) => headers.some((header) => pattern.test(header));
-  if (ofShop === undefined && hasHeader(/^order (?:#|id|no\.)$/i) && hasHeader(/^attendee |^ticket type$/i) && !hasHeader(/code/i))
+  if (
+    ofShop === undefined &&
+    hasHeader(/^order (?:#|id|no\.)$/i) &&
+    hasHeader(/^attendee |^ticket type$/i) &&
+    !hasHeader(/barcode|^code$/i)
+  )
     throw appError('guests_no_barcodes');
   const shop = ofShop === undefined ? null : SHOPS[ofShop.shop]!.shop;
   const candidates = found.filter(({ hasCodes }) => hasCodes);
   const likely = candidates.length === 1 ? candidates : candidates.filter(({ header }) => CODE_HEADER.test(header));
+  const statuses = found.filter(({ header }) => STATUS_HEADER.test(header));
   const findDates = (pattern: RegExp) => found.find(({ header, hasDates }) => hasDates && pattern.test(header));
   const date = shop === null ? undefined : (findDates(START_HEADER) ?? (shop === 'pretix' ? findDates(PRETIX_DATE_HEADER) : undefined));
   return {
@@ -71,7 +82,8 @@ export function findLayout(table: Table): Layout {
     columns: found.map(({ position, header, hasCodes, hasDates }) => ({ name: header || toLetters(position), hasCodes, hasDates })),
     choice: {
       code: (ofShop ?? (likely.length === 1 ? likely[0] : undefined))?.position ?? null,
-      status: found.find(({ header }) => STATUS_HEADER.test(header))?.position ?? null,
+      // The status of one ticket says more than that of its order.
+      status: (statuses.find(({ header }) => /^(?:attendee|ticket|teilnehmer)/i.test(header)) ?? statuses[0])?.position ?? null,
       date: date?.position ?? null,
     },
     firstRow,

@@ -8,7 +8,7 @@ import { readTables, type Table } from './tables';
 
 /** What shops and registrars call a row that admits nobody, in English, German, French, Spanish, Italian and Dutch. */
 const CANCELLED_PATTERN =
-  /cancel|refund|expired|deleted|transferred|not.attending|released|invalid|void|inactive|withdrawn|storn|erstatt|abgelaufen|inaktiv|exmatrik|annul|expir|caduc|scadut|verlopen/i;
+  /cancel|refund|expired|deleted|transferred|not.attending|released|invalid|void|inactive|withdrawn|graduated|suspended|not.enrolled|nicht teil|storn|erstatt|abgelaufen|inaktiv|exmatrik|annul|expir|caduc|scadut|verlopen/i;
 const UNPAID_PATTERN =
   /^(?:no|nein|non|nee|false)$|pending|unpaid|not.paid|awaiting|to.be.paid|ausstehend|unbezahlt|nicht bezahlt|attente|pendiente|attesa|sospeso|openstaand|afwachting/i;
 /** A spreadsheet replaces the digits after the 15th with zeros. */
@@ -78,8 +78,10 @@ function createRows() {
 /** @throws AppError if a spreadsheet has taken the codes for numbers, and rounded them */
 function checkForRuin(rows: readonly { readonly number: number; readonly code: string }[]): void {
   const long = rows.filter(({ code }) => /^\d+$/.test(code) && normalizeCode(code).length > EXACT_DIGITS);
-  const tails = long.map(({ code }) => normalizeCode(code).slice(EXACT_DIGITS)).join('');
-  const areRounded = tails.length >= RUINED_ZEROS_MIN && !/[1-9]/.test(tails);
-  const ruined = rows.find(({ code }) => RUINED_PATTERN.test(code)) ?? (areRounded ? long[0] : undefined);
+  const getTail = ({ code }: (typeof long)[number]) => normalizeCode(code).slice(EXACT_DIGITS);
+  // Rows that were added later may be whole.
+  const rounded = long.filter((row) => !/[1-9]/.test(getTail(row)));
+  const areRounded = rounded.map(getTail).join('').length >= RUINED_ZEROS_MIN && 2 * rounded.length > long.length;
+  const ruined = rows.find(({ code }) => RUINED_PATTERN.test(code)) ?? (areRounded ? rounded[0] : undefined);
   if (ruined !== undefined) throw appError('guests_ruined', ruined.number);
 }
