@@ -76,7 +76,7 @@ function ImportSteps({ list, view, source, onClose }: ImportProps & { readonly s
   const texts = messages.lists;
   const [file, setFile] = useState(source.file);
   const [name, setName] = useState(list?.name ?? source.fileName.replace(/\.\w+$/, '').slice(0, LIST_NAME_LENGTH_MAX));
-  const [settings, setSettings] = useState(() => getSettings(list));
+  const [settings, setSettings] = useState(() => ({ ...getSettings(list), takesPlaces: list?.takesPlaces ?? source.file.shop !== null }));
   const [checked, setChecked] = useState<Checked | null>(null);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const reading = useMutation({

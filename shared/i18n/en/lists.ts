@@ -16,7 +16,7 @@ export const lists = {
   capacity: 'Capacity',
   kinds: { counted: 'Only counted', places: 'Takes places' },
   kindHints: {
-    counted: 'The guests are counted at the gate, but no fewer tickets are for sale.',
+    counted: 'The guests are counted at the gate. Their places stay on sale.',
     places: 'Each code takes one place at each event, so fewer tickets are for sale.',
   },
   admitsTo: 'Admits to',
