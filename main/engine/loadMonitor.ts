@@ -23,8 +23,8 @@ export class LoadMonitor {
 
   constructor(private readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>) {}
 
-  /** Call this after every step of the replica. */
-  update(): void {
+  /** Call this after every step of the replica. `hasJustWoken` is true until the kiosk has found its leader after a start or a sleep. */
+  update(hasJustWoken: boolean): void {
     const { replica } = this;
     const { commitIndex, route, peers, snapshotChunkCount } = replica;
     const now = replica.health.runningMs;
@@ -35,7 +35,7 @@ export class LoadMonitor {
       // A load outlasts a short break of its link, so that a link that only comes and goes can't make the gate wait again and again.
       if (this.load && (route !== null || this.load.target <= commitIndex || now - this.load.offeredAt > LOAD_STALL_MS)) this.load = null;
     } else if (this.load !== null) Object.assign(this.load, { target, offeredAt: now });
-    else if (route === null || !this.hadRoute || target - commitIndex > LAG_SLOTS_MAX)
+    else if (route === null || !this.hadRoute || hasJustWoken || target - commitIndex > LAG_SLOTS_MAX)
       this.load = { from: commitIndex, target, offeredAt: now, advancedAt: now };
     this.hadRoute = route !== null;
 

@@ -43,11 +43,14 @@ export class ProgressMonitor {
   private commitIndex: Slot;
   /** Whether this kiosk has had a route to a leader since it started or slept. */
   private hasHadRoute = false;
+  /** The values of `Health.pausedMs` at the last step, and of `responseCount` when this kiosk last woke. */
+  private pausedMs: Millis = 0;
+  private responsesAtWake = 0;
   private readonly load: LoadMonitor;
 
   constructor(
     private readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>,
-    private readonly statuses: { readonly leaderVoteMs: Millis },
+    private readonly statuses: { readonly leaderVoteMs: Millis; readonly responseCount: number },
   ) {
     this.commitIndex = replica.commitIndex;
     this.load = new LoadMonitor(replica);
@@ -75,6 +78,7 @@ export class ProgressMonitor {
   onSlept(): void {
     this.hasHadRoute = false;
     this.leaderlessSince = null;
+    this.responsesAtWake = this.statuses.responseCount;
   }
 
   mark(): Mark {
@@ -84,10 +88,14 @@ export class ProgressMonitor {
   /** Call this at the end of every step. `oldestCommand` says when this kiosk's oldest uncommitted command was submitted. */
   update(oldestCommand: Mark | null): void {
     const { canPropose, commitIndex, health, route } = this.replica;
+    // Nobody tells a process that was frozen.
+    if (health.pausedMs - this.pausedMs >= CUT_OFF_MS) this.onSlept();
+    this.pausedMs = health.pausedMs;
     if (route !== null) this.leaderlessSince = null;
     else this.leaderlessSince ??= health.runningMs;
-    this.hasHadRoute ||= route !== null;
-    this.load.update();
+    this.load.update(!this.hasHadRoute);
+    // Messages that have waited in a buffer show a route that may be long gone.
+    this.hasHadRoute ||= route !== null && (this.replica.roleKind === 'leader' || this.statuses.responseCount > this.responsesAtWake);
     const hasAdvanced = commitIndex > this.commitIndex;
     this.commitIndex = commitIndex;
     if (canPropose && oldestCommand === null && !this.awaitsSlot) this.waitingSince = null;

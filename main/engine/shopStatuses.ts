@@ -12,6 +12,8 @@ export class ShopStatuses {
   readonly divergence: DivergenceCheck;
   /** The oldest slot in this kiosk's archive. */
   firstSlot: Slot = 1;
+  /** How many responses to this kiosk's own recent pings have arrived. */
+  responseCount = 0;
   private readonly received = new Map<KioskId, ShopStatus>();
 
   constructor(private readonly deps: EngineState) {
@@ -69,6 +71,8 @@ export class ShopStatuses {
     if (shop.applied >= (this.get(from.node)?.applied ?? 0)) this.received.set(from.node, shop);
     if (shop.hash !== undefined) this.divergence.onHash(from, shop.hash);
     // Any other heartbeat may have waited for minutes, while this kiosk was paused.
-    if (message.t === 'pong' && peers.isNewResponse(from, message.heartbeatRound)) this.clusterTime.onStatus(from, shop);
+    if (message.t !== 'pong' || !peers.isNewResponse(from, message.heartbeatRound)) return;
+    this.responseCount += 1;
+    this.clusterTime.onStatus(from, shop);
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LOAD_STALL_MS } from '../../engine/loadMonitor';
 import { CUT_OFF_MS } from '../../engine/progress';
-import { awaitResult, openSite, SEEDS, SLOW_SEEDS, waitUntil } from './harness';
+import { awaitConvergence, awaitResult, openSite, SEEDS, SLOW_SEEDS, waitUntil } from './harness';
 import { type Absence, admitWithoutGate, GATE } from './loading';
 
 const FAR: Absence = { missedSlots: 900, kbitPerSecond: 500 };
@@ -13,6 +13,22 @@ describe.each(SEEDS)('a gate that has just started, seed %i', (seed) => {
     site.isolate(GATE);
     comeBack();
     const early = scan(GATE, 1);
+    early.retries = true;
+    site.run(CUT_OFF_MS - 1_000);
+    site.heal();
+    expect(awaitResult(site, early)).toMatchObject({ reason: 'already_used' });
+  });
+
+  it('does not trust the route that it had before it was frozen', () => {
+    const { site, scan, engine } = admitWithoutGate(seed, { ...NEAR, missedSlots: 0 });
+    site.start(GATE);
+    awaitConvergence(site);
+    site.run(1_000);
+    site.pause(GATE, 2 * CUT_OFF_MS);
+    site.isolate(GATE);
+    expect(awaitResult(site, scan(1, 4))).toMatchObject({ ok: true });
+    waitUntil(site, () => engine().isLogOutdated, 2 * CUT_OFF_MS + 500, 'the gate says to wait');
+    const early = scan(GATE, 4);
     early.retries = true;
     site.run(CUT_OFF_MS - 1_000);
     site.heal();
