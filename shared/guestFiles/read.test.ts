@@ -189,3 +189,15 @@ it.each([
 ])('a file with %s is refused', async (_, bytes, error) => {
   expect(await readError(bytes)).toEqual(error);
 });
+
+it('reads the public ids of a short Hi.Events export, even if they have no digit', async () => {
+  const csv = 'ID,Short ID,Public ID\n1,a_k3j4h5g6,A-QWERTZU\n2,a_z7u8i9o0,A-ASDFGHJ';
+  expect((await readGuestFile(new TextEncoder().encode(csv))).dates[0]!.codes).toEqual(['A-QWERTZU', 'A-ASDFGHJ']);
+});
+
+it.each(['912340000.0\n912340001.0', '"912,340,000"\n"912,340,001"', '7523271234567890000\n7523271234567910000\n7523271234567921234'])(
+  'refuses the codes that a spreadsheet has made of %j',
+  async (rows) => {
+    expect((await readGuestFile(new TextEncoder().encode(`Code\n${rows}`))).problem).toMatchObject({ code: 'guests_ruined' });
+  },
+);

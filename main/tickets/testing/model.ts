@@ -682,7 +682,7 @@ export class Model {
   /** Forgets an event's admissions, except that a refunded ticket stays used. */
   private revalidate(event: string): void {
     this.event({ event }).revalidated = { slot: this.position.slot, at: this.now };
-    for (const [key, visits] of this.visits) {
+    for (const [key, visits] of [...this.visits]) {
       if (visits.event !== event) continue;
       const [id = '', , number] = key.split(' ');
       const sale = this.sales.get(id);

@@ -17,7 +17,7 @@ export const lists: Catalogue['lists'] = {
   capacity: 'Kapazität',
   kinds: { counted: 'Nur gezählt', places: 'Belegt Plätze' },
   kindHints: {
-    counted: 'Die Gäste werden am Einlass gezählt, aber es stehen nicht weniger Tickets zum Verkauf.',
+    counted: 'Die Gäste werden am Einlass gezählt. Ihre Plätze bleiben im Verkauf.',
     places: 'Jeder Code belegt bei jeder Veranstaltung einen Platz, daher stehen weniger Tickets zum Verkauf.',
   },
   admitsTo: 'Gilt für',
