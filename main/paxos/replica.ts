@@ -532,7 +532,7 @@ export class Replica<A extends App = AnyApp> {
     return isOverdue(this.core, ms, limitMs);
   }
 
-  get health(): Readonly<Pick<Health, 'runningMs' | 'diskMs' | 'diskDelayMs'>> {
+  get health(): Readonly<Pick<Health, 'runningMs' | 'pausedMs' | 'diskMs' | 'diskDelayMs'>> {
     return this.core.health;
   }
 
