@@ -34,7 +34,7 @@ export function GateAttendance({ view, event, inside, children }: GateAttendance
       {attendance !== null && attendance.admitted > 0 && (
         <p className="gate-kinds quiet">
           {isStale && <span className="text-warn">{texts.stale} · </span>}
-          {summarizeKinds(attendance)}
+          {texts.admitted(formatNumber(attendance.admitted))} · {summarizeKinds(attendance)}
         </p>
       )}
       {isOpen && (

@@ -113,7 +113,7 @@ export const gate: Catalogue['gate'] = {
   readingText: 'Der Scanner sendet den Code.',
   wait: {
     title: 'Bitte warten',
-    loading: 'Dieser Einlass lädt die neuesten Scans und Verkäufe. Bis dahin weiß er nicht, ob ein Ticket entwertet ist.',
+    loading: 'Dieser Einlass lädt die neuesten Scans und Verkäufe. Bis dahin prüft er kein Ticket; danach erneut scannen.',
     percent: (percent) => `${percent}\u00a0% geladen`,
     whichDay: 'Welcher Tag ist heute?',
     clockJumped: 'Die Uhr dieses Rechners ist gesprungen. Datum und Uhrzeit wählen, dann scannen.',

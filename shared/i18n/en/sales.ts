@@ -113,7 +113,7 @@ export const gate = {
   readingText: 'The scanner is sending the code.',
   wait: {
     title: 'Please wait',
-    loading: 'This gate is loading the latest scans and sales. Until then it can’t tell whether a ticket was used.',
+    loading: 'This gate is loading the latest scans and sales. Until then it checks no ticket, so scan again afterwards.',
     percent: (percent: number) => `${percent}% loaded`,
     whichDay: 'Which day is it?',
     clockJumped: 'This machine’s clock has jumped. Tap the right date and time, and then scan.',
