@@ -8,8 +8,8 @@ import { Random } from './random';
 
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 2, all: 32, nightly: 100 }));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
-/** The number of message types, except the four for the history, the reports and the addresses, which only real kiosks have. */
-const MESSAGE_TYPE_COUNT = messageSchema.options.length - 4;
+/** The number of message types, except the six for the history, the reports, the addresses and the lists' keys, which only real kiosks have. */
+const MESSAGE_TYPE_COUNT = messageSchema.options.length - 6;
 const SITE_SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 /** Runs `count` consecutive seeds. An error says how to replay the seed that failed. */

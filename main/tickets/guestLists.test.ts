@@ -58,7 +58,7 @@ describe('a list that takes places', () => {
     run({ kind: 'erase' });
     expect(office.matchEvent).toMatchObject({ remaining: 98, inside: 2, lists: [{ count: 3, places: 2 }] });
     const lateReport = { op: 'admit', action: 'in', list: LIST.list, event: 'match', number: 6, gate: 'match', offline: 'late' };
-    expect(office.execute(lateReport)).toMatchObject({ reason: 'unlisted' });
+    expect(office.execute(lateReport)).toMatchObject({ ok: true });
     expect(office.matchEvent).toMatchObject({ remaining: 97, inside: 3 });
   });
 

@@ -110,9 +110,11 @@ function applyReport(state: State, command: AdmitCommand, ticket: FoundTicket | 
   for (const pair of before) if (!isIn(after, pair)) withdrawAlarm(state, command, pair);
   for (const pair of after)
     if (!isIn(before, pair)) raiseAlarm(state, command, ...(pair[0] === scan ? pair : ([pair[1], pair[0]] as const)));
-  // A used code keeps its place, so one that was removed before its gate had reported takes it back.
-  const isRemovedCode = command.list !== undefined && ticket.ok && ticket.reversalRefusal !== null;
-  if (isRemovedCode && !hasEntry(scans) && action === 'in') addListPlace(state, pool, command.list!);
+  // A used code keeps its place. So it takes one back if it was removed, or its list was erased, before its gate had reported.
+  if (command.list !== undefined && ticket.ok && action === 'in' && !hasEntry(scans)) {
+    const isErasedEarly = state.lists.get(command.list)!.erased && !pool.isCancelled && !isOver(pool.spec, state.now);
+    if (ticket.reversalRefusal !== null || isErasedEarly) addListPlace(state, pool, command.list);
+  }
   if (!ticket.ok || refusal !== null) {
     recordScan(state, pool, id, recorded);
     return refusal!;
@@ -320,9 +322,8 @@ function findListCode(state: State, scan: Scan): FoundTicket | Refused {
   const isOfList = list?.events.some((other) => other.event === event) && state.lists.hasNumber(list.id, number);
   if (list === undefined || !isOfList) return refuse('admit', 'bad_code', 'code_not_listed');
   const pool = state.inventory.get(event)!;
-  // A cut-off gate may not know that the list is erased, and that its places are on sale again.
-  const hasLostPlace = list.erased && list.takesPlaces && !isOver(pool.spec, state.now);
-  const isListed = state.lists.isListed(number) && listEventIds(list).includes(event) && !hasLostPlace;
+  // The guests whom a cut-off gate has admitted before it heard of the erasing still count for the list.
+  const isListed = state.lists.isListed(number) && listEventIds(list).includes(event) && (!list.erased || 'offline' in scan);
   return {
     ok: true,
     pool,

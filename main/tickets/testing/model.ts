@@ -527,7 +527,7 @@ export class Model {
     if (command.list !== undefined) {
       const list = this.lists.get(command.list);
       if (!list?.allEvents.has(event) || ![...list.numbers.values()].includes(number)) return refuse('bad_code');
-      const isListed = list.listed.has(number) && list.events.includes(event) && !(list.isErased && list.takesPlaces);
+      const isListed = list.listed.has(number) && list.events.includes(event) && !(list.isErased && command.offline === undefined);
       return { revoked: isListed ? null : refuse('unlisted'), fields: { list: command.list, listName: list.name, check: null } };
     }
     const sale = this.sales.get(command.sale!);
@@ -584,7 +584,9 @@ export class Model {
       if (action === 'undo' && !manager && (Math.abs(at - last!.at) > UNDO_WINDOW_MS || last!.clerk !== clerk)) return refuse('too_late');
     }
     const unmatched = (action === 'out' && visits.inside === 0) || undefined;
-    if (isReport && action === 'in' && revoked !== null && this.lists.get(command.list ?? '')?.takesPlaces && !visits.hasEntry) {
+    const list = 'ok' in found ? undefined : this.lists.get(command.list ?? '');
+    const lacksPlace = revoked !== null || (list?.isErased && status !== 'cancelled');
+    if (isReport && action === 'in' && list?.takesPlaces && lacksPlace && !visits.hasEntry) {
       const { listPlaces } = this.event(command);
       listPlaces.set(command.list!, (listPlaces.get(command.list!) ?? 0) + 1);
     }
