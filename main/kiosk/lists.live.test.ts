@@ -112,6 +112,12 @@ it('an import shows its difference, refuses a wrong file, and after a restore th
   for (const id of ['a', 'a', 'b', 'c']) responses.push(await admit(2, 'A-1234567', id));
   expect(responses).toMatchObject([{ listName: name }, { listName: name }, { listName: 'Passes' }, { reason: 'already_used' }]);
 
+  // A cut-off gate may have missed the entry, which was booked on the first list. The exit must go there too.
+  await site.askUntilOk(2, { op: 'event', action: { kind: 'change', event: 'match', reentry: true } });
+  await change(2, { kind: 'import', ...passes, codes: ['A-1234567', next[1]!] });
+  const exit = await site.ask(2, { op: 'admit', action: 'out', code: next[1]!, gate: 'match' });
+  expect(exit).toMatchObject({ listName: name, unmatched: true });
+
   await waitForKeys(1, 2);
   await site.sellWithRetry(1);
   await site.waitUntilArchived(1);
@@ -121,8 +127,11 @@ it('an import shows its difference, refuses a wrong file, and after a restore th
   const restored = await site.restore(site.dataFolder(1), 1);
   await site.sellWithRetry(restored);
   expect(await admit(restored, next[0]!)).toMatchObject({ reason: 'cannot_check' });
+  // A match on another game's list must not hide that tonight's can't be checked.
+  expect(await change(restored, { kind: 'import', name: 'Gala', events: ['gala'], codes: [next[0]!] })).toMatchObject({ ok: true });
+  expect(await admit(restored, next[0]!)).toMatchObject({ reason: 'cannot_check' });
   expect(await change(restored, { kind: 'import', name, codes: next })).toMatchObject({ reason: 'cannot_check' });
-  await change(restored, { kind: 'erase', name });
+  for (const erased of [name, 'Gala']) await change(restored, { kind: 'erase', name: erased });
   expect(await change(restored, { kind: 'import', ...presale, codes: next })).toMatchObject({ added: 16 });
   expect(await admit(restored, 'A-1234567')).toMatchObject({ ok: true });
 });
