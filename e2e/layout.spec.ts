@@ -114,6 +114,11 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
             if (createVenue === createCampus && screen === 'cart')
               for (const price of await page.locator('.categories .choice').all())
                 await expect.soft(price, name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+            if (screen === 'events dialog') {
+              if (width < 1_340) await page.locator('.event-prices').click();
+              await expect.soft(page.locator('.category-price input').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+              await page.locator('.event-form').evaluate((form) => form.scrollTo(0, 0));
+            }
             if (createVenue === createCampus && screen === 'events dialog' && width >= 1_024) {
               await expect.soft(page.locator('.event-form .button').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
               const findCut = (fields: HTMLInputElement[]) =>

@@ -458,7 +458,7 @@ test('events are created, changed and closed, but never reduced below the sold t
   await page.getByRole('button', { name: 'Stop sales for match' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Stop sales', exact: true }).click();
   await expect(page.getByTestId('event-match')).toHaveAttribute('data-open', 'false');
-  await page.getByRole('button', { name: 'New event' }).click();
+  await page.getByRole('button', { name: 'New event', exact: true }).click();
   await dialog.getByLabel('Name', { exact: true }).fill('Grand Gala');
   await dialog.getByLabel('Name of price 1').fill('Everybody');
   await dialog.getByLabel('Amount of price 1').fill('20');
@@ -498,4 +498,9 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByRole('checkbox', { name: /Moved from Mon, Jan 9/ }).check();
   await press(page, 'Continue', 'Import', 'Done');
   await expect(page.getByTestId('event-davis-01-09')).toContainText(/Jan 8, 2090, 7:00\sPM/);
+
+  await press(page, 'New event like this one: final');
+  await dialog.getByLabel('Name', { exact: true }).fill('Replay');
+  await press(page, 'Save');
+  await expect(page.getByTestId('event-replay')).toContainText(/\$7\.50 · Child\sFree0 sold8 of 8 left/);
 });

@@ -1,11 +1,12 @@
-import { CalendarClock, CalendarX, Play, TicketCheck } from 'lucide-react';
-import { useState } from 'react';
+import { CalendarClock, CalendarX, ChevronsDown, Play, TicketCheck } from 'lucide-react';
+import { useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { DAY_MS } from '../../shared/constants';
 import { fromDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { getSiteTime } from '../api/clock';
 import {
+  createFormLike,
   describeFormError,
   type EventForm,
   endsSales,
@@ -36,6 +37,8 @@ export type ConfirmedAction = 'close' | 'postpone' | 'open' | 'revalidate' | 'ca
 interface EventDialogProps {
   /** The latest state of the event being edited, or null when creating a new event. */
   readonly event: EventState | null;
+  /** The event that a new event is modelled on. */
+  readonly model?: EventState | undefined;
   /** If true, the form has only the event's times. */
   readonly isNewDate: boolean;
   readonly view: KioskView;
@@ -45,12 +48,15 @@ interface EventDialogProps {
 }
 
 /** Edits an event. All changes are saved as one log entry. */
-export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDialogProps) {
+export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
-  const [edits, setEdits] = useState<Partial<EventForm>>(() => (event === null ? createNewEventForm(view.events, view.site) : {}));
+  const [edits, setEdits] = useState<Partial<EventForm>>({});
+  const [newForm] = useState(() => (model ? createFormLike(model, view.site, getSiteTime()) : createNewEventForm(view.events, view.site)));
   const savedForm = toEventForm(event, view.site);
-  const form = { ...savedForm, ...moveFormTimes(savedForm, { ...savedForm, ...edits }), ...edits };
+  const baseForm = event === null ? newForm : savedForm;
+  const form = { ...baseForm, ...moveFormTimes(baseForm, { ...baseForm, ...edits }), ...edits };
+  const ticketFields = useRef<HTMLDivElement>(null);
   const savedPrices = JSON.stringify(savedForm.categories);
   /** The saved prices at the moment the manager began editing them. They are used to detect a concurrent change by another manager. */
   const [basePrices, setBasePrices] = useState(savedPrices);
@@ -159,7 +165,7 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
           {!isNewDate && eventButtons}
         </div>
         {!isNewDate && (
-          <div className="stack-wide event-tickets">
+          <div ref={ticketFields} className="stack-wide event-tickets">
             <TicketFields form={form} currency={currency} event={event} onChange={update} />
           </div>
         )}
@@ -169,7 +175,12 @@ export function EventDialog({ event, isNewDate, view, onAsk, onClose }: EventDia
         {isNewDate ? (
           eventButtons
         ) : (
-          <p className="hint event-prices">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</p>
+          <Button className="event-prices" icon={ChevronsDown} onClick={() => ticketFields.current?.scrollIntoView()}>
+            <span className="row-text">
+              {texts.prices}
+              <span className="truncate">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</span>
+            </span>
+          </Button>
         )}
       </DialogActions>
       {dialog}

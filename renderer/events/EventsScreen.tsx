@@ -27,7 +27,7 @@ import { ImportDialog } from './ImportDialog';
 const SEARCH_BOX_THRESHOLD = 6;
 
 export function EventsScreen({ view, onLists }: { view: KioskView; onLists: () => void }) {
-  const [edited, setEdited] = useState<{ event: EventState | null; isNewDate: boolean } | null>(null);
+  const [edited, setEdited] = useState<{ event: EventState | null; model?: EventState; isNewDate: boolean } | null>(null);
   const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
   const [isImporting, setIsImporting] = useState(false);
   const [query, setQuery] = useState('');
@@ -56,6 +56,7 @@ export function EventsScreen({ view, onLists }: { view: KioskView; onLists: () =
         phase={getEventPhase(event, now)}
         view={view}
         onEdit={(isNewDate) => setEdited({ event, isNewDate })}
+        onCopy={() => setEdited({ event: null, model: event, isNewDate: false })}
         onClose={() => setPrompt({ kind: 'close', event })}
         onOpen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
       />
@@ -101,6 +102,7 @@ export function EventsScreen({ view, onLists }: { view: KioskView; onLists: () =
       {edited !== null && (
         <EventDialog
           event={edited.event && latestVersion(edited.event)}
+          model={edited.model}
           isNewDate={edited.isNewDate}
           view={view}
           onAsk={(kind, event) => {
@@ -173,11 +175,12 @@ interface EventCardProps {
   readonly phase: EventPhase;
   readonly view: KioskView;
   readonly onEdit: (isNewDate: boolean) => void;
+  readonly onCopy: () => void;
   readonly onClose: () => void;
   readonly onOpen: () => void;
 }
 
-function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardProps) {
+function EventCard({ event, phase, view, onEdit, onCopy, onClose, onOpen }: EventCardProps) {
   const { site } = view;
   const texts = messages.events;
   const stock = getStockLevel(event);
@@ -232,6 +235,9 @@ function EventCard({ event, phase, view, onEdit, onClose, onOpen }: EventCardPro
       <div className="event-card-actions strip">
         <Button icon={Pencil} aria-label={messages.common.editLabel(event.name)} onClick={() => onEdit(false)}>
           {messages.common.edit}
+        </Button>
+        <Button className="event-copy" aria-label={`${texts.createLike}: ${event.name}`} onClick={onCopy}>
+          {texts.createLike}
         </Button>
         {event.cancelled ? null : event.postponed ? (
           <Button kind="primary" icon={CalendarClock} aria-label={texts.newDateLabel(event.name)} onClick={() => onEdit(true)}>

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventActionSchema } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
 import { setLanguage } from '../messages';
-import { type EventForm, endsSales, moveFormTimes, toEventAction, toEventForm } from './eventForm';
+import { createFormLike, type EventForm, endsSales, moveFormTimes, toEventAction, toEventForm } from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };
 const event: EventState = {
@@ -138,6 +138,29 @@ describe('the form of an event', () => {
       action: { kind: 'create', event: { id: 'grand-final-2', categories: [{ id: 'everybody', price: 0 }] } },
     });
     expect(result.ok && eventActionSchema.safeParse(result.action).success).toBe(true);
+  });
+
+  it('copies all that the next event shares, but nothing of what has happened to this one', () => {
+    const categories = [
+      { id: 'student', name: 'Student', price: 500, quota: 20, checkId: true },
+      { id: 'guest', name: 'Guest', price: 0, comp: true as const },
+    ];
+    const shared = { name: 'Match', capacity: 100, reentry: true, keep: 5, categories };
+    const times = { starts: '2026-10-24T19:00:00-07:00', ends: '2026-10-25T00:30:00-07:00', salesEnd: '2026-10-24T19:45:00-07:00' };
+    const model: EventState = { ...event, ...shared, ...times, open: false, cancelled: true, postponed: true, inside: 3 };
+    const create = (patch: Partial<EventState>, now: string) =>
+      toEventAction(createFormLike({ ...model, ...patch }, SITE, Date.parse(now)), null, ['match'], SITE);
+    const created = (newTimes: object) => ({ ok: true, action: { kind: 'create', event: { id: 'match-2', ...shared, ...newTimes } } });
+    // The clocks go back on 1 November.
+    expect(create({}, '2026-10-31T19:00:00-07:00')).toEqual(
+      created({ starts: '2026-11-07T19:00:00-08:00', ends: '2026-11-08T00:30:00-08:00', salesEnd: '2026-11-07T19:45:00-08:00' }),
+    );
+    for (const now of ['2026-09-01T12:00:00-07:00', '2026-10-31T18:59:00-07:00'])
+      expect(create({}, now)).toMatchObject(created({ starts: '2026-10-31T19:00:00-07:00' }));
+    expect(create({ starts: undefined }, times.starts)).toEqual(created({}));
+    expect(create({ starts: '2026-10-24T00:00:00-07:00', allDay: true, ends: undefined, salesEnd: undefined }, times.starts)).toEqual(
+      created({ starts: '2026-10-31T00:00:00-07:00', allDay: true }),
+    );
   });
 
   it.each([

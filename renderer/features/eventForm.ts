@@ -1,5 +1,5 @@
 import type { EventAction } from '../../shared/commands/event';
-import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shared/constants';
+import { DAY_MS, MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, moveTimes } from '../../shared/domain/eventTimes';
@@ -46,6 +46,7 @@ export interface CategoryForm {
 export type FormError =
   'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
+const WEEK_MS = 7 * DAY_MS;
 
 /** Returns a message that explains a form error and how to correct it. */
 export function describeFormError(error: FormError, currency: string): string {
@@ -89,6 +90,22 @@ export function toEventForm(event: EventState | null, { timeZone, currency }: Si
 export function createFormFromTemplate(template: EventForm): EventForm {
   const categories = template.categories.map((category) => ({ ...category, id: null }));
   return { ...template, name: '', ...EMPTY_TIME_FIELDS, allDay: false, categories };
+}
+
+/**
+ * Returns the form for a new event like `model`. It suggests the same weekday and time of day, in the first later week that is still to
+ * come. `now` is in ms since 1970.
+ */
+export function createFormLike(model: EventState, site: SiteFormats, now: number): EventForm {
+  const saved = toEventForm(model, site);
+  const form = { ...createFormFromTemplate(saved), name: saved.name };
+  if (saved.starts === '') return form;
+  // Local times are treated as UTC, so that they keep their time of day when the clocks change.
+  const start = Date.parse(`${saved.starts}:00Z`);
+  const age = Date.parse(`${toDateTimeInput(new Date(now).toISOString(), site.timeZone)}:00Z`) - start;
+  const weeks = Math.max(0, Math.floor(age / WEEK_MS)) + 1;
+  const times = { starts: new Date(start + weeks * WEEK_MS).toISOString().slice(0, 16), allDay: model.allDay === true };
+  return { ...form, ...times, ...moveFormTimes(saved, times) };
 }
 
 /** Returns the end and the end of sales that follow from a new start, as local times. They keep their distance from the start. */

@@ -7,6 +7,7 @@ import { formatTicketCount } from './plurals';
 export const events: Catalogue['events'] = {
   title: 'Veranstaltungen',
   create: 'Neue Veranstaltung',
+  createLike: 'Als Vorlage verwenden',
   opened: (name) => `${name} ist im Verkauf.`,
   closed: (name) => `${name} ist geschlossen.`,
   cancelled: (name) => `${name} ist abgesagt. Was noch zu erstatten ist, steht unter „Verkäufe“.`,
@@ -72,6 +73,7 @@ export const events: Catalogue['events'] = {
     `${formatTicketCount(sold)} verkauft${held === 0 ? '' : ` und ${held} reserviert`}, daher sind mindestens ${sold + held} nötig.`,
   reentry: 'Wiedereinlass erlauben',
   categories: (currency) => `Preise in ${currency} und Kontingente`,
+  prices: 'Preise',
   category: 'Preis',
   priceIn: (currency) => `Betrag in ${currency}`,
   quota: 'Kontingent',

@@ -6,6 +6,7 @@ import { formatTicketCount } from './plurals';
 export const events = {
   title: 'Events',
   create: 'New event',
+  createLike: 'New event like this one',
   opened: (name: string) => `${name} is on sale.`,
   closed: (name: string) => `${name} is closed.`,
   cancelled: (name: string) => `${name} is cancelled. See Sales for what is left to refund.`,
@@ -71,6 +72,7 @@ export const events = {
     `With ${formatTicketCount(sold)} sold${held === 0 ? '' : ` and ${held} held`}, the total can’t go below ${sold + held}.`,
   reentry: 'Allow re-entry',
   categories: (currency: string) => `Prices in ${currency}, and quotas`,
+  prices: 'Prices',
   category: 'Price',
   priceIn: (currency: string) => `Amount in ${currency}`,
   quota: 'Quota',
