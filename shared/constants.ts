@@ -35,13 +35,13 @@ export const REQUEST_ID_PATTERN = /^[A-Za-z0-9._:-]{1,64}$/;
 export const PAGE_BYTES = 256 * 1024;
 
 /** The version of the protocol between kiosks. The handshake rejects a peer with a different version. */
-export const PROTOCOL_VERSION = 15;
+export const PROTOCOL_VERSION = 16;
 
 /**
  * The version of the formats on disk: data folders, snapshots, ledgers, backups and installed.json. Data with another version are refused,
  * and left unchanged.
  */
-export const DATA_FORMAT = 17;
+export const DATA_FORMAT = 18;
 
 /** The newest command version that this program supports. The site may be using an older one; the log records which. */
 export const COMMANDS_VERSION = 1;

@@ -124,7 +124,7 @@ class Sample {
 }
 
 function makeItems(tickets: number[]) {
-  return { tickets, items: [{ event: 'match', category: 'adult', n: tickets.length, tickets }] };
+  return { tickets, items: [{ event: 'match', category: 'adult', categoryName: 'Adult', n: tickets.length, tickets }] };
 }
 
 const makeCounts = (sold: number, remaining: number) => ({

@@ -9,7 +9,7 @@ import { formatResponse } from './format';
 import { STATUS, soldResponse } from './testing/service';
 
 const SOLD = soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'a' }) as BuyResponse;
-const GALA_ITEM = { event: 'gala', category: 'child', n: 2, tickets: [2, 3] };
+const GALA_ITEM = { event: 'gala', category: 'child', categoryName: 'Child', n: 2, tickets: [2, 3] };
 
 function changed(change: ChangeResponse['change'], members: readonly number[], inForce?: number): ChangeResponse {
   return { ok: true, op: 'change', requestId: 'c', change, kiosk: 4, members, ...(inForce && { inForce }) };

@@ -176,8 +176,8 @@ it('accounts for every slot in order, under its own ballot, wherever the pages e
 
 it('puts an entry on one line for the audit, and names the events of a sale that has several', () => {
   const items = [
-    { event: 'match', category: 'adult', n: 2, tickets: [3, 4] },
-    { event: 'gala', category: 'adult', n: 1, tickets: [1] },
+    { event: 'match', category: 'adult', categoryName: 'Adult', n: 2, tickets: [3, 4] },
+    { event: 'gala', category: 'adult', categoryName: 'Adult', n: 1, tickets: [1] },
   ];
   const mixed = buy('2.1', 'match', { items, result: { ...makeBuyResult('2.1', [3, 4, 1]), items, duplicate: true } });
   expect(formatLogEntry(entry(2, [mixed, ADD]), { ...SHOW.state, currency: 'USD' })).toBe(

@@ -12,7 +12,7 @@ import { readOwner, requireFolderFormat } from '../storage/format';
 import { readChosenValues } from '../storage/journal';
 import { LEDGER_FILE, listQuarantinedLedgers } from '../storage/ledgerFile';
 import { listQuarantinedFolders } from '../storage/quarantine';
-import { findVisit, formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toSoldItems, toTicketSaleId } from '../tickets';
+import { findVisit, formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toReserveItem, toTicketSaleId } from '../tickets';
 import { describeState } from './describe';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { readLedgerIfRegularFile } from './ledgers';
@@ -154,12 +154,7 @@ async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
 /** @param shifts newest first */
 export function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly ShiftView[], gaveUp: boolean): HandedInSale {
   const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining, comp, heldFor } = sale;
-  const items = toSoldItems(sale).map(({ event, category, tickets: numbers }, index) => ({
-    event,
-    category,
-    price: sale.items[index]!.price,
-    tickets: [...numbers],
-  }));
+  const items = sale.items.map(toReserveItem);
   const reversals = tickets.reversals.findBySale(row).map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => {
     const drawer = shifts.find((other) => other.kiosk === reversal.kiosk && other.openedSlot <= slot);
     const hasPaid = drawer !== undefined && slot <= (drawer.closed?.slot ?? slot) && usesDrawer(reversal.clerk, drawer);

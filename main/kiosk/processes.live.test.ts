@@ -17,7 +17,7 @@ describe('three headless kiosks', () => {
       sale: expect.stringMatching(/^\d+\.1$/),
       event: 'match',
       tickets: [4, 5],
-      items: [{ event: 'match', category: 'adult', n: 2, tickets: [4, 5] }],
+      items: [{ event: 'match', category: 'adult', categoryName: 'Adult', n: 2, tickets: [4, 5] }],
       total: 2400,
       payment: { kind: 'cash', given: 2400, change: 0, rounding: 0 },
       shift: null,

@@ -258,7 +258,13 @@ describe('a receipt', () => {
 
   it('of a sale that is refunded in full is a refund receipt, and says who refunded it and when', () => {
     const stamp = { at: Date.parse('2026-11-21T09:15:00-08:00'), slot: 9, kiosk: 2, clerk: 'bob', approver: null, reason: null };
-    const reversals = [{ ...stamp, items: [{ event: ITEM.event, category: ITEM.category, n: 2, tickets: [4, 5] }], total: 2_400 }];
+    const reversals = [
+      {
+        ...stamp,
+        items: [{ event: ITEM.event, category: ITEM.category, categoryName: ITEM.categoryName, n: 2, tickets: [4, 5] }],
+        total: 2_400,
+      },
+    ];
     const text = readSlip(layOutReceipt({ ...SALE, status: 'void', reversals }, 0, DEPS));
     expect(text).toMatch(/REFUND RECEIPT.*Refunded: no. 4-5 .*Nov 21, 2026.*9:15 AM.*bob/);
   });

@@ -5,6 +5,7 @@ import type { Attendance, GuestKind, ReportedEvent } from '../../shared/domain/a
 import { isOver } from '../../shared/domain/eventTimes';
 import { SerialQueue } from '../serialQueue';
 import { listArrivals, type Pool, type RecordedScan, type Tickets } from '../tickets';
+import { CategoryNames } from './categoryNames';
 import { type DayCounts, EventCounts } from './eventCounts';
 
 /** How many rows are processed before yielding to the event loop. That takes a few milliseconds at most, so a gate's verdict need not wait. */
@@ -34,6 +35,7 @@ export interface AnonymousScan extends Pick<RecordedScan, 'action' | 'at' | 'kio
 export class AttendanceTotals {
   private countedState: Tickets | null = null;
   private events = new Map<string, EventCounts>();
+  private categoryNames = new CategoryNames();
   private nextSale = 0;
   private nextReversal = 0;
   private nextScan = 0;
@@ -108,6 +110,7 @@ export class AttendanceTotals {
   private reset(tickets: Tickets): void {
     this.countedState = tickets;
     this.events = new Map();
+    this.categoryNames = new CategoryNames();
     this.nextSale = tickets.sales.first;
     this.nextReversal = 0;
     this.nextScan = 0;
@@ -117,8 +120,10 @@ export class AttendanceTotals {
   private readNextRow(tickets: Tickets): boolean {
     const { sales, reversals, scans, inventory } = tickets;
     if (this.nextSale < sales.count) {
-      for (const line of sales.readReportFields(this.nextSale)?.lines ?? [])
-        this.findCounts(tickets, inventory.pools[line.event]!).sold.add(line.category, line.tickets);
+      for (const line of sales.readReportFields(this.nextSale)?.lines ?? []) {
+        this.categoryNames.add(line);
+        this.findCounts(tickets, inventory.pools[line.event]!).sold.add(line.categoryName, line.tickets);
+      }
       this.nextSale += 1;
     } else if (this.nextReversal < reversals.count) {
       const { sale: row, ticketIndexes } = reversals.read(this.nextReversal);
@@ -159,9 +164,9 @@ export class AttendanceTotals {
       };
     };
     const rows = [
-      ...spec.categories.map(({ name }, index) =>
-        toRow({ kind: 'price', name }, day.prices.get(index), sold.get(index), sold.get(index), day.refunded.get(index)),
-      ),
+      ...this.categoryNames
+        .list(tickets.inventory.pools.indexOf(pool))
+        .map(([name]) => toRow({ kind: 'price', name }, day.prices.get(name), sold.get(name), sold.get(name), day.refunded.get(name))),
       ...tickets.lists.all.flatMap(({ id, name, events }) =>
         events
           .filter(({ event }) => event === spec.id)
@@ -202,7 +207,7 @@ function readAnonymousScan(counts: EventCounts, row: number): AnonymousScan {
   const price = counts.findPrice(ticket);
   const guest: GuestKind =
     price !== null
-      ? { kind: 'price', name: pool.spec.categories[price.categoryIndex]!.name }
+      ? { kind: 'price', name: price.categoryName }
       : ticket.list !== undefined && tickets.lists.get(ticket.list) !== undefined
         ? { kind: 'list', name: tickets.lists.get(ticket.list)!.name }
         : { kind: isValid ? 'unreported' : 'conflict' };

@@ -114,7 +114,7 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
     .filter((sale) => sale.guest !== undefined && isInPeriod(sale))
     .flatMap(({ guest, tickets }) =>
       tickets
-        .filter((ticket) => isValid(ticket) && ticket.price === 0 && ticket.event === (event ?? ticket.event))
+        .filter((ticket) => isValid(ticket) && ticket.category === 'guest' && ticket.event === (event ?? ticket.event))
         .map(() => `${guest} mia`),
     );
   expect(report.comps.flatMap(({ guest, approver, tickets }) => Array(tickets).fill(`${guest} ${approver}`))).toEqual(comps);

@@ -31,14 +31,14 @@ class Counter<Key extends number | string> {
 
 /** Who came in one round of an event; see `TicketId.round`. Each person is in `gates`, in `quarters`, and in one of the first four fields. */
 export class DayCounts {
-  /** By the index of the category. */
-  readonly prices = new Counter<number>();
+  /** By the name under which the ticket was sold. */
+  readonly prices = new Counter<string>();
   readonly lists = new Counter<string>();
   /** The used tickets whose sales the log lacks, by `encodeTicketId`. */
   readonly unreported = new Map<string, TicketId>();
   conflicts = 0;
   /** Those in `prices` whose tickets were refunded or cancelled. */
-  readonly refunded = new Counter<number>();
+  readonly refunded = new Counter<string>();
   readonly gates = new Counter<KioskId>();
   readonly quarters = new Counter<number>();
 }
@@ -48,8 +48,8 @@ export class DayCounts {
  * new ones added. Nothing is kept for each ticket, unless its sale is unreported.
  */
 export class EventCounts {
-  /** The valid tickets, by the index of their category. */
-  readonly sold = new Counter<number>();
+  /** The valid tickets, by the name under which they were sold. */
+  readonly sold = new Counter<string>();
   /** The event's rows in the table of scans. The first `countedScans` of them are counted. */
   readonly scanRows: number[] = [];
   private countedScans = 0;
@@ -67,12 +67,12 @@ export class EventCounts {
   ) {}
 
   addReversal(sale: Sale, ticketIndex: number): void {
-    const { categoryIndex } = selectTickets(sale, [ticketIndex]).items[0]!;
-    this.sold.add(categoryIndex, -1);
+    const { categoryName } = selectTickets(sale, [ticketIndex]).items[0]!;
+    this.sold.add(categoryName, -1);
     for (const [round, day] of this.days) {
       const ticket = { ...identifySoldTicket(sale, ticketIndex).id, round };
       const isCounted = listArrivals(this.listCountedScans(ticket)).holder !== null && !day.unreported.has(encodeTicketId(ticket));
-      if (isCounted && this.findPrice(ticket)?.saleRow === sale.row) day.refunded.add(categoryIndex, 1);
+      if (isCounted && this.findPrice(ticket)?.saleRow === sale.row) day.refunded.add(categoryName, 1);
     }
   }
 
@@ -113,8 +113,8 @@ export class EventCounts {
     const found = id === undefined ? null : this.tickets.sales.findTicket(id, event, number);
     if (found === null) return null;
     const { sale, ticketIndex } = found;
-    const { categoryIndex } = selectTickets(sale, [ticketIndex]).items[0]!;
-    return { saleRow: sale.row, categoryIndex, isReturned: sale.returned[ticketIndex]! };
+    const { categoryName } = selectTickets(sale, [ticketIndex]).items[0]!;
+    return { saleRow: sale.row, categoryName, isReturned: sale.returned[ticketIndex]! };
   }
 
   private listCountedScans(ticket: TicketId): RecordedScan[] {
@@ -137,8 +137,8 @@ export class EventCounts {
     const price = this.findPrice(ticket);
     if (ticket.list !== undefined) day.lists.add(ticket.list, sign);
     else if (price === null) day.unreported.set(encodeTicketId(ticket), ticket);
-    else day.prices.add(price.categoryIndex, sign);
-    if (price?.isReturned) day.refunded.add(price.categoryIndex, sign);
+    else day.prices.add(price.categoryName, sign);
+    if (price?.isReturned) day.refunded.add(price.categoryName, sign);
   }
 
   private findDay(round: number): DayCounts {

@@ -9,6 +9,7 @@ import { allocatePayment, type Takings } from '../../shared/domain/takings';
 import { SerialQueue } from '../serialQueue';
 import type { Reversal, SaleReportFields, Tickets } from '../tickets';
 import { toReportedEvent } from './attendanceTotals';
+import { CategoryNames } from './categoryNames';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
@@ -19,7 +20,8 @@ interface Cell {
   /** The start of the hour's day. */
   readonly day: number;
   readonly event: number;
-  readonly category: number;
+  /** The name under which the tickets were sold. */
+  readonly category: string;
   readonly kiosk: KioskId;
   readonly clerk: string;
   readonly figures: Readonly<Record<Scope, MutableFigures>>;
@@ -53,6 +55,7 @@ export class SalesTotals {
   private countedState: Tickets | null = null;
   /** The rows and the hours of the sales that have complimentary tickets. */
   private compSales: { readonly row: number; readonly hour: number }[] = [];
+  private categoryNames = new CategoryNames();
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
@@ -92,6 +95,7 @@ export class SalesTotals {
     this.accumulator = null;
     this.countedState = tickets;
     this.compSales = [];
+    this.categoryNames = new CategoryNames();
     this.correctionCount = tickets.sales.corrections;
     this.timeZone = this.deps.venueSettings().timeZone;
     this.hourStarts.clear();
@@ -153,13 +157,14 @@ export class SalesTotals {
     const day = this.findDayStart(hour);
     const sign = effect === 1 ? 1 : -1;
     for (const [index, line] of lines.entries()) {
-      const { event, category, tickets, cents } = line;
+      this.categoryNames.add(line);
+      const { event, categoryName: category, tickets, cents } = line;
       const { cash, card, rounding } = takings[index]!;
       const delta = emptyCell({ hour, day, event, category, kiosk, clerk });
-      const cell = getOrCreate(this.cells, `${hour} ${event} ${category} ${kiosk} ${clerk}`, () => emptyCell(delta));
+      const cell = getOrCreate(this.cells, `${hour} ${event} ${kiosk} ${clerk} ${category}`, () => emptyCell(delta));
       for (const scope of SCOPES) {
         const inScope = (other: SaleLine) =>
-          other.tickets > 0 && (scope === 'site' || (other.event === event && (scope === 'event' || other.category === category)));
+          other.tickets > 0 && (scope === 'site' || (other.event === event && (scope === 'event' || other.categoryName === category)));
         const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
         const figures = delta.figures[scope];
         if (effect === 'refund') {
@@ -212,8 +217,9 @@ export class SalesTotals {
       if (onlyEvent !== undefined && index !== onlyEvent) continue;
       const { spec, remaining } = pool;
       const figures = events.get(index) ?? zeroFigures();
-      const categoryRows = spec.categories
-        .map((category, at) => ({ category: category.id, name: category.name, ...(categories.get(`${index} ${at}`) ?? zeroFigures()) }))
+      const categoryRows = this.categoryNames
+        .list(index)
+        .map(([name, at]) => ({ category: spec.categories[at]!.id, name, ...(categories.get(`${index} ${name}`) ?? zeroFigures()) }))
         .filter(hasActivity);
       for (const row of categoryRows) addToGroup(categoriesByName, row.name, row);
       if (categoryRows.length > 0)
@@ -233,14 +239,13 @@ export class SalesTotals {
   }
 }
 
-/** Lists the comps of the sale in a row. A category may have changed since, so every free ticket of such a sale counts. */
+/** Lists the comps of the sale in a row. */
 function listComps(tickets: Tickets, row: number, onlyEvent: string | undefined): CompRow[] {
   const record = tickets.sales.read(row);
   const { sale, at, clerk, items } = tickets.view(record);
-  return items.flatMap(({ event, eventName, categoryName, price, states }, index) => {
-    const { pool, categoryIndex } = record.items[index]!;
+  return items.flatMap(({ event, eventName, categoryName, states }, index) => {
     const count = states.filter((state) => state !== 'void').length;
-    const isListed = count > 0 && event === (onlyEvent ?? event) && (price === 0 || pool.spec.categories[categoryIndex]!.comp);
+    const isListed = count > 0 && event === (onlyEvent ?? event) && record.items[index]!.isComp;
     return isListed ? [{ ...record.comp!, sale, at, clerk, event, eventName, categoryName, tickets: count }] : [];
   });
 }

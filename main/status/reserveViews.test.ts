@@ -19,7 +19,10 @@ it('ends the alarm of a number that was sold twice when one ticket is refunded, 
 
 it('has one alarm for a sale of a lost event, until it is entered', () => {
   const office = new TestBoxOffice();
-  const sale = { ...office.sellOffline('a', '1 match'), items: [{ event: 'cup', category: 'gone', price: 1_200, tickets: [4] }] };
+  const sale = {
+    ...office.sellOffline('a', '1 match'),
+    items: [{ event: 'cup', category: 'gone', categoryName: 'Gone', price: 1_200, tickets: [4] }],
+  };
   office.settle([sale, sale]);
   expect(alarmCodes(office)).toEqual(['note_event_lost']);
   office.execute({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });

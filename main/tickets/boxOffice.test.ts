@@ -176,7 +176,7 @@ describe('events', () => {
     for (const state of [tickets, restore(tickets)]) expect(state.sale('2.1')).toMatchObject({ total: 1_700, items: oldItems });
     changeMatch(tickets, { categories: [{ id: 'child', name: 'Kid', price: 600 }] });
     expect(sell(tickets, '1 match/child')).toMatchObject({ ok: true, total: 600 });
-    expect(tickets.sale('2.1')).toMatchObject({ total: 1_700, items: [{ categoryName: 'Kid', price: 500 }, {}] });
+    expect(tickets.sale('2.1')).toMatchObject({ total: 1_700, items: [{ categoryName: 'Child', price: 500 }, {}] });
     expect(changeMatch(tickets, { prices: [{ category: 'senior', price: 1 }] })).toMatchObject({ reason: 'unknown_category' });
   });
 });

@@ -88,7 +88,7 @@ describe('the reserve of a recovery', () => {
   const writeOff = (office: TestBoxOffice, upTo: number, reserve = ID) =>
     office.execute({ op: 'write-off', reserve, soldUpTo: [{ event: 'match', upTo }] });
   const handIn = (office: TestBoxOffice, sale: string, number: number) => {
-    const items = [{ event: 'match', category: 'adult', price: 1_200, tickets: [number] }];
+    const items = [{ event: 'match', category: 'adult', categoryName: 'Adult', price: 1_200, tickets: [number] }];
     return office.execute({ op: 'import', sale: { ...new TestBoxOffice().sellOffline(sale, '1 match'), sale, items } });
   };
 

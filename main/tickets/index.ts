@@ -15,7 +15,16 @@ export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
 export type { Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
-export { findTicketIndex, formatSaleId, needsPrinting, type Sale, selectTickets, toSoldItems, toTicketSaleId } from './sales';
+export {
+  findTicketIndex,
+  formatSaleId,
+  needsPrinting,
+  type Sale,
+  selectTickets,
+  toReserveItem,
+  toSoldItems,
+  toTicketSaleId,
+} from './sales';
 export { encodeTicketId, listArrivals, type RecordedScan, type TicketId } from './scans';
 export { toShiftView } from './shifts';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './signers';

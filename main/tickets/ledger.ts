@@ -18,7 +18,17 @@ import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
 import { deriveReserveId, formatOfflineSaleId, listEventNumbers, parseSaleSlot } from './reserves';
-import { findTicketIndex, formatSaleId, listSecrets, type Sale, selectTickets, toBuyResult, toSaleView, toSoldItems } from './sales';
+import {
+  findTicketIndex,
+  formatSaleId,
+  listSecrets,
+  type Sale,
+  selectTickets,
+  toBuyResult,
+  toReserveItem,
+  toSaleView,
+  toSoldItems,
+} from './sales';
 import { commandFingerprint, type Tickets } from './tickets';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
@@ -227,12 +237,9 @@ export class Ledger {
     }
     const payment = resolveBuyPayment(command, order.total, state.venueSettings!.currency);
     if ('ok' in payment) return payment;
-    const items = command.items.map(({ event, category, n }, line) => ({
-      event,
-      category,
-      price: order.lines[line]!.price,
-      tickets: unsoldByEvent.get(event)!.splice(0, n),
-    }));
+    const items = order.lines.map(({ n, ...line }) =>
+      toReserveItem({ ...line, tickets: unsoldByEvent.get(line.pool.spec.id)!.splice(0, n) }),
+    );
     const { requestId, kiosk, clerk, shift = null, secret } = command;
     invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
     const id = formatOfflineSaleId(reserve.id, (this.reserveUsage.get(reserve.id)?.sales ?? 0) + 1);
@@ -411,10 +418,10 @@ export class Ledger {
 
   /** Converts an offline sale to a `Sale`. Returns null if one of its events or categories is not in the applied log yet. */
   private toSale(offlineSale: ReserveSale): Sale | null {
-    const items = offlineSale.items.flatMap(({ event, category, price, tickets }) => {
+    const items = offlineSale.items.flatMap(({ event, category, ...item }) => {
       const pool = this.state().inventory.get(event);
       const categoryIndex = pool?.spec.categories.findIndex(({ id }) => id === category) ?? -1;
-      return pool === undefined || categoryIndex === -1 ? [] : [{ pool, categoryIndex, price, tickets }];
+      return pool === undefined || categoryIndex === -1 ? [] : [{ ...item, pool, categoryIndex }];
     });
     if (items.length < offlineSale.items.length) return null;
     const tickets = items.flatMap((item) => item.tickets);
@@ -455,7 +462,13 @@ function formatItems({ items }: BuyCommand | BuyResult): string {
 
 function toUnreportedResult({ sale, items, payment, shift, remaining }: ReserveSale): BuyResult {
   const total = items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
-  const soldItems = items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets }));
+  const soldItems = items.map(({ event, category, categoryName, tickets }) => ({
+    event,
+    category,
+    categoryName,
+    n: tickets.length,
+    tickets,
+  }));
   return { ok: true, op: 'buy', sale, items: soldItems, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
 }
 

@@ -347,11 +347,11 @@ export class Pool {
   }
 
   /** Returns the index of a category, which may be removed. A category that was lost in a recovery is added back as removed. */
-  ensureCategory(id: string, price: number): number {
+  ensureCategory(category: CategorySpec): number {
     const { categories } = this.spec;
-    const index = categories.findIndex((category) => category.id === id);
+    const index = categories.findIndex(({ id }) => id === category.id);
     if (index !== -1) return index;
-    this.spec = { ...this.spec, categories: [...categories, { id, name: id, price, removed: true }] };
+    this.spec = { ...this.spec, categories: [...categories, { ...category, removed: true }] };
     return categories.length;
   }
 

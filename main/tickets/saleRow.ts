@@ -58,10 +58,12 @@ export interface SaleCriteria {
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
-/** The size in bytes of a sale line, excluding its ranges: event (2), category (2), price (4), number of ranges (2). */
+/** The size in bytes of a sale line, up to its ranges: event (2), category (2), price (4), number of ranges (2). */
 const LINE_ITEM_BYTES = 10;
 /** The size in bytes of a range of ticket numbers: first number (4), count (2). */
 const RANGE_BYTES = 6;
+/** The size in bytes of what lies between a line's ranges and its category's name: the comp flag (1) and the name's length (2). */
+const NAME_HEAD_BYTES = 3;
 
 /** Matches sales against the raw bytes of their rows, without allocating. Scanning 100,000 sales takes about 10 ms. */
 export class SaleMatcher {
@@ -97,6 +99,10 @@ export class SaleMatcher {
   }
 }
 
+function readText(view: DataView, offset: number): string {
+  return decoder.decode(new Uint8Array(view.buffer, view.byteOffset + offset + 2, view.getUint16(offset)));
+}
+
 function equalsText(view: DataView, offset: number, text: Uint8Array): boolean {
   if (view.getUint16(offset) !== text.length) return false;
   for (let index = 0; index < text.length; index += 1) if (view.getUint8(offset + 2 + index) !== text[index]) return false;
@@ -120,6 +126,7 @@ function hasTicket(view: DataView, itemsOffset: number, event: number | undefine
       const first = view.getUint32(offset);
       if (isEventMatch && ticket !== undefined && ticket >= first && ticket < first + view.getUint16(offset + 4)) return true;
     }
+    offset += NAME_HEAD_BYTES + view.getUint16(offset + 1);
   }
   return false;
 }
@@ -135,7 +142,8 @@ export interface SaleReportFields {
     /** The event's index in `Inventory.pools`. */
     readonly event: number;
     /** The category's index within the event. */
-    readonly category: number;
+    readonly categoryIndex: number;
+    readonly categoryName: string;
     readonly tickets: number;
     readonly cents: number;
   }[];
@@ -148,18 +156,20 @@ export function readSaleReportFields({ view, start }: Row): SaleReportFields | n
   invariant(kind !== undefined, 'a sale was paid in no known way');
   const payment = { kind, given: view.getUint32(start + ROW_OFFSETS.payment + 1) };
   const clerkOffset = start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id);
-  const clerk = decoder.decode(new Uint8Array(view.buffer, view.byteOffset + clerkOffset + 2, view.getUint16(clerkOffset)));
+  const clerk = readText(view, clerkOffset);
   const itemsOffset = findLineItemsOffset(view, clerkOffset);
   let offset = itemsOffset + 1;
   const lines = Array.from({ length: view.getUint8(itemsOffset) }, () => {
     const event = view.getUint16(offset);
-    const category = view.getUint16(offset + 2);
+    const categoryIndex = view.getUint16(offset + 2);
     const price = view.getUint32(offset + 4);
     const rangeCount = view.getUint16(offset + 8);
     offset += LINE_ITEM_BYTES;
     let tickets = 0;
     for (let range = 0; range < rangeCount; range += 1, offset += RANGE_BYTES) tickets += view.getUint16(offset + 4);
-    return { event, category, tickets, cents: price * tickets };
+    const categoryName = readText(view, offset + 1);
+    offset += NAME_HEAD_BYTES + view.getUint16(offset + 1);
+    return { event, categoryIndex, categoryName, tickets, cents: price * tickets };
   });
   const hasComps = (view.getUint16(start + ROW_OFFSETS.index) & COMP_FLAG) !== 0;
   return { kiosk: view.getUint8(start + ROW_OFFSETS.kiosk), clerk, at: view.getFloat64(start + ROW_OFFSETS.at), payment, hasComps, lines };

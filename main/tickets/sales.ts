@@ -47,13 +47,18 @@ const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG | HOLD_FLAG | HANDED_IN_FLAG
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
 
-/** One line of a sale: tickets of one category. */
+/**
+ * One line of a sale: tickets of one category. The row stores the category's name, price and comp flag as they were at the sale, so a
+ * later change to the event does not change them. Whatever shows a sale takes them from here, and never from `pool`.
+ */
 export interface SaleItem {
   readonly pool: Pool;
   /** The index of the category in its event's list of categories, including removed ones. */
   readonly categoryIndex: number;
-  /** The price of one ticket at the time of the sale, in cents. */
+  readonly categoryName: string;
+  /** The price of one ticket, in cents. */
   readonly price: number;
+  readonly isComp?: boolean | undefined;
   /** The ticket numbers, in ascending order. */
   readonly tickets: readonly number[];
 }
@@ -354,10 +359,11 @@ export class Sales {
       .u32(sale.shift ?? 0)
       .u32(sale.secret);
     writer.ascii(sale.requestId).text(sale.clerk).u16(ticketCount).zeros(ticketCount).u8(sale.items.length);
-    for (const { pool, categoryIndex, price, tickets } of sale.items) {
+    for (const { pool, categoryIndex, categoryName, price, isComp, tickets } of sale.items) {
       const ranges = toRanges(tickets);
       writer.u16(this.pools.indexOf(pool)).u16(categoryIndex).u32(price).u16(ranges.length);
       for (const [first, count] of ranges) writer.u32(first).u16(count);
+      writer.u8(isComp ? 1 : 0).text(categoryName);
     }
     if (sale.offlineId !== undefined) writer.ascii(sale.offlineId);
     if (sale.comp !== undefined) writer.text(sale.comp.guest).text(sale.comp.approver ?? '');
@@ -396,7 +402,7 @@ export class Sales {
       invariant(pool?.spec.categories[categoryIndex] !== undefined, `sale ${slot}.${index} is of an event that is not here`);
       const price = reader.u32();
       const tickets = Array.from({ length: reader.u16() }, () => expandRange([reader.u32(), reader.u16()])).flat();
-      return { pool, categoryIndex, price, tickets };
+      return { pool, categoryIndex, price, tickets, isComp: reader.u8() === 1, categoryName: reader.text() };
     });
     const payment = computePaymentDetails(kind, given, computeTotal({ items }), this.currency());
     return {
@@ -431,8 +437,8 @@ export class Sales {
 
 const NOTHING_PAID: PaymentDetails = { kind: 'free', given: 0, change: 0, rounding: 0 };
 
-/** Returns the category of an item, with its current name. */
-function findCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
+/** Returns all that a sale may take from today's category: its id, and whether the gate checks the holder's ID. */
+export function findCategory({ pool, categoryIndex }: SaleItem): Pick<CategorySpec, 'id' | 'checkId'> {
   return pool.spec.categories[categoryIndex]!;
 }
 
@@ -475,9 +481,16 @@ export function toSoldItems({ items }: Items): SoldItem[] {
   return items.map((item) => ({
     event: item.pool.spec.id,
     category: findCategory(item).id,
+    categoryName: item.categoryName,
     n: item.tickets.length,
     tickets: item.tickets,
   }));
+}
+
+/** Returns an item in the form in which it travels outside the log: in a ledger, a report of offline sales or a hand-in. */
+export function toReserveItem(item: SaleItem): ReserveSale['items'][number] {
+  const { pool, categoryName, price, isComp, tickets } = item;
+  return { event: pool.spec.id, category: findCategory(item).id, categoryName, price, ...(isComp && { isComp }), tickets: [...tickets] };
 }
 
 export function countTickets({ items }: Items): number {
@@ -531,7 +544,7 @@ export function toSaleView(
   invariant(status !== 'never', `request ${requestId} was never sold`);
   let ticketIndex = 0;
   const items = sale.items.map((item) => {
-    const { pool, price, tickets } = item;
+    const { pool, categoryName, price, tickets } = item;
     const category = findCategory(item);
     const first = ticketIndex;
     ticketIndex += tickets.length;
@@ -544,7 +557,7 @@ export function toSaleView(
       starts: pool.spec.starts ?? null,
       ...(pool.spec.allDay ? { allDay: true as const } : {}),
       category: category.id,
-      categoryName: category.name,
+      categoryName,
       ...(category.checkId ? { checkId: true as const } : {}),
       price,
       tickets,

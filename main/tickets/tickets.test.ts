@@ -366,7 +366,7 @@ describe('the hash chain', () => {
     const buyJson = (id: string) =>
       `{"at":0,"clerk":"operator","issued":0,"items":[{"category":"adult","event":"match","n":2}],"kiosk":1,"op":"buy","requestId":"${id}"}`;
     const results =
-      '[{"items":[{"category":"adult","event":"match","n":2,"tickets":[1,2]}],"ok":true,"op":"buy","payment":{"change":0,"given":2400,"kind":"cash","rounding":0},"remaining":1,"sale":"2.1","shift":null,"slot":2,"total":2400},' +
+      '[{"items":[{"category":"adult","categoryName":"Adult","event":"match","n":2,"tickets":[1,2]}],"ok":true,"op":"buy","payment":{"change":0,"given":2400,"kind":"cash","rounding":0},"remaining":1,"sale":"2.1","shift":null,"slot":2,"total":2400},' +
       '{"message":"","ok":false,"op":"buy","reason":"not_enough","remaining":1}]';
     const hash1 = sha256(`${sha256('quorum-kiosk')} 1 ${bootstrapJson} []`);
     const hash2 = sha256(`${hash1} 2 {"at":0,"commands":[${buyJson('a')},${buyJson('b')}],"kind":"batch"} ${results}`);

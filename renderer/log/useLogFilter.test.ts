@@ -32,7 +32,13 @@ function buy(...events: string[]): LoggedCommand {
 }
 
 function refund(event: string): LoggedCommand {
-  const result = { ok: true as const, sale: '3.1', tickets: [4], items: [{ event, category: 'adult', n: 1, tickets: [4] }], total: 0 };
+  const result = {
+    ok: true as const,
+    sale: '3.1',
+    tickets: [4],
+    items: [{ event, category: 'adult', categoryName: 'Adult', n: 1, tickets: [4] }],
+    total: 0,
+  };
   return {
     requestId: 'c',
     kiosk: 1,
@@ -156,7 +162,7 @@ it.each([
   ['connor oconnor wom', true],
 ])('a search for "%s" finds a refund of tickets 31 to 33: %s', (search, isFound) => {
   const tickets = [31, 32, 33];
-  const items = [{ event: 'match', category: 'adult', n: 3, tickets }];
+  const items = [{ event: 'match', category: 'adult', categoryName: 'Adult', n: 3, tickets }];
   const result = { ok: true as const, sale: '21.1', tickets, items, total: 4_500, refund: { cash: 4_500, card: 0, rounding: 0 } };
   const command = { ...refund('match'), clerk: 'zoe', sale: '21.1', reason: "Women's game, O'Connor", result } as LoggedCommand;
   expect(matchesFilter({ ...entry(2), commands: [command] }, within(null, search), SITE)).toBe(isFound);
@@ -168,7 +174,14 @@ it('searches within the scope, and finds refusals, the sales of a guest, and who
   expect(isFound(buy('match'), within('final', 'sold out'))).toBe(false);
   expect(isFound(refund('match'), within('match', 'smith'))).toBe(false);
   expect(isFound(refund('match'), { ...within('match', 'smith'), guestSales: ['3.1'] })).toBe(true);
-  const sales = [{ sale: '2.1001', requestId: 'o', items: [{ event: 'match', category: 'senior', n: 1, tickets: [4] }], total: 0 }];
+  const sales = [
+    {
+      sale: '2.1001',
+      requestId: 'o',
+      items: [{ event: 'match', category: 'senior', categoryName: 'Senior', n: 1, tickets: [4] }],
+      total: 0,
+    },
+  ];
   const result = { ok: true as const, sales, notes: [] };
   const report: LoggedCommand = { requestId: 'i', kiosk: 1, clerk: 'operator', at: 0, op: 'import', sellers: ['zoe'], result };
   expect(isFound(report, within(null, 'zoe senior 2-1001'))).toBe(true);

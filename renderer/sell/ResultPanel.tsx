@@ -1,6 +1,6 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { PendingSale } from '../../shared/api/checkout';
-import { findLineNames, findName, formatCount, formatOrder, groupByEvent } from '../../shared/api/orderText';
+import { findName, formatCount, formatOrder, groupByEvent } from '../../shared/api/orderText';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
@@ -195,7 +195,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
         {sold.items.length === 1 ? (
           <>
             <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
-            <p>{formatCount(sold.items, findLineNames(sold.items[0]!, view.events).categoryName)}</p>
+            <p>{formatCount(sold.items, sold.items[0]!.categoryName)}</p>
             <p className="note">
               <EventName name={findName(view.events, sold.items[0]!.event)} school={school} />
             </p>
@@ -239,7 +239,7 @@ function SoldItems({ items, events, school }: { items: readonly SoldItem[]; even
       <ul>
         {items.map((item) => (
           <li key={item.category} className="strip">
-            <span className="truncate">{formatCount([item], findLineNames(item, events).categoryName)}</span>{' '}
+            <span className="truncate">{formatCount([item], item.categoryName)}</span>{' '}
             <strong className="truncate">{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
           </li>
         ))}

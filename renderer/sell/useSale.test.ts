@@ -103,7 +103,7 @@ describe('after a reload', () => {
       total: 2400,
       payment,
       tickets: [4, 5],
-      items: [{ event: 'demo', category: 'adult', n: 2, tickets: [4, 5] }],
+      items: [{ event: 'demo', category: 'adult', categoryName: 'Adult', n: 2, tickets: [4, 5] }],
     });
   });
 });

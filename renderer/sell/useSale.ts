@@ -79,7 +79,7 @@ export function toCompletedSale(view: SaleView): CompletedSale {
     // The change due was calculated for the whole sale, so hide it after a partial refund.
     payment: hasRefunds ? { ...payment, change: 0 } : payment,
     tickets: items.flatMap(({ tickets }) => tickets),
-    items: items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets })),
+    items: items.map(({ event, category, categoryName, tickets }) => ({ event, category, categoryName, n: tickets.length, tickets })),
   };
 }
 

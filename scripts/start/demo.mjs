@@ -24,7 +24,7 @@ const LIST_NAME = 'Online presale';
 /** How long an event without an end lasts at most: a whole day on which the clocks go back. */
 const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
 /** As in shared/constants.ts. */
-const DATA_FORMAT = 17;
+const DATA_FORMAT = 18;
 
 /** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
 export function appHomeFolder() {

@@ -6,6 +6,7 @@ import type { ShiftAction } from '../commands/shift';
 import type { EventState } from '../domain/events';
 import { formatMoney } from '../domain/money';
 import type { TicketNumbers } from '../domain/reserves';
+import type { SoldItem } from '../domain/sales';
 import type { DrawerCount } from '../domain/shifts';
 import type { CategorySpec } from '../domain/site';
 import { computeTakings, type Takings } from '../domain/takings';
@@ -40,8 +41,13 @@ const money = (cents: number, site: Pick<SiteContext, 'currency' | 'messages'>) 
 /** The formatters for all commands. To add a command, add an entry here and add its texts to each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    formatCommand: ({ items, guest }, texts, site) =>
-      joinParts(guest !== undefined && site.messages.comps.for(guest), texts.buy(describeItems(items, site))),
+    // An order that was not sold has only ids, so it gets today's names.
+    formatCommand: ({ items, guest }, _texts, site) =>
+      describeBuy(
+        items.map((item) => ({ ...item, ...findLineNames(item, site.events) })),
+        guest,
+        site,
+      ),
     formatResult: (result, texts, site) =>
       `${texts.sale(result.sale)}, ${describePayment(result, site)}, ${formatItemNumbers(result.items, texts)}`,
   },
@@ -151,10 +157,11 @@ export function listSupersededSales({ result }: LoggedCommand): readonly string[
   return 'notes' in result ? result.notes.flatMap((note) => (note.kind === 'replaced' ? [note.other] : [])) : [];
 }
 
-/** Like `describeCommand`, but names a report of offline sales by those sales. */
+/** Like `describeCommand`, but describes the sales that were made, also those in a report of offline sales. */
 export function describeLoggedCommand(command: LoggedCommand, site: SiteContext): string {
+  if (command.op === 'buy' && command.result.ok) return describeBuy(command.result.items, command.guest, site);
   const sales = listNewSales(command);
-  if (command.op === 'buy' || sales.length === 0) return describeCommand(command, site);
+  if (sales.length === 0) return describeCommand(command, site);
   return joinParts(
     site.messages.commands.soldOffline(sales.map(formatId).join(', ')),
     ...listSupersededSales(command).map(site.messages.commands.superseded),
@@ -216,10 +223,16 @@ export function eventName(id: string, { events }: SiteContext): string {
   return findName(events, id);
 }
 
-/** Describes the items of a `buy` command, in the same format that the Sales screen uses for a sale. */
-function describeItems(items: CommandView<'buy'>['items'], { events, messages }: SiteContext): string {
+type NamedLine = Pick<SoldItem, 'event' | 'categoryName' | 'n'>;
+
+function describeBuy(items: readonly NamedLine[], guest: string | undefined, site: SiteContext): string {
+  return joinParts(guest !== undefined && site.messages.comps.for(guest), site.messages.commands.buy(describeItems(items, site)));
+}
+
+/** Describes the items of an order or a sale, in the same format that the Sales screen uses for a sale. */
+function describeItems(items: readonly NamedLine[], { events, messages }: SiteContext): string {
   // The tickets have no numbers yet. Placeholders will do, because `formatSoldItems` only counts them.
-  const named = items.map((item) => ({ ...item, ...findLineNames(item, events), tickets: Array<number>(item.n).fill(0) }));
+  const named = items.map((item) => ({ ...item, eventName: findName(events, item.event), tickets: Array<number>(item.n).fill(0) }));
   if (!spansSeveralEvents(items)) return formatSoldItems(named, messages);
   // A row may have room for only the first event, so it begins with the whole.
   const count = items.reduce((sum, { n }) => sum + n, 0);

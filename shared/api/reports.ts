@@ -82,6 +82,7 @@ export interface CompRow extends Comp {
 export interface EventFigures extends SalesFigures, ReportedEvent {
   readonly capacity: number;
   readonly remaining: number;
+  /** One row for each name under which tickets were sold. `category` is the id that had the name first. */
   readonly categories: readonly (SalesFigures & { readonly category: string; readonly name: string })[];
 }
 

@@ -95,7 +95,10 @@ export const reserveSaleSchema = z.strictObject({
       z.strictObject({
         event: nameIdSchema,
         category: nameIdSchema,
+        /** The category's name, price and comp flag at the time of the sale. */
+        categoryName: categorySchema.shape.name,
         price: categorySchema.shape.price,
+        isComp: z.literal(true).optional(),
         tickets: z.array(ticketNumberSchema).min(1).max(MAX_TICKETS_PER_BUY),
       }),
     )

@@ -4,6 +4,8 @@ import { matchesSearch } from './search';
 export interface SoldItem {
   readonly event: string;
   readonly category: string;
+  /** The category's name at the time of the sale. */
+  readonly categoryName: string;
   /** The number of tickets. */
   readonly n: number;
   readonly tickets: readonly number[];

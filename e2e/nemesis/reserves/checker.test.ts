@@ -7,7 +7,7 @@ import { checkReserveHistory } from './checker';
 const event = 'match';
 const EVENTS = [{ id: event, name: 'Match', capacity: 6, categories: [{ id: 'adult', name: 'Adult', price: 100 }] }];
 
-const items = (...tickets: number[]) => [{ event, category: 'adult', n: tickets.length, tickets }];
+const items = (...tickets: number[]) => [{ event, category: 'adult', categoryName: 'Adult', n: tickets.length, tickets }];
 const sale = (name: string, requestId: string, ...tickets: number[]) => ({
   sale: name,
   requestId,

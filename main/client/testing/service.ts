@@ -43,7 +43,7 @@ export function soldResponse(request: Request, ticket = 1): Response {
     sale: `${ticket + 1}.1`,
     event: 'match',
     tickets: [ticket],
-    items: [{ event: 'match', category: 'adult', n: 1, tickets: [ticket] }],
+    items: [{ event: 'match', category: 'adult', categoryName: 'Adult', n: 1, tickets: [ticket] }],
     total: 1_200,
     payment: { kind: 'cash', given: 1_200, change: 0, rounding: 0 },
     shift: null,

@@ -150,7 +150,7 @@ export async function writeOfflineFolder(folder: string, count: number, reported
       secret: index + 1,
       payment: { kind: 'cash', given: 1200, change: 0, rounding: 0 },
       remaining: 0,
-      items: [{ event: 'match', category: 'adult', price: 1200, tickets: [index + 1] }],
+      items: [{ event: 'match', category: 'adult', categoryName: 'Adult', price: 1200, tickets: [index + 1] }],
     }),
   );
   const { entries } = makeHistory(2 + reportedCount, (slot) => {

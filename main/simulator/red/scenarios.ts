@@ -288,7 +288,7 @@ export function handInRefunds(): void {
   const reversal = { ...stamp, ticketIndexes: [0], status: 'void' as const, shift: null, approver: null, reason: null };
   const handIn = (requestId: string, id: string, numbers: number[]) => {
     const payment = { kind: 'card' as const, given: 1_200 * numbers.length, change: 0, rounding: 0 };
-    const items = [{ event: 'match', category: 'adult', price: 1_200, tickets: numbers }];
+    const items = [{ event: 'match', category: 'adult', categoryName: 'Adult', price: 1_200, tickets: numbers }];
     const sale = { ...stamp, sale: id, requestId: id, shift: null, secret: 7, payment, remaining: 0, items };
     const history = { reversals: [reversal], admissions: numbers.length > 1 ? [{ ...stamp, ticketIndex: 1 }] : [] };
     apply(batch({ op: 'import', ...stamp, requestId, issued: 0, sale, history }));

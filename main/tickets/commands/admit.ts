@@ -12,6 +12,7 @@ import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknown
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../reserves';
 import { SaleMatcher } from '../saleRow';
 import {
+  findCategory,
   findTicketIndex,
   formatSaleId,
   listReplacements,
@@ -444,7 +445,6 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
 }
 
 /** Returns the name of the ticket's category, such as "Student", if the gate must check the holder's ID. Otherwise it returns null. */
-export function findIdCheckCategory({ pool, categoryIndex }: Pick<SaleItem, 'pool' | 'categoryIndex'>): string | null {
-  const { name, checkId } = pool.spec.categories[categoryIndex]!;
-  return checkId ? name : null;
+export function findIdCheckCategory(item: SaleItem): string | null {
+  return findCategory(item).checkId ? item.categoryName : null;
 }

@@ -93,7 +93,7 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
       comp = { guest: command.guest, approver: command.approver ?? null };
     }
     quantities.set(pool, (quantities.get(pool) ?? 0) + n);
-    lines.push({ pool, categoryIndex, price, n });
+    lines.push({ pool, categoryIndex, categoryName: name, price, isComp, n });
     total += price * n;
   }
   return { quantities, lines, total, comp };

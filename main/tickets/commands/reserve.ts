@@ -184,9 +184,10 @@ function recordOfflineSale(
   const recordedId = sales.deriveRecordedId(offlineSale);
   const { requestId, notes } = chooseRequestId(state, offlineSale, recordedId, slot, index);
   let firstIndex = 0;
-  const items = offlineSale.items.map(({ event, category, price, tickets }) => {
+  const items = offlineSale.items.map(({ event, category, ...item }) => {
+    const { categoryName, price, tickets } = item;
     const pool = inventory.get(event)!;
-    const categoryIndex = pool.ensureCategory(category, price);
+    const categoryIndex = pool.ensureCategory({ id: category, name: categoryName, price });
     const { capacity } = pool.spec;
     const taken = tickets.filter((_, position) => !released.includes(firstIndex + position));
     firstIndex += tickets.length;
@@ -196,7 +197,7 @@ function recordOfflineSale(
       if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: formatSaleId(other), event, number });
     }
     if (pool.spec.capacity > capacity) notes.push({ kind: 'capacity_raised', sale: recordedId, event });
-    return { pool, categoryIndex, price, tickets };
+    return { ...item, pool, categoryIndex };
   });
   // Check that the shift number still refers to a shift at this kiosk. A recovery may have discarded the original shift, and the
   // number may have been reused since.

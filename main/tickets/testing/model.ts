@@ -36,6 +36,8 @@ export interface ResultVersion extends Position {
 interface Ticket {
   readonly event: string;
   readonly category: string;
+  /** The category's name at the time of the sale. */
+  readonly categoryName: string;
   readonly number: number;
   /** The ticket's price in cents. */
   readonly price: number;
@@ -362,7 +364,10 @@ export class Model {
     }
     const id = this.newId();
     const owner = command.own && this.members.get(kiosk);
-    const soldItems = items.map((item) => ({ ...item, price: this.category(item).price, tickets: this.event(item).sell(item.n, id) }));
+    const soldItems = items.map((item) => {
+      const { name, price } = this.category(item);
+      return { ...item, categoryName: name, price, tickets: this.event(item).sell(item.n, id) };
+    });
     const sale = this.addSale(
       { id, requestId, kiosk, offline: false, owner, shift, payment },
       soldItems,
@@ -378,8 +383,8 @@ export class Model {
     remaining: number,
   ): ModelSale {
     const { id, payment, shift } = fields;
-    const tickets = items.flatMap(({ event, category, price, tickets: numbers }, item) =>
-      numbers.map((number) => ({ event, category, number, price, item, claims: 0, returned: false })),
+    const tickets = items.flatMap(({ event, category, categoryName, price, tickets: numbers }, item) =>
+      numbers.map((number) => ({ event, category, categoryName, number, price, item, claims: 0, returned: false })),
     );
     for (const ticket of tickets) this.category(ticket).sold += 1;
     const total = totalPrice(tickets);
@@ -536,7 +541,7 @@ export class Model {
     const isUnreported = sale === undefined && this.events.get(event)?.lent.has(number) === true;
     if (ticket === undefined && !isUnreported) return refuse('unknown_sale');
     if (ticket?.replaced !== undefined && ticket.replaced.secret !== command.secret) return refuse('replaced');
-    const check = ticket !== undefined && this.category(ticket).checkId ? this.category(ticket).name : null;
+    const check = ticket !== undefined && this.category(ticket).checkId ? ticket.categoryName : null;
     return {
       revoked: ticket?.returned ? refuseReversedSale(sale) : null,
       fields: { sale: command.sale, check, unreported: isUnreported || undefined },
@@ -963,15 +968,15 @@ export function listTickets(items: readonly TicketNumbers[]): { event: string; n
   return items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
 }
 
-function fingerprintItems(items: readonly Omit<SoldItem, 'tickets'>[]): string {
+function fingerprintItems(items: readonly Omit<SoldItem, 'categoryName' | 'tickets'>[]): string {
   return items.map(({ n, event, category }) => `${n} ${event}/${category}`).join(' + ');
 }
 
 function toItems(tickets: readonly Ticket[]): SoldItem[] {
   return [...new Set(tickets.map(({ item }) => item))].map((index) => {
     const group = tickets.filter(({ item }) => item === index);
-    const { event, category } = group[0]!;
-    return { event, category, n: group.length, tickets: group.map(({ number }) => number) };
+    const { event, category, categoryName } = group[0]!;
+    return { event, category, categoryName, n: group.length, tickets: group.map(({ number }) => number) };
   });
 }
 
