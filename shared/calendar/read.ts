@@ -1,10 +1,10 @@
 import ICAL from 'ical.js';
 import { DAY_MS, EVENT_NAME_LENGTH_MAX, UID_LENGTH_MAX } from '../constants';
-import { fromWallClock, toLocalIso, toWallClock } from '../domain/day';
+import { groupBy } from '../domain/groupBy';
 import { checkFileSize } from '../domain/importFiles';
 import { appError } from '../i18n/messages';
 import { type Calendar, type CalendarEntry, formatGeneratedUidPrefix } from './entry';
-import { findTimeZone } from './timeZones';
+import { type CalendarTime, CalendarTimes, parseTime, toEpoch, toIcalTime } from './times';
 
 const ENTRIES_MAX = 5_000;
 /** How far into the future a recurring event without an end is expanded. */
@@ -44,15 +44,6 @@ const HTML_ENTITIES = new Map(
 const COMBINING_ACCENTS = new Map(
   Object.entries({ grave: '\u0300', acute: '\u0301', circ: '\u0302', tilde: '\u0303', uml: '\u0308', cedil: '\u0327' }),
 );
-
-/** A date or time as the calendar gives it. */
-interface CalendarTime {
-  /** The wall-clock time, expressed as ms since 1970 as if it were UTC. See `toWallClock`. */
-  readonly wallClockMs: number;
-  readonly isDate: boolean;
-  /** Converts a wall-clock time to ms since 1970, using the time zone that the calendar gives for this value. */
-  readonly toEpoch: (wall: number) => number;
-}
 
 /**
  * Parses an iCalendar file. A malicious file can make this function loop forever, so the caller must abort it after `CALENDAR_TIMEOUT_MS`,
@@ -127,18 +118,15 @@ function repairLine(line: string): string | null {
 /** Converts the VEVENTs of one VCALENDAR to entries. */
 class EntryReader {
   readonly events: readonly ICAL.Component[];
-  /** The VEVENTs that override a single occurrence of a recurring event, grouped by UID. */
-  private readonly exceptions = new Map<string, ICAL.Component[]>();
-  private readonly zones = new Map<string, CalendarTime['toEpoch']>();
-  /** The time zone for times that don't specify one. */
-  private readonly defaultZone: string;
+  private readonly eventsByUid: ReadonlyMap<string, readonly ICAL.Component[]>;
+  private readonly times: CalendarTimes;
 
   constructor(
-    private readonly calendar: ICAL.Component,
-    private readonly siteZone: string,
+    calendar: ICAL.Component,
+    siteZone: string,
     private readonly now: number,
   ) {
-    this.defaultZone = findTimeZone(readText(calendar, 'x-wr-timezone')) ?? siteZone;
+    this.times = new CalendarTimes(calendar, readText(calendar, 'x-wr-timezone'), siteZone);
     // A file may hold several revisions of an event. Only the latest counts.
     const all = calendar.getAllSubcomponents('vevent').map((event) => ({
       event,
@@ -150,124 +138,77 @@ class EntryReader {
     this.events = all
       .filter(({ key, name, sequence }) => key === ',' || sequence === latest.get(key)!.sequence || name !== latest.get(key)!.name)
       .map(({ event }) => event);
-    for (const event of this.events.filter((candidate) => candidate.hasProperty('recurrence-id')))
-      this.exceptions.set(readText(event, 'uid'), [...(this.exceptions.get(readText(event, 'uid')) ?? []), event]);
+    this.eventsByUid = new Map(groupBy(this.events, readUid).map((group) => [readUid(group[0]!), group]));
   }
 
   /** Yields an entry for each occurrence of an event. @throws Error if the event is unreadable */
   *read(event: ICAL.Component): Generator<CalendarEntry> {
-    const [start] = this.readTimes(event, 'dtstart');
+    const { start, durationMs } = this.readSpan(event);
     const name = readName(event);
-    if (start === undefined || name === '') throw new Error('an event needs a name and a start');
+    if (name === '') throw new Error('an event needs a name');
     // Skip a bye (a week without a game), which some feeds list as if it were a game.
     if (/\b(vs\.?|at) bye( week)?$/i.test(name)) return;
-    const uid = readText(event, 'uid');
-    const description = readRawValue(event, 'description');
-    const details = { name, place: truncate(readText(event, 'location')), ...readCancellation(event, description) };
-    const durationMs = this.readDurationMs(event, start);
-    const isTimeTba = /\bTB[AD]\b/.test(`${name} ${description}`);
-    const [replaced] = this.readTimes(event, 'recurrence-id');
-    const isSeries = replaced === undefined && (event.hasProperty('rrule') || event.hasProperty('rdate'));
-    for (const date of isSeries ? this.expandSeries(event, start) : [start]) {
-      const dateInSeries = isSeries ? date : replaced;
-      const suffix = dateInSeries === undefined || uid === '' ? '' : `/${this.toSiteDay(dateInSeries)}`;
-      yield { uid: uid + suffix, ...details, ...this.toTimes(date, durationMs, isTimeTba) };
+    const uid = readUid(event);
+    const details = { name, place: truncate(readText(event, 'location')), ...readCancellation(event) };
+    const relatives = this.eventsByUid.get(uid)!;
+    const [replaced] = this.times.read(event, 'recurrence-id');
+    // An occurrence is known by its day in the series, even after it has been moved or has got a time.
+    const seriesStart = replaced === undefined ? start : this.readSpan(relatives.find(isSeries) ?? event).start;
+    for (const time of isSeries(event) ? this.expandSeries(event, start, relatives) : [start]) {
+      const day = uid !== '' && (replaced || isSeries(event)) ? this.times.toDay(replaced ?? time, seriesStart) : null;
+      const suffix = day === null ? '' : `/${new Date(day).toISOString().slice(0, 10)}`;
+      yield { uid: uid + suffix, ...details, ...this.times.toSiteTimes(time, durationMs) };
     }
   }
 
-  /** Yields the occurrences of a recurring event from today on, skipping any that are excluded or overridden. */
-  private *expandSeries(event: ICAL.Component, start: CalendarTime): Generator<CalendarTime> {
-    const replaced = (this.exceptions.get(readText(event, 'uid')) ?? []).flatMap((other) => this.readTimes(other, 'recurrence-id'));
-    const excluded = new Set([...this.readTimes(event, 'exdate'), ...replaced].map((time) => this.toSiteDay(time)));
-    const isWanted = (date: CalendarTime) => date.wallClockMs > this.now - 2 * DAY_MS && !excluded.has(this.toSiteDay(date));
+  /**
+   * Yields the occurrences of a recurring event from today on, skipping any that are excluded, or replaced by one of `relatives`. ical.js
+   * expands only the rule: its `RecurExpansion` compares dates with times as if both were in UTC, and misses some EXDATEs.
+   */
+  private *expandSeries(event: ICAL.Component, start: CalendarTime, relatives: readonly ICAL.Component[]): Generator<CalendarTime> {
+    const toDay = (time: CalendarTime) => this.times.toDay(time, start);
+    const replaced = relatives.flatMap((other) => this.times.read(other, 'recurrence-id'));
+    const excluded = new Set([...this.times.read(event, 'exdate'), ...replaced].map(toDay));
+    const isWanted = (time: CalendarTime) => time.wallClockMs > this.now - 2 * DAY_MS && !excluded.has(toDay(time));
     const rule = event.getFirstPropertyValue('rrule');
     if (rule !== null && !(rule instanceof ICAL.Recur)) throw new Error('invalid rule');
-    yield* [start, ...this.readTimes(event, 'rdate')].filter(isWanted);
+    const added = this.times.read(event, 'rdate').map((time) => (start.isDate ? { ...start, wallClockMs: toDay(time) } : time));
+    yield* [start, ...added].filter(isWanted);
     if (rule === null) return;
-    // Check the rule's end date (UNTIL) here. It may be in UTC, and ical.js can't compare that with the wall-clock times we pass to it.
-    const until = rule.until && this.parseTime(rule.until.toString(), start.toEpoch);
-    const last = until
-      ? until.toEpoch(until.wallClockMs + (until.isDate ? DAY_MS - 1 : 0))
-      : rule.count
-        ? Infinity
-        : this.now + RECURRENCE_HORIZON_MS;
+    const until = rule.until && parseTime(rule.until.toString(), start.zone);
+    let last = rule.count ? Infinity : this.now + RECURRENCE_HORIZON_MS;
+    if (until) last = until.isDate || start.isDate ? start.zone(toDay(until) + DAY_MS) - 1 : toEpoch(until);
     rule.until = null;
     const iterator = rule.iterator(toIcalTime(start.wallClockMs));
     for (let next = iterator.next(); next; next = iterator.next()) {
-      const date = { ...start, wallClockMs: next.toUnixTime() * 1_000 };
-      if (date.wallClockMs > last - DAY_MS && date.toEpoch(date.wallClockMs) > last) return;
-      if (date.wallClockMs > start.wallClockMs && isWanted(date)) yield date;
+      const time = { ...start, wallClockMs: next.toUnixTime() * 1_000 };
+      if (time.wallClockMs > last - DAY_MS && toEpoch(time) > last) return;
+      if (time.wallClockMs > start.wallClockMs && isWanted(time)) yield time;
     }
   }
 
-  /** Returns how long an event lasts, in ms, or 0 if it has neither an end nor a duration. */
-  private readDurationMs(event: ICAL.Component, start: CalendarTime): number {
-    const [end] = this.readTimes(event, 'dtend');
-    if (end !== undefined)
-      return start.isDate ? end.wallClockMs - start.wallClockMs : end.toEpoch(end.wallClockMs) - start.toEpoch(start.wallClockMs);
+  /**
+   * Returns an event's start, and how long it lasts, in ms, or 0 if it doesn't say. However the file writes an all-day event, its start is
+   * a date from here on.
+   */
+  private readSpan(event: ICAL.Component): { readonly start: CalendarTime; readonly durationMs: number } {
+    const [start] = this.times.read(event, 'dtstart');
+    if (start === undefined) throw new Error('an event needs a start');
+    const [end] = this.times.read(event, 'dtend');
     const duration = readText(event, 'duration');
-    return /^\+?P.*\d/.test(duration) ? ICAL.Duration.fromString(duration).toSeconds() * 1_000 : 0;
-  }
-
-  private toTimes(start: CalendarTime, durationMs: number, isTimeTba: boolean): Pick<CalendarEntry, 'starts' | 'ends' | 'allDay'> {
-    const format = (at: number) => toLocalIso(at, this.siteZone);
-    const hasEnd = durationMs >= 60_000 && durationMs <= RECURRENCE_HORIZON_MS;
-    const days = Math.round(durationMs / DAY_MS);
-    // Some calendars represent an all-day event as starting at midnight, either in their own time zone or in the site's.
-    const isWholeDays = days >= 1 && durationMs === days * DAY_MS;
-    let midnight = start.wallClockMs;
-    if (!start.isDate && !(midnight % DAY_MS === 0 && isWholeDays)) {
-      const at = start.toEpoch(start.wallClockMs);
-      midnight = toWallClock(at, this.siteZone);
-      const isAllDay = midnight % DAY_MS === 0 && (isTimeTba || !hasEnd || days >= 1);
-      if (!isAllDay) return { starts: format(at), ...(hasEnd ? { ends: format(at + durationMs) } : {}) };
+    const statedMs = /^\+?P.*\d/.test(duration) ? ICAL.Duration.fromString(duration).toSeconds() * 1_000 : 0;
+    if (!start.isDate && !/^true$/i.test(readText(event, 'x-microsoft-cdo-alldayevent'))) {
+      const durationMs = end === undefined ? statedMs : toEpoch(end) - toEpoch(start);
+      const isTimeTba = /\bTB[AD]\b/.test(`${readName(event)} ${readRawValue(event, 'description')}`);
+      if (!this.times.isAllDay(start, durationMs, isTimeTba)) return { start, durationMs };
     }
-    const formatDay = (day: number) => format(fromWallClock(midnight + day * DAY_MS, this.siteZone));
-    return { starts: formatDay(0), allDay: true, ...(hasEnd && days > 1 ? { ends: formatDay(days) } : {}) };
-  }
-
-  private toSiteDay({ wallClockMs, isDate, toEpoch }: CalendarTime): string {
-    return new Date(isDate ? wallClockMs : toWallClock(toEpoch(wallClockMs), this.siteZone)).toISOString().slice(0, 10);
-  }
-
-  private readTimes(event: ICAL.Component, name: string): CalendarTime[] {
-    return event.getAllProperties(name).flatMap((property) => {
-      const [, { tzid }, , ...values] = property.toJSON();
-      return values.map((value: unknown) => this.parseTime(String(value), (wall) => this.findZone(tzid || this.defaultZone)(wall)));
-    });
-  }
-
-  /**
-   * Parses a date or time string from ical.js. Unlike ical.js's own parser, it accepts a date without `VALUE=DATE`, and it throws for an
-   * impossible date such as February 30.
-   */
-  private parseTime(text: string, toEpoch: CalendarTime['toEpoch']): CalendarTime {
-    const [, date, time, utc] = /^(2\d{3}-\d\d-\d\d|19\d\d-\d\d-\d\d)(?:T(\d\d:\d\d):\d{0,2}(Z)?)?/.exec(text) ?? [];
-    const wallClockMs = Date.parse(`${date}T${time ?? '00:00'}:00Z`);
-    if (new Date(wallClockMs).toISOString().slice(0, 10) !== date) throw new Error('no such date');
-    return { wallClockMs, isDate: time === undefined, toEpoch: utc === undefined ? toEpoch : (utcTime) => utcTime };
-  }
-
-  /**
-   * Returns a function that converts wall-clock times in the zone `tzid` to ms since 1970.
-   * @throws Error if the zone is neither well known nor defined in the file
-   */
-  private findZone(tzid: string): CalendarTime['toEpoch'] {
-    if (!this.zones.has(tzid)) {
-      const own = this.calendar.getTimeZoneByID(tzid);
-      const hasRules = Boolean(own?.component.getFirstSubcomponent());
-      // Prefer the file's own definition of the zone, except for IANA zones such as America/Denver. Files often define those with
-      // incomplete or outdated rules.
-      const known = hasRules && !tzid.includes('/') ? null : findTimeZone(tzid);
-      if (known === null && !hasRules) throw new Error('unknown time zone');
-      this.zones.set(tzid, (wall) => (known === null ? wall - own.utcOffset(toIcalTime(wall)) * 1_000 : fromWallClock(wall, known)));
-    }
-    return this.zones.get(tzid)!;
+    const date = this.times.toDate(start);
+    return { start: date, durationMs: end === undefined ? statedMs : this.times.toDay(end, date, DAY_MS / 2) - date.wallClockMs };
   }
 }
 
-function toIcalTime(wall: number): ICAL.Time {
-  return ICAL.Time.fromDateTimeString(new Date(wall).toISOString().slice(0, 19));
+function isSeries(event: ICAL.Component): boolean {
+  return !event.hasProperty('recurrence-id') && (event.hasProperty('rrule') || event.hasProperty('rdate'));
 }
 
 function readRawValue(component: ICAL.Component, name: string): string {
@@ -276,6 +217,10 @@ function readRawValue(component: ICAL.Component, name: string): string {
 
 function readText(component: ICAL.Component, name: string): string {
   return cleanText(readRawValue(component, name));
+}
+
+function readUid(event: ICAL.Component): string {
+  return readText(event, 'uid');
 }
 
 function readSummary(event: ICAL.Component): string {
@@ -304,11 +249,11 @@ function removeCancelledRemark(summary: string): string {
  * Finds out whether a game is cancelled or postponed. The standard has no status for a postponed game, so feeds may give it the status
  * CANCELLED. A remark in the name therefore counts first, then one in the description, and then the status.
  */
-function readCancellation(event: ICAL.Component, description: string): Pick<CalendarEntry, 'cancelled' | 'postponed'> {
+function readCancellation(event: ICAL.Component): Pick<CalendarEntry, 'cancelled' | 'postponed'> {
   const summary = readSummary(event);
   const remark =
     (removeCancelledRemark(summary) === summary ? undefined : findRemark(summary)) ??
-    CANCELLED_IN_DESCRIPTION.exec(description)?.[0] ??
+    CANCELLED_IN_DESCRIPTION.exec(readRawValue(event, 'description'))?.[0] ??
     /^(cancell?ed|postponed)$/i.exec(readText(event, 'status'))?.[0];
   if (remark === undefined) return {};
   return POSTPONED_WORDS.test(remark.toLowerCase()) ? { postponed: true } : { cancelled: true };
