@@ -1,5 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
+import { toDateTimeInput } from '../shared/domain/day';
+import { compileZones, ZIC_OBSTACLE } from '../shared/testing/zoneFiles';
 import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
 import { Namespace } from './harness/namespace';
@@ -13,16 +15,24 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
 }) => {
   const clockLibrary = findClockLibrary();
   test.skip(clockLibrary === null, 'needs libfaketime');
+  test.skip(ZIC_OBSTACLE !== null, ZIC_OBSTACLE ?? '');
   const mounts = await Namespace.open();
   if (typeof mounts === 'string') return test.skip(true, mounts);
   try {
     // Kiosk 1 has lost its printer, the clock of kiosk 2 is an hour ahead, and the disk of kiosk 3 is nearly full.
-    await cluster.editSite((site) => ({ ...site, events: site.events.map((event) => ({ ...event, keep: 5 })) }));
+    // The system of kiosk 2 also has other rules for British Columbia than its runtime, and that of kiosk 3 has the same.
+    const timeZone = 'America/Vancouver';
+    const starts = `${new Date().getFullYear() + 2}-01-09T19:00:00-07:00`;
+    const futures = toDateTimeInput(starts, timeZone).endsWith('18:00')
+      ? (['changing', 'fixed'] as const)
+      : (['fixed', 'changing'] as const);
+    const [sameRules, otherRules] = futures.map((future) => ({ TZDIR: compileZones(path.join(cluster.folder, future), future) }));
+    await cluster.editSite((site) => ({ ...site, timeZone, events: site.events.map((event) => ({ ...event, starts, keep: 5 })) }));
     const clock = await FakeClock.create(clockLibrary!, path.join(cluster.folder, 'clock'));
     await clock.setOffset(3_600);
     await mounts.run('mkdir $1; mount -t tmpfs -o size=100m,mode=0700 none $1', cluster.dataFolder(3));
-    cluster.launch(2, { env: clock.environment });
-    cluster.launch(3, { wrapper: mounts.commandPrefix });
+    cluster.launch(2, { env: { ...clock.environment, ...otherRules } });
+    cluster.launch(3, { wrapper: mounts.commandPrefix, env: { ...sameRules } });
     const { app, page } = await cluster.open(1);
     await cluster.waitUntilSelling(1);
     await createManager(page, 'Maria', '4711');
@@ -33,6 +43,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await expect(check(1, 'printer')).toContainText('The front printer: Ready');
     await cups.kill();
     await expect(check(2, 'clock')).toContainText(/60 min ahead of the others.*automatic date and time/);
+    await expect(check(2, 'timeZone')).toContainText(/:00.* in Quorum Kiosk, but .*:00.* by the computer’s rules.*Update Quorum Kiosk/);
     await expect(check(3, 'disk')).toContainText(/MB free.*Delete other files/);
     await expect(check(2, 'reserve')).toContainText('6 tickets');
     await expect(site).toContainText(/Not ready yet.*No kiosk has reported a backup/);
@@ -44,6 +55,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await cluster.askUntilOk(2, { op: 'backups', target });
     await expect(site.locator('[data-check=backups]')).toContainText(/Last one \d+ s ago, at kiosk 2.*own disk/);
     await expect(check(1, 'printer')).toContainText(/Can’t be reached.*Check that it is on and connected/);
+    await expect(check(3, 'timeZone')).toHaveCount(0);
     await resize(app, page, 1440, 810);
     await auditScreen(page, 'faults');
 

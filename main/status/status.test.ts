@@ -11,6 +11,7 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
   const deps = {
     engine: { ...blocked, tickets: new Tickets(), escrow: { ledger }, config: { dataFolder: '.' } },
     driver: { now: () => 0, view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },
+    files: { site: VENUE_SETTINGS },
     history: { firstSlot: 1 },
     backups: { state: { target: null } },
     incidents: { report: () => ({ rows: [], marks: [] }) },

@@ -22,6 +22,7 @@ import { findClockWarning } from './clockWarning';
 import { FaultFilter } from './faults';
 import type { Incidents } from './incidents';
 import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
+import { listComingTimes, TimeZoneRules } from './timeZoneRules';
 import { buildClusterView, listFaults } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
 
@@ -82,6 +83,10 @@ export class Status {
   private printer: PrinterSummary | null = null;
   private failure: Failure | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
+  private readonly timeZoneRules = new TimeZoneRules(
+    () => [getVenueSettings(this.deps).timeZone, listComingTimes(this.deps.engine.tickets.events(), this.deps.engine.siteTime)],
+    (line) => this.deps.log(line),
+  );
   private readonly faultFilter: FaultFilter;
 
   constructor(
@@ -140,6 +145,7 @@ export class Status {
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
       isClockInDoubt: clockDispute?.wrong.length === 0,
+      timeZoneMismatch: this.timeZoneRules.read(),
       disk: isDiskStalled ? 'silent' : this.disk.read(),
       failure: this.failure,
       printer: this.printer,

@@ -1,9 +1,12 @@
 import { z } from 'zod';
-import { MAX_LISTS } from '../constants';
+import { EVENT_NAME_LENGTH_MAX, MAX_LISTS } from '../constants';
 import { FAILURES } from '../domain/faults';
 import { incidentReportSchema } from '../domain/incidents';
 import { listIdSchema } from '../domain/lists';
 import { PRINTER_STATES } from './printing';
+
+/** A time in ms since 1970, in the range of a `Date`. */
+const timeSchema = z.int().min(-8.64e15).max(8.64e15);
 
 /** The status that a kiosk sends to the other kiosks. It plays no part in consensus. */
 export const kioskReportSchema = z.object({
@@ -18,6 +21,11 @@ export const kioskReportSchema = z.object({
   clockOffMs: z.int(),
   /** True if the kiosks' clocks disagree, and it is not clear which is wrong. */
   isClockInDoubt: z.boolean(),
+  /**
+   * The first coming event about whose time the time zone rules of the kiosk's program and of its system disagree, or null if there is
+   * none. It has the event's name, and the two wall-clock times (see `toWallClock`).
+   */
+  timeZoneMismatch: z.object({ event: z.string().max(EVENT_NAME_LENGTH_MAX), program: timeSchema, system: timeSchema }).nullable(),
   /** The free space on the kiosk's data disk, in MB. It is `silent` if the disk hangs or fails, and null before the first measurement. */
   disk: z.union([z.number().min(0), z.literal('silent')]).nullable(),
   /** Why the kiosk has stopped and closes its links, or null while it works. */
@@ -40,7 +48,7 @@ export const kioskReportSchema = z.object({
   backup: z
     .object({
       /** When the last successful backup was made, in ms since 1970 by the kiosk's clock, or null if there is none. */
-      lastGoodAt: z.int().min(-8.64e15).max(8.64e15).nullable(),
+      lastGoodAt: timeSchema.nullable(),
       /** True if the latest attempt failed. */
       hasFailed: z.boolean(),
       /** True if the backups are written to the same disk as the kiosk's data. */

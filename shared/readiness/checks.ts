@@ -7,6 +7,7 @@ import type { KioskReport } from '../api/kioskReport';
 import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
 import { SECOND_MS } from '../constants';
+import { formatClockTime } from '../domain/day';
 import { isFailure } from '../domain/faults';
 import type { Check, Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
@@ -44,6 +45,7 @@ export const KIOSK_CHECKS = {
     if (isClockInDoubt) return badFinding(clock.inDoubt, clock.remedy);
     return site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : goodFinding(clock.onlyKiosk);
   }),
+  timeZone: withReport(checkTimeZoneRules),
   disk: withReport(({ disk }, { kiosk }, texts) => {
     const finding = disk === null ? null : checkDisk(disk, texts);
     return kiosk.fault === 'disk' && finding?.state !== 'bad' ? { state: 'warning', ...texts.ready.slow.disk } : finding;
@@ -61,6 +63,14 @@ function checkClock(offsetMs: number, { ready: { clock } }: ReadinessTexts): Fin
   if (Math.abs(offsetMs) <= SKEW_WARNING_MS) return goodFinding(clock.good);
   const what = (offsetMs > 0 ? clock.ahead : clock.behind)(formatDuration(offsetMs));
   return (Math.abs(offsetMs) > SKEW_CRITICAL_MS ? badFinding : warningFinding)(what, clock.remedy);
+}
+
+/** Warns if a kiosk's program and its system disagree about the local time of a coming event. Returns null otherwise. */
+function checkTimeZoneRules({ timeZoneMismatch }: KioskReport, _: KioskFacts, { ready: { timeZone } }: ReadinessTexts): Finding | null {
+  if (timeZoneMismatch === null) return null;
+  const { event, program, system } = timeZoneMismatch;
+  const format = (wallClockMs: number) => formatClockTime(wallClockMs, 'UTC');
+  return warningFinding(timeZone.differs(event, format(program), format(system)), timeZone.remedy);
 }
 
 /** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */

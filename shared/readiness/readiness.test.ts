@@ -72,6 +72,10 @@ it.each<[string, Differences]>([
   ['version, warning: 1.8.10, but another kiosk has 1.9.0', { report: { version: '1.8.10' } }],
   ['clock, warning: 2 min behind the others', { report: { clockOffMs: -120_000 } }],
   ['clock, bad: 60 min ahead of the others', { report: { clockOffMs: HOUR_MS } }],
+  [
+    'timeZone, warning: Final: 2027-01-09 18:00 in Quorum Kiosk, but 2027-01-09 19:00 by the computer’s rules',
+    { report: { timeZoneMismatch: { event: 'Final', program: Date.UTC(2027, 0, 9, 18), system: Date.UTC(2027, 0, 9, 19) } } },
+  ],
   ['disk, warning: 1.5 GB free', { report: { disk: 1_500 } }],
   ['disk, bad: 190 MB free', { report: { disk: 190 } }],
   ['disk, bad: Does not respond', { report: { disk: 'silent' } }],

@@ -8,6 +8,7 @@ export const GOOD_REPORT: KioskReport = {
   hasHistory: true,
   clockOffMs: 0,
   isClockInDoubt: false,
+  timeZoneMismatch: null,
   disk: 50_000,
   failure: null,
   printer: { label: 'Office', state: 'ready' },

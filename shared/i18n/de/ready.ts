@@ -21,6 +21,7 @@ export const ready: Catalogue['ready'] = {
     links: 'Netz',
     version: 'Software',
     clock: 'Uhr',
+    timeZone: 'Zeitzone',
     disk: 'Festplatte',
     printer: 'Drucker',
     reserve: 'Vorrat',
@@ -93,6 +94,11 @@ export const ready: Catalogue['ready'] = {
     behind: (age) => `Geht gegenüber den anderen ${age} nach`,
     remedy:
       'Vergleichen Sie die Kioske mit Ihrer Uhr. Stellen Sie am falschen in den Systemeinstellungen Datum und Uhrzeit auf automatisch.',
+  },
+  timeZone: {
+    differs: (event, program, system) => `${event}: ${program} in Quorum Kiosk, aber ${system} laut Betriebssystem`,
+    remedy:
+      'Eines von beiden hat veraltete Regeln für die Zeitumstellung. Aktualisieren Sie dort Quorum Kiosk und das Betriebssystem, und prüfen Sie dann die Zeiten unter „Veranstaltungen“. Bis dahin können Bildschirme und Tickets ab dieser Veranstaltung falsche Zeiten zeigen.',
   },
   disk: {
     free: (space) => `${space} frei`,

@@ -20,6 +20,7 @@ export const ready = {
     links: 'Links',
     version: 'Version',
     clock: 'Clock',
+    timeZone: 'Time zone',
     disk: 'Disk',
     printer: 'Printer',
     reserve: 'Reserve',
@@ -85,6 +86,12 @@ export const ready = {
     ahead: (age: string) => `${age} ahead of the others`,
     behind: (age: string) => `${age} behind the others`,
     remedy: 'Compare the kiosks with your watch. On the wrong one, turn on automatic date and time in the computer’s settings.',
+  },
+  timeZone: {
+    differs: (event: string, program: string, system: string) =>
+      `${event}: ${program} in Quorum Kiosk, but ${system} by the computer’s rules`,
+    remedy:
+      'One of them has outdated rules for clock changes. Update Quorum Kiosk and that computer’s system, then check the times under Events. Until then, screens and tickets may show wrong times from this event on.',
   },
   disk: {
     free: (space: string) => `${space} free`,
