@@ -119,7 +119,12 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await site.askUntilOk(1, { op: 'invite' });
       await expect(page.getByTestId('invitation-code')).toBeHidden();
       await page.keyboard.press('Escape');
-      const lockAndUnlock = () => call(page, 'lock').then(() => enterPin(page, 'Maria', PIN));
+      const lockAndUnlock = async () => {
+        await call(page, 'lock');
+        await enterPin(page, 'Maria', PIN);
+        await expect(dialog.getByLabel('PIN')).toBeVisible();
+        await tapInFlow(page, 'Cancel');
+      };
       for (const leaveDialog of [lockAndUnlock, () => page.reload()]) {
         const unattended = await invite(page, PIN);
         await leaveDialog();

@@ -63,13 +63,13 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   });
   await expect(amount).toHaveText('CHF\u00a01,200.50');
-  await page.keyboard.press('Escape');
+  await press(page, 'Cancel');
   await press(page, 'Part in cash', '8', '.', '6');
   await expect(amount).toHaveText('CHF\u00a08.60');
   await press(page, '0', '5');
   await expect(dialog).toContainText('This is not a valid amount.');
   await expect(dialog.getByRole('button', { name: 'Apply' })).toBeDisabled();
-  await page.keyboard.press('Escape');
+  await press(page, 'Cancel');
   await press(page, 'Part in cash');
   await typeAmount(page, 'Part in cash', 500);
   await expect(page.getByRole('dialog')).toContainText('CHF\u00a015.00 by card');

@@ -333,7 +333,7 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await dialog.getByRole('textbox').fill('coins');
   await expectScanIgnored(dialog.getByRole('textbox'), 'coins');
   await expectScanIgnored(amount, '500');
-  await page.keyboard.press('Escape');
+  await press(page, 'Cancel');
   await page.getByRole('button', { name: 'Count and close' }).click();
   await dialog.getByRole('spinbutton', { name: 'Other amount' }).focus();
   await scanWithGermanLayout(page, '4006381333931');

@@ -1,7 +1,21 @@
-import { notifyManager, type Query, QueryClient, queryOptions, replaceEqualDeep, useMutation, useQuery } from '@tanstack/react-query';
+import {
+  hashKey,
+  notifyManager,
+  type Query,
+  QueryClient,
+  queryOptions,
+  replaceEqualDeep,
+  type UseQueryOptions,
+  type UseQueryResult,
+  // biome-ignore lint/style/noRestrictedImports: this file wraps it
+  useQuery as useCachedQuery,
+  useMutation,
+} from '@tanstack/react-query';
 import { applyPatch, type Operation } from 'fast-json-patch';
+import { useRef } from 'react';
 import type { WindowMode } from '../../shared/api/ipc';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import { useIsHidden } from '../ui/Kept';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
 /**
@@ -35,6 +49,21 @@ function pickNewerResult(old: unknown, next: unknown): unknown {
 /** Returns the query options for reading a route with `useQuery`, `useQueries` or `prefetchQuery`. */
 export function routeQuery<N extends RouteName>(route: N, ...argument: Arguments<N>) {
   return queryOptions<Result<N>>({ queryKey: [route, ...argument], queryFn: () => call(route, ...argument) });
+}
+
+/**
+ * TanStack's `useQuery`, except that `data` never goes back to undefined for the same key. The cache is emptied when the screen locks, and
+ * a form that is shown only with its data would be lost while that is loaded again, or fails to load.
+ */
+export function useQuery<Fetched, Data = Fetched>(options: UseQueryOptions<Fetched, Error, Data>): UseQueryResult<Data> {
+  const result = useCachedQuery(options);
+  // While a clerk's screens are hidden, the cache is a colleague's.
+  const isHidden = useIsHidden();
+  const key = hashKey(options.queryKey);
+  const last = useRef<{ readonly key: string; readonly data: Data | undefined }>(null);
+  if (!isHidden && (result.data !== undefined || result.isSuccess)) last.current = { key, data: result.data };
+  if (last.current?.key !== key) last.current = null;
+  return last.current === null || last.current.data === result.data ? result : ({ ...result, data: last.current.data } as typeof result);
 }
 
 export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N>) {

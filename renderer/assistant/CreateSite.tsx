@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
@@ -6,7 +5,7 @@ import { toDateInput } from '../../shared/domain/day';
 import type { EventSpec } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { describeError } from '../../shared/i18n/messages';
-import { routeQuery, useCall } from '../api/queries';
+import { routeQuery, useCall, useQuery } from '../api/queries';
 import { describeFormError, endsSales, type FormError, toEventAction, toEventForm } from '../features/eventForm';
 import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/ManagerFields';
 import { SearchableSelect } from '../features/SearchableSelect';

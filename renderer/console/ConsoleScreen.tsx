@@ -5,6 +5,7 @@ import { ManagerPinDialog } from '../features/ApprovalDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
+import { useOnReturn } from '../ui/Kept';
 import { PageHeader } from '../ui/layout';
 import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
@@ -18,6 +19,7 @@ const SHORTCUTS = ['show', 'status', 'help'];
 /** A console that accepts the commands of the command-line client and prints the same output. */
 export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log: ConsoleState; view: KioskView }) {
   const [line, setLine] = useState(EMPTY_LINE);
+  useOnReturn(() => setLine(line.text.includes('--pin') ? EMPTY_LINE : editLine(EMPTY_LINE, line.text)));
   const [choices, setChoices] = useState<readonly string[]>([]);
   const output = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);

@@ -5,6 +5,7 @@ import { call } from '../api/call';
 import { acknowledge } from '../features/useAction';
 import { useEffect } from '../ui/effects';
 import { toDisplayError } from '../ui/errors';
+import { useOnReturn } from '../ui/Kept';
 
 const ENTRIES_MAX = 200;
 
@@ -29,6 +30,8 @@ export function useConsole(visible: boolean) {
     };
   }, [visible]);
   const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
+  // A command may contain a PIN.
+  useOnReturn(() => setEntries([]));
   const lastKey = useRef(0);
   const [pinPrompt, setPinPrompt] = useState<{ readonly onEnd: (approval: Approval | null) => void } | null>(null);
   /** Sends a command line to the kiosk. If the command needs a manager's PIN, this asks for the PIN and sends the line again. */

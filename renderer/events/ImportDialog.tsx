@@ -141,7 +141,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
   if (isConfirming) {
     const soldCount = chosen.reduce((sum, game) => sum + (game.status === 'moved' ? game.event.sold : 0), 0);
     return (
-      <Dialog key="confirm" title={texts.title} onClose={onClose}>
+      <Dialog key="confirm" hasEntries title={texts.title} onClose={onClose}>
         <DialogForm onSubmit={startImport}>
           <p className="semibold">{capitalize(summarize(chosen))}</p>
           {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
@@ -166,7 +166,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
     plan.missing.length > 0 && texts.missing(plan.missing.map(({ name }) => name).join(', ')),
   ].filter(Boolean);
   return (
-    <Dialog key="games" className="import-dialog" title={texts.fileTitle(fileName)} onClose={onClose}>
+    <Dialog key="games" hasEntries className="import-dialog" title={texts.fileTitle(fileName)} onClose={onClose}>
       <div className="import-filters">
         <TextField
           label={texts.search}

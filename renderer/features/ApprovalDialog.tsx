@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findLineNames, findName } from '../../shared/api/orderText';
@@ -8,13 +7,15 @@ import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { Permission } from '../../shared/constants';
 import { call, send } from '../api/call';
-import { routeQuery, useRoute } from '../api/queries';
+import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { useEffect } from '../ui/effects';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
+import { Kept } from '../ui/Kept';
 
 interface PinDialogProps {
   /** The permission that the approver must have. */
@@ -128,13 +129,19 @@ interface ManagerPinGuardProps {
   readonly children: (approval: Approval | undefined) => ReactNode;
 }
 
-/** Asks for a manager's PIN before showing `children`. The PIN is forgotten when the dialog closes or the screen locks. */
+/** Asks for a manager's PIN before showing `children`. After a lock it asks again, and then shows them as they were. */
 export function ManagerPinGuard({ title, skipsPin = false, onClose, children }: ManagerPinGuardProps) {
   const { session } = useRoute('view').data!;
   const [approval, setApproval] = useState<Approval>();
   const isExempt = skipsPin || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
-  if (approval !== undefined || isExempt) return children(approval);
-  return <ManagerPinDialog title={title} onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))} />;
+  const isAllowed = approval !== undefined || isExempt;
+  useEffect(() => () => setApproval(undefined), []);
+  return (
+    <>
+      <Kept isShown={isAllowed}>{children(approval)}</Kept>
+      {!isAllowed && <ManagerPinDialog title={title} onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))} />}
+    </>
+  );
 }
 
 /** Asks for a manager's PIN until a correct one is entered. `onEnd` receives the approval, or null if the dialog was closed. */

@@ -7,12 +7,11 @@ import { send } from '../api/call';
 import { type ScannedCode, useCardScan } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { DialogActions, DialogForm } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { ErrorLine, messageError, refusalError } from '../ui/errors';
 import { SegmentedControl, TextField, toOptions } from '../ui/fields';
-import { OfflineDialog } from './OfflineDialog';
-import { isOffline } from './offline';
+import { OnlineDialog } from './OnlineDialog';
 import { useAction } from './useAction';
 
 const MODES = ['teach', 'try'] as const;
@@ -82,9 +81,8 @@ export function CardDialog({ list, view, onClose }: CardDialogProps) {
     if ((await run({ op: 'list', action: { kind: 'forget-cards', name } }))?.ok) begin('teach', { tone: 'good', text: texts.forgotten });
   };
 
-  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title(name)} onClose={onClose} />;
   return (
-    <Dialog title={texts.title(name)} onClose={onClose}>
+    <OnlineDialog title={texts.title(name)} onClose={onClose}>
       <DialogForm onSubmit={teach}>
         <SegmentedControl label={texts.mode} value={mode} options={toOptions(MODES, texts.modes)} onChange={begin} />
         <p>{texts.hints[mode]}</p>
@@ -102,6 +100,6 @@ export function CardDialog({ list, view, onClose }: CardDialogProps) {
         )}
       </DialogActions>
       {dialog}
-    </Dialog>
+    </OnlineDialog>
   );
 }

@@ -1,8 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { compareWithLastCount } from '../../shared/i18n/shiftText';
-import { routeQuery, useRoute } from '../api/queries';
+import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
@@ -11,8 +10,7 @@ import { ErrorLine } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
 import { findLargestBanknote } from './denominations';
-import { OfflineDialog } from './OfflineDialog';
-import { isOffline } from './offline';
+import { OnlineDialog } from './OnlineDialog';
 import { toast } from './Toast';
 import { useAction } from './useAction';
 
@@ -54,9 +52,10 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
     onDone();
     if (step !== 'open') toast(messages.shift.moved[step](money(cents)));
   };
-  if (step !== 'open' && isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
+  // A shift can be opened offline.
+  const Frame = step === 'open' ? Dialog : OnlineDialog;
   return (
-    <Dialog title={texts.title} onClose={onClose}>
+    <Frame title={texts.title} onClose={onClose}>
       <p>{step !== 'open' && shift !== null ? messages.shift.owner(view.kiosk.name, shift.shift) : messages.shift.floatHint}</p>
       {step === 'float' && report && <p className="semibold">{messages.shift.floatNow(money(report.float))}</p>}
       {!isCashMovement && lastCount !== null && (
@@ -83,6 +82,6 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         disabled={!canSubmit}
       />
       {dialog}
-    </Dialog>
+    </Frame>
   );
 }

@@ -1,8 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import { isKnown } from '../../shared/readiness/members';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useQuery } from '../api/queries';
 import { messages } from '../messages';
 
 /** How many recent shifts to check. */

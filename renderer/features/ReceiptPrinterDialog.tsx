@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { CircleAlert, CircleCheckBig, Eye, Hourglass } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import {
@@ -8,7 +7,7 @@ import {
   type ReceiptPrinterForm,
   type ReceiptPrinterSettings,
 } from '../../shared/api/receiptPrinter';
-import { routeQuery, useCall } from '../api/queries';
+import { routeQuery, useCall, useQuery } from '../api/queries';
 import { messages, useLanguage } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';

@@ -7,6 +7,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
+import { useOnReturn } from '../ui/Kept';
 import { GOOD_NEWS_MS, useGoodNews } from './useGoodNews';
 
 /** It takes longer to note where a file is, or to open it. */
@@ -35,6 +36,7 @@ export function hideToast(): void {
 export function Toast() {
   const [message, setMessage] = useState<ToastMessage | null>(null);
   const popover = useRef<HTMLDivElement>(null);
+  useOnReturn(() => setMessage(null));
   useLayoutEffect(() => {
     showToast = setMessage;
     popover.current?.togglePopover(message !== null);

@@ -9,13 +9,12 @@ import { call } from '../api/call';
 import { useDialogScan } from '../input/useScan';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError, messageError, toDisplayError } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { formatTimestamp } from '../ui/format';
 import { RefundDue, showRefundToast } from './LargeAmount';
-import { OfflineDialog } from './OfflineDialog';
-import { isOffline } from './offline';
+import { OnlineDialog } from './OnlineDialog';
 import {
   filterSelected,
   findSupersedingReplacement,
@@ -100,9 +99,8 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     if (!isValid) return messages.voiding.chooseReason;
     return selection.length === tickets.length ? messages.voiding.confirm : messages.voiding.confirmPartial(selection.length);
   };
-  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
-    <Dialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
+    <OnlineDialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <div className="refund-summary stack" data-ready={isValid}>
         <RefundDue refund={{ cash, card }} currency={view.site.currency} isPlanned />
         <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
@@ -135,7 +133,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
       </DialogForm>
       <DialogActions close={messages.voiding.keep} confirm={describeNextStep()} danger disabled={busy || !isValid} />
       {dialog}
-    </Dialog>
+    </OnlineDialog>
   );
 }
 

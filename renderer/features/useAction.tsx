@@ -10,6 +10,7 @@ import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { type DisplayError, refusalError } from '../ui/errors';
+import { useOnChange } from '../ui/Kept';
 import { ApprovalDialog } from './ApprovalDialog';
 
 /** Records that a component is waiting for a request and will show its outcome. */
@@ -114,7 +115,7 @@ export interface Action {
 
 /**
  * Sends requests that change the log. The main process (main/requests/outbox.ts) tracks each request until its outcome is final.
- * @param onDetach called when the clerk stops waiting for a delayed request; typically closes the caller's form
+ * @param onDetach called when the clerk stops waiting for a delayed request, or returns after it has succeeded; typically closes the caller's form
  */
 export function useAction(onDetach?: () => void): Action {
   const owner = useId();
@@ -130,7 +131,19 @@ export function useAction(onDetach?: () => void): Action {
   const isOwn = (watch: Watch) => watch.owner === owner;
   const ownWatches = useSyncExternalStore(subscribe, () => (watches.some(isOwn) ? watches : null))?.filter(isOwn) ?? [];
   const delayedActions = useDelayedActions().filter(({ command }) => ownWatches.some(({ id }) => id === command.requestId));
-  useEffect(() => () => updateWatches((watch) => watch.owner === owner), [owner]);
+  /** The requests that were running when the screen locked. Until their clerk is back, the Messages dialog has their outcomes. */
+  const paused = useRef(new Set<Watch>()).current;
+  useEffect(() => {
+    if (paused.size > 0) updateWatches(() => false, ...paused);
+    paused.clear();
+    return () => {
+      for (const watch of watches) if (watch.owner === owner) paused.add(watch);
+      updateWatches((watch) => watch.owner === owner);
+    };
+  }, [owner, paused]);
+  // A form whose request succeeded behind the lock is closed, so that it is not sent again. Effects don't run for a form that is gone.
+  const [unseenSuccess, setUnseenSuccess] = useState<Response | null>(null);
+  useOnChange(unseenSuccess, () => unseenSuccess !== null && onDetach?.());
   // When a newer request is sent, such as the next guest's scan, hand the older, delayed request over to the Messages dialog. Otherwise its
   // outcome would be mistaken for that of the newer request.
   const supersededId = delayedActions.find(({ command }) => command.requestId !== latestRequestId.current)?.command.requestId;
@@ -160,6 +173,10 @@ export function useAction(onDetach?: () => void): Action {
     if (response === null) {
       updateWatches((other) => other === watch);
       onUnapproved?.(firstResponse);
+    }
+    if (paused.delete(watch) && response !== null) {
+      if (response.ok) setUnseenSuccess(response);
+      else setError(refusalError(response));
     }
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));

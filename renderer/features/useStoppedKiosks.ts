@@ -1,8 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { isMember } from '../../shared/readiness/members';
-import { routeQuery, windowMode } from '../api/queries';
+import { routeQuery, useQuery, windowMode } from '../api/queries';
 
 const POLL_MS = 500;
 

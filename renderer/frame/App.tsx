@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useRef, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { isInProgress, type PrintChoice } from '../../shared/api/printing';
@@ -7,7 +6,7 @@ import type { TraceTopic } from '../../shared/commands/trace';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { getSiteTime } from '../api/clock';
-import { routeQuery, sessionKey, windowMode } from '../api/queries';
+import { routeQuery, sessionKey, useQuery, windowMode } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
 import { getFirstDemoScreen } from '../features/demoScreens';
@@ -34,8 +33,11 @@ import { ExitButton } from '../sign-in/ExitButton';
 import { SetUpDialog } from '../sign-in/SetUpDialog';
 import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
+import { isDialogOpen } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
-import { inputError, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
+import { inputError, KioskIdContext, messageError, refusalError, toDisplayError } from '../ui/errors';
+import { useOnChange } from '../ui/Kept';
+import { ClerkScreens, useOwnScreen } from './ClerkScreens';
 import { DemoBar } from './DemoBar';
 import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
@@ -85,12 +87,9 @@ export function App() {
   );
 }
 
-/**
- * The root component of a running kiosk. State held here outlives a clerk's session. By contrast, the state of `SignedIn` is discarded when
- * the screen locks or the clerk changes.
- */
+/** The root component of a running kiosk. State held here is shared by all clerks, whereas each has their own `SignedIn`. */
 function Kiosk({ view }: { view: KioskView }) {
-  const [screen, setScreen] = useState<Page>(windowMode() === 'demo' ? getFirstDemoScreen(view.kiosk.id) : 'sell');
+  const [screen, setScreen] = useOwnScreen(view.session, windowMode() === 'demo' ? getFirstDemoScreen(view.kiosk.id) : 'sell');
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const activity = useKioskActivity(view);
@@ -106,11 +105,10 @@ function Kiosk({ view }: { view: KioskView }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the effect has to run again whenever the session changes
   useEffect(() => void call('cancelInvitation').catch(() => undefined), [session]);
   return (
-    <div className="frame">
-      {hasAccess(view.session, 'clerk') ? (
-        !checkout.isLoading && (
+    <>
+      <ClerkScreens session={view.session}>
+        {checkout.isLoading ? null : (
           <SignedIn
-            key={session}
             view={view}
             requestedScreen={screen}
             activity={activity}
@@ -118,12 +116,15 @@ function Kiosk({ view }: { view: KioskView }) {
             setScreen={setScreen}
             onSetUp={() => setSetUpOpen(true)}
           />
-        )
-      ) : (
-        <SignedOut key={session} view={view} />
+        )}
+      </ClerkScreens>
+      {!hasAccess(view.session, 'clerk') && (
+        <div className="frame">
+          <SignedOut key={session} view={view} />
+        </div>
       )}
       {setUpOpen && <SetUpDialog onClose={() => setSetUpOpen(false)} />}
-    </div>
+    </>
   );
 }
 
@@ -176,11 +177,14 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   useResumedChoice(view, 'event', { value: order.event?.id ?? '', options: order.events.map(({ id }) => id), restore: order.selectEvent });
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
   const sale = useSale(view, order.cart.length > 0);
-  const isRefused = sale.state.kind === 'refused';
-  // Return to the Sell screen to show a refusal, because the clerk may have switched screens while the sale was pending.
-  useEffect(() => {
-    if (isRefused) setScreen('sell');
-  }, [isRefused, setScreen]);
+  const refusal = sale.state.kind === 'refused' ? sale.state.refusal : null;
+  // Return to the Sell screen to show a refusal, because the clerk may have switched screens while the sale was pending. An open
+  // dialog would be lost that way.
+  useOnChange(refusal, () => {
+    if (refusal === null || screen === 'sell') return;
+    if (isDialogOpen()) toast(refusalError(refusal));
+    else setScreen('sell');
+  });
   const newSaleId = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
   const [autoPrintedSale, setAutoPrintedSale] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === newSaleId) ?? [];
@@ -243,7 +247,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.notice } as const] : []),
   ];
   return (
-    <>
+    <div className="frame">
       <NavRail kiosk={view.kiosk.id} screens={screens} screen={screen} onNavigate={setScreen}>
         <ExitButton view={view} className="tab flex-column" />
       </NavRail>
@@ -333,6 +337,6 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
           onClose={() => setSaleToPrint(null)}
         />
       )}
-    </>
+    </div>
   );
 }

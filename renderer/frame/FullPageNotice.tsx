@@ -1,7 +1,6 @@
-import { useQuery } from '@tanstack/react-query';
 import { Hourglass, LoaderCircle, OctagonAlert } from 'lucide-react';
 import { Component, type ReactNode, useState } from 'react';
-import { routeQuery, useCall } from '../api/queries';
+import { routeQuery, useCall, useQuery } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';

@@ -3,14 +3,16 @@ import { notify } from '../api/call';
 import { currentChoices } from '../features/useResumedChoice';
 import { INPUT_EVENTS } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
+import { wasFormHidden } from '../ui/Kept';
 
 /** The page is idle after this long without a touch, key or scan. By then, the last customer has their change. */
 const IDLE_MS = 30_000;
 const STEP_MS = 1_000;
 
 /** Tells the kiosk during an update whether the clerk is at work, and what they have selected. */
-export function useUpdate({ update, kiosk }: KioskView): void {
+export function useUpdate({ update, kiosk, session }: KioskView): void {
   const isUpdating = update.installed !== null || update.turn?.kiosk === kiosk.id;
+  const isLocked = session.state === 'locked';
   useEffect(() => {
     if (!isUpdating) return undefined;
     let busyAt = performance.now();
@@ -18,7 +20,7 @@ export function useUpdate({ update, kiosk }: KioskView): void {
       busyAt = performance.now();
     };
     const step = () => {
-      const awaitsInput = document.querySelector('dialog[open]:not([data-dismissible=true])') !== null;
+      const awaitsInput = (isLocked && wasFormHidden()) || document.querySelector('dialog[open]:not([data-dismissible=true])') !== null;
       notify('stepUpdate', { isIdle: !awaitsInput && performance.now() - busyAt >= IDLE_MS, choices: Object.fromEntries(currentChoices) });
     };
     step();
@@ -28,5 +30,5 @@ export function useUpdate({ update, kiosk }: KioskView): void {
       clearInterval(timer);
       for (const name of INPUT_EVENTS) window.removeEventListener(name, onInput, { capture: true });
     };
-  }, [isUpdating]);
+  }, [isUpdating, isLocked]);
 }

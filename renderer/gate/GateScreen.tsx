@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { DoorOpen, Hash, ScanLine, TriangleAlert, Undo2, Users, X } from 'lucide-react';
 import { type SyntheticEvent, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
@@ -11,7 +10,7 @@ import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
 import { messageFields } from '../../shared/i18n/messages';
 import { send } from '../api/call';
 import { getSiteTime } from '../api/clock';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useQuery } from '../api/queries';
 import { ALL, listEventOptions, Picker } from '../features/filters';
 import { isGateConflict } from '../features/offline';
 import { playSound } from '../features/sound';
@@ -26,6 +25,7 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
+import { useOnReturn } from '../ui/Kept';
 import { ScrollRegion } from '../ui/layout';
 import { listChoosableEvents, useChosenEvent } from './chosenEvent';
 import { DemoCode } from './DemoCode';
@@ -89,7 +89,12 @@ export function GateScreen({ view }: { view: KioskView }) {
   const [isManual, setManual] = useState(false);
   const [isReading, setReading] = useState(false);
   const [scans, setScans] = useState<readonly Scan[]>([]);
-  const [earlierScans] = useState(keptScans);
+  const [earlierScans, setEarlierScans] = useState(keptScans);
+  useOnReturn(() => {
+    setEarlierScans(keptScans);
+    setScans([]);
+    setReading(false);
+  });
   const recentScans = [...scans, ...earlierScans].slice(0, HISTORY_LENGTH);
   useEffect(() => {
     keptScans = recentScans.map(dropCode);

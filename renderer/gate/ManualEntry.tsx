@@ -1,11 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { GateTicket, KioskView } from '../../shared/api/service';
 import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
 import { LIST_CODE_PATTERN } from '../../shared/domain/listCodes';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useQuery } from '../api/queries';
 import { isOffline } from '../features/offline';
 import { Keypad } from '../input/Keypad';
 import { ignoreDoubleTap } from '../input/touch';

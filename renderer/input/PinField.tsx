@@ -19,6 +19,11 @@ interface PinFieldProps {
 
 export function PinField({ label, pin, onPinChange, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
   const input = useRef<HTMLInputElement>(null);
+  // Whoever comes back to this field, as after a lock, types the PIN anew.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the field appears
+  useLayoutEffect(() => {
+    if (pin !== '') onPinChange('');
+  }, []);
   // Set the native `autofocus` attribute. Without it, a dialog focuses its first field when it opens.
   useLayoutEffect(() => {
     input.current?.toggleAttribute('autofocus', focused);

@@ -1,10 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
 import { Check, Hourglass, OctagonAlert, Usb } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
-import { routeQuery, useCall } from '../api/queries';
+import { routeQuery, useCall, useQuery } from '../api/queries';
 import { ManagerPinGuard } from '../features/ApprovalDialog';
 import { EmergencySheetCard } from '../features/EmergencySheetCard';
 import { useAction } from '../features/useAction';

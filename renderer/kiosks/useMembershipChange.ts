@@ -9,8 +9,8 @@ import { toast } from '../features/Toast';
 import { newRequestId, useAction } from '../features/useAction';
 import { useGoodNews } from '../features/useGoodNews';
 import { messages } from '../messages';
-import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
+import { useOnChange } from '../ui/Kept';
 
 export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' | 'retire' }>;
 
@@ -76,12 +76,11 @@ export function useMembershipChange(visible: boolean) {
   const [state, setState] = useState<ChangeState>(NO_CHANGE);
   const change = useAction();
   const withdrawal = useAction();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a later change of `visible` must not show the toast again
-  useEffect(() => {
+  useOnChange(state, () => {
     if (visible) return;
     if (state.kind === 'done') toast(messages.kiosks.done[getChangeKind(state.request)](state.request.kiosk, state.members.join(' ')));
     if (state.kind === 'refused') toast(refusalError(state.refusal));
-  }, [state]);
+  });
   useGoodNews(state.kind === 'done' || state.kind === 'withdrawn' ? state : null, () => setState(NO_CHANGE));
   const { progress = null, cancelling = false } = change.delayed ?? {};
   const currentState: ChangeState = state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state;

@@ -123,7 +123,7 @@ function ImportSteps({ list, view, source, onClose }: ImportProps & { readonly s
       setChecked(null);
     };
     return (
-      <Dialog key="confirm" className="list-dialog" title={texts.confirmTitle(preview.name)} onClose={onClose}>
+      <Dialog key="confirm" hasEntries className="list-dialog" title={texts.confirmTitle(preview.name)} onClose={onClose}>
         <Difference {...checked} view={view} />
         {busy && <StatusLine>{messages.common.wait}</StatusLine>}
         <ErrorLine error={error} />
@@ -163,7 +163,13 @@ function ImportSteps({ list, view, source, onClose }: ImportProps & { readonly s
     file.dates.length > 1 && texts.dates(file.dates.length),
   ];
   return (
-    <Dialog key="settings" className="list-dialog list-import" title={messages.calendar.fileTitle(source.fileName)} onClose={onClose}>
+    <Dialog
+      key="settings"
+      hasEntries
+      className="list-dialog list-import"
+      title={messages.calendar.fileTitle(source.fileName)}
+      onClose={onClose}
+    >
       <DialogForm onSubmit={checking.mutate}>
         {file.problem !== null && !isWaiting ? (
           <ErrorLine error={messageError(file.problem)} />

@@ -1,6 +1,5 @@
-import { useQuery } from '@tanstack/react-query';
 import type { Result } from '../api/call';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useQuery } from '../api/queries';
 
 const POLL_INTERVAL_MS = 1_000;
 

@@ -1,4 +1,4 @@
-import { hashKey, skipToken, useQuery } from '@tanstack/react-query';
+import { hashKey, skipToken } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { describeLoggedCommand, describeOutcome, listNewSales, listSupersededSales, type SiteContext } from '../../shared/api/commandText';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
@@ -9,7 +9,7 @@ import { SYSTEM_CLERK } from '../../shared/constants';
 import { matchesWordStarts } from '../../shared/domain/search';
 import { formatId, LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useQuery } from '../api/queries';
 import { parseTypedAmount } from '../input/amount';
 import { messages } from '../messages';
 import { formatMoney, formatTime } from '../ui/format';

@@ -1,9 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ActionView } from '../../shared/api/actions';
 import type { RemoteSale } from '../../shared/api/ipc';
 import type { SaleRef } from '../../shared/api/service';
-import { routeQuery } from '../api/queries';
+import { routeQuery, useQuery } from '../api/queries';
 import { useUnwatchedActions } from '../features/useAction';
 
 export interface UnfinishedItems {

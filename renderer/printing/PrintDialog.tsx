@@ -1,4 +1,4 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData } from '@tanstack/react-query';
 import { Check, CircleAlert, CircleCheckBig, Eye, Hourglass, Pointer, Printer as PrinterIcon, Receipt, Send } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
 import type { TicketPreview } from '../../shared/api/ipc';
@@ -16,7 +16,7 @@ import type { SaleView } from '../../shared/api/service';
 import { isReplacementPrint } from '../../shared/domain/sales';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
-import { useRoute } from '../api/queries';
+import { useQuery, useRoute } from '../api/queries';
 import { currentSettings } from '../api/useSettings';
 import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
 import { usePaperOptions } from '../features/paperOptions';
@@ -138,7 +138,13 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   const cancelJobs = () => void decideJobs(jobs.filter(isInProgress), 'drop').then(onClose, showError);
 
   return (
-    <Dialog className="print-dialog" title={messages.print.title} isDismissible={isDismissible && !isStalled} onClose={onClose}>
+    <Dialog
+      className="print-dialog"
+      title={messages.print.title}
+      isDismissible={isDismissible && !isStalled}
+      hasEntries={overrides.size > 0}
+      onClose={onClose}
+    >
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>

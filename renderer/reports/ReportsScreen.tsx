@@ -1,4 +1,4 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
@@ -6,7 +6,7 @@ import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { getSiteTime, useNow } from '../api/clock';
-import { queryClient, routeQuery } from '../api/queries';
+import { queryClient, routeQuery, useQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../features/filters';
 import { messages } from '../messages';

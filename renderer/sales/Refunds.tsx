@@ -1,11 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { DueRefund, RefundsResponse } from '../../shared/commands/refunds';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { routeQuery, useSaleView } from '../api/queries';
+import { routeQuery, useQuery, useSaleView } from '../api/queries';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -80,8 +79,10 @@ function RefundList({ refunds, view }: { refunds: RefundsResponse; view: KioskVi
   );
 }
 
-/** Returns the refunds that are due, or null while loading or if no event is cancelled. */
+/** Returns the refunds that are due, or null while loading or if no event is cancelled. During an outage, the last answer stays. */
 function useRefunds({ events }: KioskView): RefundsResponse | null {
   const { data } = useQuery({ ...routeQuery('refunds'), enabled: events.some(({ cancelled }) => cancelled) });
-  return data?.ok && data.op === 'refunds' ? data : null;
+  const [refunds, setRefunds] = useState<RefundsResponse | null>(null);
+  if (data?.ok && data.op === 'refunds' && data !== refunds) setRefunds(data);
+  return refunds;
 }

@@ -1,17 +1,16 @@
 import { useState } from 'react';
-import type { KioskView, SaleView } from '../../shared/api/service';
+import type { SaleView } from '../../shared/api/service';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { OfflineDialog } from '../features/OfflineDialog';
-import { isOffline } from '../features/offline';
+import { OnlineDialog } from '../features/OnlineDialog';
 import { filterSelected, listValidTickets, TicketChoice, type TicketSelection } from '../features/TicketChoice';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 
 /** Lets the clerk issue replacements, with new codes, for lost tickets. Scans are ignored, because a lost ticket can't be scanned. */
-export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
+export function ReplaceDialog({ sale, onClose }: { sale: SaleView; onClose: () => void }) {
   const tickets = listValidTickets(sale);
   const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? 'all' : []);
   const { run, busy, error, dialog } = useAction(onClose);
@@ -26,9 +25,8 @@ export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: K
     else toast(`${done} ${messages.replacing.queued}`);
   };
   const title = messages.replacing.title(sale.sale);
-  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={title} onClose={onClose} />;
   return (
-    <Dialog title={title} onClose={onClose}>
+    <OnlineDialog title={title} onClose={onClose}>
       <p>{messages.replacing.text}</p>
       <DialogForm onSubmit={submit}>
         <TicketChoice label={messages.replacing.tickets} tickets={tickets} selection={selection} onChange={setSelection} />
@@ -39,6 +37,6 @@ export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: K
         disabled={busy || lostTickets.length === 0}
       />
       {dialog}
-    </Dialog>
+    </OnlineDialog>
   );
 }

@@ -9,8 +9,7 @@ import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { useCall, useRoute } from '../api/queries';
-import { OfflineDialog } from '../features/OfflineDialog';
-import { isOffline } from '../features/offline';
+import { OnlineDialog } from '../features/OnlineDialog';
 import { PrintJobRow } from '../features/PrintJobRow';
 import { findSupersedingReplacement } from '../features/TicketChoice';
 import { toast } from '../features/Toast';
@@ -19,7 +18,7 @@ import { ReplacedCodeWarning, VoidDialog } from '../features/VoidDialog';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, toDisplayError } from '../ui/errors';
 import { describeEventDate, formatMoney, formatShortDateTime } from '../ui/format';
 import { ReplaceDialog } from './ReplaceDialog';
@@ -264,11 +263,10 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
   const correctPayment = async (payment: Payment) => {
     if ((await run({ op: 'payment', sale: sale.sale, payment }))?.ok) onClose();
   };
-  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.editPayment} onClose={onClose} />;
   if (cash !== undefined) {
     const isPart = cash !== null && cash > 0 && cash < sale.total;
     return (
-      <Dialog key="split" title={messages.sales.editPayment} onClose={onClose}>
+      <OnlineDialog key="split" title={messages.sales.editPayment} onClose={onClose}>
         <p className="semibold">
           {isPart
             ? messages.payment.parts(formatMoney(cash, currency), formatMoney(sale.total - cash, currency))
@@ -280,11 +278,11 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
         </DialogForm>
         <DialogActions confirm={messages.common.save} disabled={busy || !isPart} />
         {dialog}
-      </Dialog>
+      </OnlineDialog>
     );
   }
   return (
-    <Dialog title={messages.sales.editPayment} onClose={onClose}>
+    <OnlineDialog title={messages.sales.editPayment} onClose={onClose}>
       <p className="semibold">
         {[messages.result.sale(sale.sale), formatMoney(sale.total, currency), messages.payment.kinds[sale.payment.kind]].join(' · ')}
       </p>
@@ -303,6 +301,6 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
           ))}
       </DialogActions>
       {dialog}
-    </Dialog>
+    </OnlineDialog>
   );
 }

@@ -1,9 +1,9 @@
-import { hashKey, keepPreviousData, useQuery } from '@tanstack/react-query';
+import { hashKey, keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
 import { call } from '../api/call';
-import { useCall } from '../api/queries';
+import { useCall, useQuery } from '../api/queries';
 import { useEffect } from '../ui/effects';
 
 const DEBOUNCE_MS = 120;

@@ -13,6 +13,7 @@ import { ToggleButton } from '../ui/Button';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatNumber, formatWrappableMoney } from '../ui/format';
+import { useOnReturn } from '../ui/Kept';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
 import { CheckoutPanel } from './CheckoutPanel';
@@ -54,6 +55,11 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   };
   const [openingShift, setOpeningShift] = useState(false);
   const [compOrder, setCompOrder] = useState<OrderDraft | null>(null);
+  useOnReturn(() => {
+    const saved = getSavedCheckout();
+    showCardOrder(saved.cardOrder);
+    if (saved.cardOrder !== null || JSON.stringify(compOrder?.cart) !== JSON.stringify(saved.cart)) setCompOrder(null);
+  });
   const isComp = (line: Cart[number]) =>
     events.find(({ id }) => id === line.event)?.categories.some(({ id, comp }) => comp && id === line.category);
   const beginSale = (draft: OrderDraft) => {

@@ -8,6 +8,7 @@ import { useNow } from '../api/clock';
 import { getCached, queryClient } from '../api/queries';
 import { canBeSold, listEventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
+import { useOnReturn } from '../ui/Kept';
 import { type Cart, getLineQuantity, withLine } from './cart';
 import { beginLine, enterHold, enterNumber, enterPrice, stepToPrice } from './entry';
 import type { Quantity } from './quantity';
@@ -30,6 +31,15 @@ export function useOrder(allEvents: readonly EventState[]) {
   const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);
   const [isTyping, setIsTyping] = useState(false);
   const [tender, setTender] = useState(() => getSavedCheckout().tender);
+  // The cart is the customer's, so a colleague may have changed or sold it in the meantime.
+  useOnReturn(() => {
+    const saved = getSavedCheckout();
+    setEntry(beginLine(saved.cart));
+    setHoldId(saved.hold);
+    setSelection(saved.cart.at(-1) ?? null);
+    setIsTyping(false);
+    setTender(saved.tender);
+  });
   useEffect(() => {
     saveCheckout({ cart: [...cart], hold: holdId, tender });
   }, [cart, holdId, tender]);

@@ -17,6 +17,7 @@ import { newRequestId, useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
+import { useOnChange, useOnReturn } from '../ui/Kept';
 import { type Cart, countTicketsByEvent, limitCart } from './cart';
 import { getSavedCheckout, saveCheckout } from './useOrder';
 
@@ -109,12 +110,18 @@ export type SaleController = ReturnType<typeof useSale>;
 /** Runs the window's sales, one at a time, and resumes a pending one after a reload. `isOrdering` is true while the cart has items. */
 export function useSale(view: KioskView, isOrdering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
-  const [{ pending: resumedSale, lastSaleId }] = useState(getSavedCheckout);
+  const [{ pending: resumedSale, lastSaleId }, setSaved] = useState(getSavedCheckout);
   /**
    * The state of the current sale. After a reload or a screen lock, the pending sale is restored if there is one. Otherwise the state is
    * null until the last completed sale has been loaded.
    */
   const [storedState, setState] = useState<SaleState | null>(resumedSale && { kind: 'selling', pending: resumedSale });
+  useOnReturn(() => {
+    const saved = getSavedCheckout();
+    setSaved(saved);
+    // A refusal stays, because it holds the order.
+    if (storedState?.kind !== 'refused') setState(saved.pending && { kind: 'selling', pending: saved.pending });
+  });
 
   const saleId = storedState === null ? lastSaleId : storedState.kind === 'sold' ? storedState.sold.sale : null;
   const loggedSale = useSaleView(saleId, (sale) => storedState === null || stateAfterSaleUpdate(storedState, sale) !== storedState);
@@ -137,7 +144,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items }, undefined, show);
     if (response !== null) show(response);
   };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: resume the sale only once, on mount, with its original request id
+  // biome-ignore lint/correctness/useExhaustiveDependencies: resume the sale only on mount and after a lock, with its original request id
   useEffect(() => {
     if (resumedSale !== null) void sell(resumedSale);
   }, []);
@@ -156,15 +163,12 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   }, [abandonedSale]);
 
   const sound = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
-  useEffect(() => {
-    if (sound !== null) playSound(sound);
-  }, [sound]);
+  useOnChange(sound, () => sound !== null && playSound(sound));
 
   const [unseenRefusal, setUnseenRefusal] = useState<SaleState | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: check `isOrdering` only when the response arrives
-  useEffect(() => {
+  useOnChange(storedState, () => {
     if (storedState?.kind === 'refused' && isOrdering) setUnseenRefusal(storedState);
-  }, [storedState]);
+  });
 
   const [undoneSaleId, setUndoneSaleId] = useState<string | null>(null);
   const visibleSaleId = useRef<string>(undefined);

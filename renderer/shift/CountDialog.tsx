@@ -3,14 +3,13 @@ import { describeCount } from '../../shared/api/commandText';
 import type { KioskView } from '../../shared/api/service';
 import type { BlindShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { notify } from '../api/call';
-import { OfflineDialog } from '../features/OfflineDialog';
+import { OnlineDialog } from '../features/OnlineDialog';
 import { isOffline, mightBeOffline } from '../features/offline';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
@@ -64,9 +63,8 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
   const differsText = mightBeOffline(view, shift.kiosk) ? messages.reserve.countUncertain(shift.kiosk) : texts.differs;
   const question = shift.expected === null ? texts.confirm : differsText;
   const action = messages.shift[isTakeover ? 'takeOver' : 'close'];
-  if (isOffline(view) && Object.keys(counts).length === 0) return <OfflineDialog title={action} onClose={onClose} />;
   return (
-    <Dialog
+    <OnlineDialog
       className="count-dialog"
       title={`${action}: ${messages.shift.owner(formatKiosk({ shift, view }), shift.shift)}`}
       onClose={onClose}
@@ -107,6 +105,6 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
         </Button>
       </div>
       {dialog}
-    </Dialog>
+    </OnlineDialog>
   );
 }

@@ -1,4 +1,4 @@
-import { useQueries, useQuery } from '@tanstack/react-query';
+import { useQueries } from '@tanstack/react-query';
 import { EyeOff, Pencil, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
@@ -18,7 +18,7 @@ import {
   type ReportLine,
 } from '../../shared/i18n/shiftText';
 import { formatZNumber } from '../../shared/i18n/ticketText';
-import { routeQuery, useCall } from '../api/queries';
+import { routeQuery, useCall, useQuery } from '../api/queries';
 import { PdfButton } from '../features/ExportButton';
 import { PrintJobRow } from '../features/PrintJobRow';
 import { toast } from '../features/Toast';

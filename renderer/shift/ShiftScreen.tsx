@@ -1,10 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
 import { ArrowDownToLine, ArrowLeft, ArrowUpFromLine, LockKeyhole } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { routeQuery, useRoute } from '../api/queries';
+import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

@@ -56,7 +56,7 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
     );
   const { pin } = pins;
   return (
-    <Dialog key="pin" title={texts.open} onClose={onClose}>
+    <Dialog key="pin" hasEntries title={texts.open} onClose={onClose}>
       <DialogForm onSubmit={() => mutate({ code, clerk, pin })}>
         <RepeatedPinFields label={messages.setUp.pin} pins={pins} onChange={setPins}>
           <SelectField

@@ -1,4 +1,4 @@
-import { createContext, type FormEvent, type MouseEvent, type ReactNode, useContext, useId, useRef } from 'react';
+import { createContext, type FormEvent, type MouseEvent, type ReactNode, type RefObject, useContext, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { messages } from '../messages';
 import { Button } from './Button';
@@ -11,31 +11,58 @@ interface DialogProps {
   readonly className?: string;
   /** Set this when the dialog needs no more input. A tap outside the dialog then closes it, and is passed on to any button underneath. */
   readonly isDismissible?: boolean;
+  /** Set this if closing would lose entries that are not in the dialog's form, such as those of an earlier step. */
+  readonly hasEntries?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-/** A modal dialog. It traps the focus while it is open, closes on Escape, and restores the previous focus when it closes. */
-export function Dialog({ title, className = '', isDismissible = false, onClose, children }: DialogProps) {
+let dialogCount = 0;
+/** The open dialogs, each with its rank. A dialog that was made later has a higher rank, and lies on top. */
+const openDialogs = new Map<HTMLDialogElement, number>();
+
+function listOpenDialogs(fromRank = 0): HTMLDialogElement[] {
+  return [...openDialogs]
+    .filter(([, rank]) => rank >= fromRank)
+    .sort(([, a], [, b]) => a - b)
+    .map(([dialog]) => dialog);
+}
+
+/**
+ * A modal dialog. It traps the focus while it is open, and restores the previous focus when it closes. Escape closes it until something is
+ * entered in its form. From then on, only its buttons do.
+ */
+export function Dialog({ title, className = '', isDismissible = false, hasEntries = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
   const headingId = useId();
   const formId = useId();
+  const [rank] = useState(() => ++dialogCount);
+  const firstEntries = useRef<string>(null);
   // Use a layout effect, so that the dialog is closed before it is removed from the page. Otherwise the focus is not restored.
   useLayoutEffect(() => {
-    const dialog = ref.current;
-    dialog?.showModal();
+    const dialog = ref.current!;
+    firstEntries.current ??= readEntries(dialog);
+    openDialogs.set(dialog, rank);
+    // Dialogs that return after a lock do so in React's order, so those that belong above this one are opened again.
+    const stack = listOpenDialogs(rank);
+    for (const other of stack.toReversed()) other.close();
+    for (const other of stack) other.showModal();
     // If the form is scrollable, Chromium focuses the form element when the dialog opens. Focus the first field or button instead.
-    if (document.activeElement instanceof HTMLFormElement) dialog?.querySelector<HTMLElement>('input, select, button')?.focus();
-    return () => dialog?.close();
-  }, []);
-  // Check that the dialog is still closed, because the close event is asynchronous and the dialog may have been reopened since.
+    if (document.activeElement instanceof HTMLFormElement) dialog.querySelector<HTMLElement>('input, select, button')?.focus();
+    return () => {
+      openDialogs.delete(dialog);
+      dialog.close();
+    };
+  }, [rank]);
+  useStrayKeyGuard(ref, (dialog) => hasEntries || ![firstEntries.current, ''].includes(readEntries(dialog)));
+  // The close event is asynchronous, so the dialog may have been reopened since. It also comes when the dialog is only hidden.
   const handleClose = () => {
-    if (ref.current?.open === false) onClose();
+    if (ref.current?.open === false && openDialogs.has(ref.current)) onClose();
   };
   const handleClick = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent) => {
     const { left, right, top, bottom } = currentTarget.getBoundingClientRect();
     const isOutside = target === currentTarget && (x < left || x > right || y < top || y > bottom);
-    if (!isDismissible || !isOutside) return;
+    if (!isDismissible || hasEntries || !isOutside) return;
     flushSync(onClose);
     document.elementFromPoint(x, y)?.closest('button')?.click();
   };
@@ -53,6 +80,36 @@ export function Dialog({ title, className = '', isDismissible = false, onClose, 
       <DialogContext.Provider value={{ formId, onClose }}>{children}</DialogContext.Provider>
     </dialog>
   );
+}
+
+/** Returns the values of a dialog's fields as a text, which is empty if it has no form. PINs are left out, since they need not be kept. */
+function readEntries(dialog: HTMLDialogElement): string {
+  const findOwn = (selector: string) => [...dialog.querySelectorAll(selector)].filter((own) => own.closest('dialog, .keyboard') === dialog);
+  if (findOwn('form').length === 0) return '';
+  return findOwn('input:not([type=password]), select, textarea, [data-typed], [aria-pressed]')
+    .map((field) => {
+      const { value, checked, ariaPressed, dataset } = field as HTMLInputElement;
+      return JSON.stringify([value, checked, ariaPressed, dataset.typed]);
+    })
+    .join();
+}
+
+/** While the dialog is on top and has entries, ignores Escape, and keys that would press its Cancel button unless Tab has led there. */
+function useStrayKeyGuard(ref: RefObject<HTMLDialogElement | null>, hasEntries: (dialog: HTMLDialogElement) => boolean): void {
+  const previousKey = useRef('');
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      const { key, target } = event;
+      const isOnCancel = target instanceof Element && target.matches('.dialog-actions > :first-child');
+      const wouldClose = key === 'Escape' || (isOnCancel && ['Enter', ' '].includes(key) && previousKey.current !== 'Tab');
+      previousKey.current = event.defaultPrevented ? '' : key;
+      const dialog = ref.current;
+      if (wouldClose && dialog !== null && dialog === listOpenDialogs().at(-1) && hasEntries(dialog)) event.preventDefault();
+    };
+    // Listen on the window, because the focus leaves the dialog when its element is disabled.
+    window.addEventListener('keydown', onKey);
+    return () => window.removeEventListener('keydown', onKey);
+  });
 }
 
 export function isDialogOpen(): boolean {

@@ -1,4 +1,3 @@
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { InvitationView, OpenInvitation, StartedOver } from '../../../shared/commands/invite';
@@ -6,7 +5,7 @@ import { MEMBERS_MAX, SECOND_MS } from '../../../shared/constants';
 import { isKnown, isMember, isOnline } from '../../../shared/readiness/members';
 import { call, send } from '../../api/call';
 import { useNow } from '../../api/clock';
-import { routeQuery } from '../../api/queries';
+import { routeQuery, useQuery } from '../../api/queries';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
@@ -81,7 +80,10 @@ function Invitation({ votes, old, onNewCode }: { votes: boolean; old?: KioskSumm
       if (!response.ok) setError(refusalError(response));
       else if ('code' in response && response.op === 'invite') setOpened(response);
     });
-    return () => void runInOrder(() => call('cancelInvitation'));
+    return () => {
+      setOpened(null);
+      void runInOrder(() => call('cancelInvitation'));
+    };
   }, [name, votes, approval]);
   const query = { ...routeQuery('invitation'), queryKey: ['invitation', opened?.expiresAt] };
   const invitation = useQuery({ ...query, enabled: opened !== null, refetchInterval: POLL_MS, refetchIntervalInBackground: true }).data;
