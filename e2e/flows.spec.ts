@@ -330,7 +330,7 @@ test('a dead kiosk with a default name and an open shift is replaced, and the si
   await expect(dialog).toContainText(/is still open at kiosk 3.*wipe or destroy its disk/);
   await finishFlow(page, 'Kiosk 3 is retired');
   await tapButtons(page, 'Ready for tonight?');
-  await expect(page.getByText('is still open at kiosk 3')).toBeVisible();
+  await expect(page.getByTestId('ready-site').getByText('is still open at kiosk 3')).toBeVisible();
 });
 
 test('a forgotten PIN and a theft without a majority lead on to a recovery, and are then entered in the log', async ({ cluster }) => {

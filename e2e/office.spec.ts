@@ -140,7 +140,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
     .split('\r\n')
     .map((line) => line.split(','));
   expect(table[0]!.join()).toBe(
-    '\uFEFFfrom,to,table,event,event date,price name,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,sold in all,admitted,admitted and then refunded,no-shows,approved by,id,on lists,inside',
+    '\uFEFFfrom,to,table,event,event date,price name,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,sold in all,admitted,admitted and then refunded,no-shows,approved by,id,on lists,inside,status,amount left to refund',
   );
   const figures = ['1', '2', '0', '24.00', '24.00', '0.00', '0.00', '12.00'];
   expect(table.find(([, , by]) => by === 'total')!.slice(7, 15)).toEqual(figures);

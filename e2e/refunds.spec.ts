@@ -1,6 +1,17 @@
 import { expect, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
-import { eventTile, goToScreen, openKioskWithShift, press, refund, resize, scanBarcode, selectSale, sell } from './helpers/clerk';
+import {
+  eventTile,
+  goToScreen,
+  openKioskWithShift,
+  openMessages,
+  press,
+  refund,
+  resize,
+  scanBarcode,
+  selectSale,
+  sell,
+} from './helpers/clerk';
 import { auditScreen, checkThemes, expectCleanLayout } from './helpers/looks';
 import { readText, scanCodes } from './helpers/paper';
 
@@ -121,7 +132,16 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await page.getByRole('dialog').getByRole('button', { name: 'Call off this event' }).click();
   await expect(page.getByTestId('event-match')).toContainText('Cancelled');
 
-  await goToScreen(page, 'Sales');
+  await goToScreen(page, 'Reports');
+  await expect(page.getByTestId('refunds-due')).toContainText('match is cancelled, and $36.00 for 3 tickets is left to refund.');
+  await expect(page.getByTestId('report')).toContainText(
+    /\$41\.00\$36\.00 of it for cancelled events.*Cancelled · \$36\.00 left to refund/,
+  );
+  await expectCleanLayout(page, 'refunds due');
+  await press(page, /Maria/, /Ready for tonight/);
+  await expect(page.locator('[data-check=refunds]')).toContainText('3 tickets left to refund: match is cancelled');
+  await expect(page.getByTestId('leftover-refunds')).toContainText('3 tickets left to refund');
+  await press(await openMessages(page), 'Sales');
   const refundBanner = page.getByTestId('refunds');
   await expect(refundBanner).toContainText('2 sales with 3 tickets left to refund, $36.00.');
   await auditScreen(page, 'refunds');
@@ -137,6 +157,7 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await expect(page.getByRole('dialog')).toContainText('Nothing is left to refund.');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await expect(refundBanner).toBeHidden();
+  await expect(page.getByTestId('leftover-refunds')).toHaveCount(0);
 });
 
 test('a category with a quota sells no more than that', async ({ soloSite }) => {

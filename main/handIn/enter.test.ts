@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import type { CategorySpec } from '../../shared/domain/site';
 import { byDepth } from '../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { member } from '../paxos/fixtures';
@@ -53,6 +54,21 @@ function run(log: TestLog, steps: typeof stepsArbitrary extends fc.Arbitrary<inf
     else log.execute({ op: 'cancel', target: log.tickets.sale(ticket.sale)!.requestId });
   }
 }
+
+it('a sale that is handed in keeps the name, the price and the comp flag that the other log sold it with', async () => {
+  const site = new TestLog();
+  const other = site.fork();
+  const setPrices = (log: TestLog, ...categories: CategorySpec[]) =>
+    log.execute({ op: 'event', action: { kind: 'change', event: 'match', categories } });
+  setPrices(other, { id: 'adult', name: 'Student', price: 700, comp: true }, { id: 'vip', name: 'Box', price: 9_000 });
+  const sale = other.sell(1, { items: ['adult', 'vip'].map((category) => ({ event: 'match', category, n: 1 })), guest: 'Lee' })!;
+  for (const log of [site, other]) setPrices(log, { id: 'adult', name: 'Senior', price: 900 });
+  await site.enter(await other.handIn());
+  expect(site.tickets.sales.find(sale)!.items.map(({ categoryName, price, isComp }) => [categoryName, price, isComp])).toEqual([
+    ['Student', 700, true],
+    ['Box', 9_000, false],
+  ]);
+});
 
 it('a log that takes the hand-in of a fork has every sale once, and an alarm for just the numbers that were sold twice', async () => {
   const property = fc.asyncProperty(stepsArbitrary, stepsArbitrary, stepsArbitrary, fc.boolean(), fc.nat(5), async (...inputs) => {

@@ -77,6 +77,8 @@ const poolSchema = z.strictObject({
   free: rangesSchema,
   /** The number of tickets sold in each category. */
   taken: z.array(z.int().min(0)),
+  /** The valid tickets that have a price, and what they were sold for. */
+  paid: z.strictObject({ tickets: z.int().min(0), cents: z.int().min(0) }),
   /** The number of people who are inside the venue. */
   inside: countSchema,
   hasScans: z.literal(true).optional(),

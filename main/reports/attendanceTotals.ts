@@ -194,8 +194,15 @@ export class AttendanceTotals {
   }
 }
 
-export function toReportedEvent({ spec: { id, name, starts, allDay }, isPostponed }: Pool): ReportedEvent {
-  return { event: id, name, ...(starts && { starts }), ...(allDay && { allDay }), ...(isPostponed && { postponed: isPostponed }) };
+export function toReportedEvent({ spec: { id, name, starts, allDay }, isPostponed, isCancelled }: Pool): ReportedEvent {
+  return {
+    event: id,
+    name,
+    ...(starts && { starts }),
+    ...(allDay && { allDay }),
+    ...(isPostponed && { postponed: isPostponed }),
+    ...(isCancelled && { cancelled: isCancelled }),
+  };
 }
 
 function readAnonymousScan(counts: EventCounts, row: number): AnonymousScan {

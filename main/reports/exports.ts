@@ -44,7 +44,18 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ...(['from', 'to', 'by', 'eventName', 'eventDate', 'category', 'name'] as const),
     ...(['sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
     ...(['refundedAmount', 'refundedTickets', 'grossAmount', 'grossTickets'] as const),
-    ...(['soldInAll', 'admitted', 'admittedThenRefunded', 'noShows', 'approvedBy', 'of', 'listed', 'inside'] as const),
+    ...([
+      'soldInAll',
+      'admitted',
+      'admittedThenRefunded',
+      'noShows',
+      'approvedBy',
+      'of',
+      'listed',
+      'inside',
+      'status',
+      'refundsDue',
+    ] as const),
   ],
   scans: [
     'time',
@@ -232,6 +243,7 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
     of: { id: event.event },
     eventName: event.name,
     eventDate: toEventDate(event, timeZone),
+    status: event.cancelled && texts.eventCancelled,
   });
   const identifyById = (id: string | undefined) => report.events.filter(({ event }) => event === id).map(identify);
   const toDate = (at: number) => ({ date: toDateInput(at, timeZone) });
@@ -276,6 +288,7 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
   };
   return [
     row('total', { of: { id: query.event ?? '' } }, ...identifyById(query.event), amounts(report.totals)),
+    ...report.refundsDue.map((due) => row('refundsDue', identify(due), { tickets: due.tickets, refundsDue: { cents: due.cents } })),
     ...report.attendance.flatMap(toAttendanceRows),
     ...report.comps.map(({ sale, guest, tickets, event, eventName, categoryName, clerk, approver }) =>
       row('comp', ...identifyById(event), {

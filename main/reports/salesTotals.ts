@@ -230,6 +230,9 @@ export class SalesTotals {
       totals: { ...totals },
       events: eventRows,
       categories: [...categoriesByName].map(([name, figures]) => ({ name, ...figures })),
+      refundsDue: tickets.inventory.pools.flatMap((pool) =>
+        pool.refundsDue !== null && pool.spec.id === (event ?? pool.spec.id) ? [{ ...toReportedEvent(pool), ...pool.refundsDue }] : [],
+      ),
       comps: this.compSales.flatMap(({ row, hour }) => (hour >= from && hour < to ? listComps(tickets, row, event) : [])),
       days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),

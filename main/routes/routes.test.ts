@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { activeClerk } from '../../shared/api/access';
 import { DEFAULT_SETTINGS, EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc';
+import type { KioskView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
@@ -43,9 +44,17 @@ const ROLES: Readonly<Record<string, Session>> = {
 function routesFor(session: Session, mode: WindowMode = 'plain', service: object = {}): RouteTable {
   const view = () => ({
     session: { ...session, shift: { shift: 4_242 } },
+    kiosk: { id: 1 },
     events: [{ holds: [{ n: 4, for: 'Smith' }] }],
     pending: [],
     incidents: ['guessing'],
+    leftovers: [
+      { kind: 'shift', shift: 1, kiosk: 1, days: 1, isInService: true },
+      { kind: 'shift', shift: 2, kiosk: 2, days: 1, isInService: true },
+      { kind: 'refunds', event: 'match', name: 'Match', tickets: 1 },
+      { kind: 'postponed', event: 'cup', name: 'Cup' },
+      { kind: 'reopened', event: 'gala', name: 'Gala' },
+    ],
   });
   const deps = {
     kiosk: {
@@ -207,6 +216,23 @@ it('the view has incidents only for managers', async () => {
     expect(JSON.stringify(await routerFor(session)('view', undefined)).includes('guessing'), role).toBe(
       ['kiosks', 'clerks'].includes(role),
     );
+});
+
+it('the view has what is left over for those whom it concerns', async () => {
+  const told: Record<string, string> = {
+    sell: '1',
+    void: 'refunds',
+    reports: '1 2 refunds',
+    events: 'refunds postponed reopened',
+    clerks: '1 2',
+    kiosks: '1 2 refunds postponed reopened',
+  };
+  for (const [role, session] of Object.entries(ROLES)) {
+    const { leftovers } = ((await routerFor(session)('view', undefined)) as { value: KioskView }).value;
+    expect(leftovers.map((leftover) => (leftover.kind === 'shift' ? leftover.shift : leftover.kind)).join(' '), role).toBe(
+      told[role] ?? '',
+    );
+  }
 });
 
 it('clerks see their own actions, sellers also those that concern a customer, and managers all', async () => {

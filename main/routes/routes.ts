@@ -27,6 +27,7 @@ import { pageChoicesSchema } from '../../shared/domain/updates';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { formatZNumber } from '../../shared/i18n/ticketText';
+import { selectLeftovers } from '../../shared/readiness/leftovers';
 import { isMember } from '../../shared/readiness/members';
 import { isKioskRunning } from '../client/connection';
 import type { RunningKiosk } from '../kiosk';
@@ -555,7 +556,7 @@ export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Route
   } satisfies RouteTable;
 }
 
-/** Leaves out what the current session may not see: customers' names, the open shift, pending requests, and incidents. */
+/** Leaves out what the current session may not see: customers' names, the open shift, pending requests, leftovers and incidents. */
 function redact(view: KioskView): KioskView {
   const { session, events, pending } = view;
   const hideName = (hold: Hold) => ({ ...hold, for: '' });
@@ -570,6 +571,7 @@ function redact(view: KioskView): KioskView {
         })),
     session: hasAccess(session, 'clerk') ? session : { ...session, shift: null },
     pending: hasAccess(session, ['kiosks']) ? pending : [],
+    leftovers: selectLeftovers(view),
     incidents: hasAccess(session, MANAGER_PERMISSIONS) ? view.incidents : [],
   };
 }

@@ -21,6 +21,7 @@ import { APP_VERSION } from '../version';
 import { findClockWarning } from './clockWarning';
 import { FaultFilter } from './faults';
 import type { Incidents } from './incidents';
+import { listLeftovers } from './leftovers';
 import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 import { listComingTimes, TimeZoneRules } from './timeZoneRules';
 import { buildClusterView, listFaults } from './view';
@@ -210,6 +211,9 @@ export class Status {
       lists: listGuestLists(this.deps),
       session: this.requests.session.view(),
       warnings: this.listWarnings(),
+      // The log of a kiosk that was removed stands still.
+      leftovers:
+        cluster.role === 'removed' ? [] : listLeftovers(engine.tickets, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
       heldBack: engine.tickets.reserves.heldBack.view(),

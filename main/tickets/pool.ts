@@ -54,6 +54,8 @@ export class Pool {
   private sellsHighestFirst = false;
   /** The number of tickets sold in each category, including removed ones. */
   private soldByCategory: number[] = [];
+  /** The valid tickets that have a price, and what they were sold for. `Sales` keeps this up to date. */
+  private paid = { tickets: 0, cents: 0 };
   /** The tickets that are held for customers. A hold has no ticket numbers, so held tickets are still included in `freeRanges`. */
   holds = new Holds();
   /** How many places the guest lists have taken. Like holds, they have no ticket numbers. */
@@ -180,6 +182,21 @@ export class Pool {
   /** Whether sales have reached their scheduled end. This is derived from the log's time, so they resume if that is set back. */
   get haveSalesEnded(): boolean {
     return this.isOpen && !this.isPostponed && !this.isReopened && this.isPastSalesEnd;
+  }
+
+  /** When the event was put on sale again after it was over, in ms since 1970. Null unless it is still on sale because of that. */
+  get reopenedAt(): number | null {
+    return this.isReopened && this.isOnSale ? (this.reopening?.at ?? 0) : null;
+  }
+
+  /** What customers have paid for a cancelled event, and have not got back. Null if there is nothing. */
+  get refundsDue(): { readonly tickets: number; readonly cents: number } | null {
+    return this.isCancelled && this.paid.tickets > 0 ? this.paid : null;
+  }
+
+  /** Counts `n` tickets that were sold for `price` cents each. If `n` is negative, they were refunded or cancelled. */
+  addPaid(n: number, price: number): void {
+    if (price > 0) this.paid = { tickets: this.paid.tickets + n, cents: this.paid.cents + n * price };
   }
 
   /** When sales will end automatically, in ms since 1970. Null if the event is not on sale or no end is scheduled. */
@@ -442,6 +459,7 @@ export class Pool {
       ...(this.revalidation === undefined ? {} : { revalidation: this.revalidation }),
       free: this.freeRanges,
       taken: this.spec.categories.map((_, index) => this.soldByCategory[index] ?? 0),
+      paid: this.paid,
       ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
       ...(this.hasScans ? { hasScans: true } : {}),
       ...(this.listPlaces > 0 ? { listPlaces: this.listPlaces } : {}),
@@ -466,6 +484,7 @@ export class Pool {
     pool.revalidation = rest.revalidation;
     pool.freeRanges = [...free];
     pool.soldByCategory = [...taken];
+    pool.paid = rest.paid;
     pool.freeCount = countNumbers(free);
     pool.insideCount = inside;
     pool.hasScans = rest.hasScans === true;

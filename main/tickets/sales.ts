@@ -228,6 +228,7 @@ export class Sales {
   /** Marks the tickets at these indexes as refunded or cancelled. If the sale has no valid tickets left, its status changes to `status`. */
   markReturned(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
     for (const ticketIndex of ticketIndexes) this.updateClaimsByte(sale, ticketIndex, RETURNED);
+    for (const { pool, tickets, price } of selectTickets(sale, ticketIndexes).items) pool.addPaid(-tickets.length, price);
     if (listValidIndexes(sale).length === ticketIndexes.length)
       this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus(status, sale.receipts));
   }
@@ -369,6 +370,7 @@ export class Sales {
     if (sale.comp !== undefined) writer.text(sale.comp.guest).text(sale.comp.approver ?? '');
     if (sale.heldFor) writer.text(sale.heldFor);
     this.index.add(sale.requestId, writer.addTo(this.rows));
+    for (const { pool, tickets, price } of sale.items) pool.addPaid(tickets.length, price);
   }
 
   /** Decodes a row. @throws InvariantError if there is no such row */

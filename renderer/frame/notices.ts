@@ -6,10 +6,12 @@ import { isInProgress, needsAttention, type PrintQueueView } from '../../shared/
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { groupBy } from '../../shared/domain/groupBy';
+import type { Leftover } from '../../shared/domain/leftovers';
 import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/reserves';
 import { describeIncident } from '../../shared/i18n/incidentText';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
+import { describeLeftover, isOwnShift } from '../../shared/readiness/leftovers';
 import { isKnown, isMember, isOnline } from '../../shared/readiness/members';
 import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/updates';
 import { selectNotesToShow } from '../features/notes';
@@ -22,7 +24,7 @@ import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
 import { isJoining, nameConnection } from './connectionText';
-import type { Page } from './screens';
+import { listAllowedScreens, type Page, type Screen } from './screens';
 
 /** The kinds of notices, the most urgent first. */
 const NOTICE_KINDS = ['problem', 'waiting', 'incident', 'note'] as const;
@@ -126,6 +128,29 @@ export function listBackupNotices(
   if (kiosks.filter(isKnown).length > 1) return warn(none, noneText);
   // This is probably a new site, so send the manager to the Kiosks screen, where they can add a kiosk and set up backups.
   return [{ id: 'backup', kind: 'note', title: singleKiosk, text: singleKioskText, action: { label: messages.nav.kiosks, run: onKiosks } }];
+}
+
+const LEFTOVER_SCREENS: Readonly<Record<Leftover['kind'], Screen>> = {
+  shift: 'shift',
+  refunds: 'sales',
+  postponed: 'events',
+  reopened: 'events',
+};
+
+/** Returns a notice for each thing that is left over. This kiosk's shift is more urgent than the rest, because the next sale goes into it. */
+export function listLeftoverNotices(view: KioskView, show: (screen: Screen) => void): readonly Notice[] {
+  return view.leftovers.map((leftover) => {
+    const { what, remedy } = describeLeftover(leftover, view, messages);
+    const screen = LEFTOVER_SCREENS[leftover.kind];
+    return {
+      id: `leftover-${leftover.kind}`,
+      key: JSON.stringify(leftover),
+      kind: isOwnShift(leftover, view) ? 'waiting' : 'note',
+      title: what,
+      text: remedy,
+      ...(listAllowedScreens(view.session).includes(screen) && { action: { label: messages.nav[screen], run: () => show(screen) } }),
+    };
+  });
 }
 
 /** Reminds managers to erase each guest list whose last event is long over. */

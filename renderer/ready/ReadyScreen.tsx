@@ -4,7 +4,6 @@ import type { KioskView } from '../../shared/api/service';
 import type { Check } from '../../shared/domain/findings';
 import { assessReadiness, type KioskReadiness } from '../../shared/readiness/readiness';
 import { useNow } from '../api/clock';
-import { LeftOpenShifts } from '../features/LeftOpenShifts';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { PageHeader, ScrollRegion } from '../ui/layout';
@@ -35,7 +34,6 @@ export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onB
         </div>
         <CheckList checks={site} />
       </div>
-      <LeftOpenShifts view={view} />
       <ul className="ready-kiosks">
         {kiosks.map((kiosk) => (
           <KioskChecks key={kiosk.kiosk.id} {...kiosk} onPrinters={hasAccess(view.session, PRINT_ACCESS) ? onPrinters : null} />
@@ -86,10 +84,11 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
 function CheckList({ checks }: { checks: readonly Check<keyof typeof messages.ready.names>[] }) {
   return (
     <ul className="ready-checks">
-      {checks.map(({ name, state, what, remedy, isNotApplicable }) => {
+      {checks.map(({ name, state, what, remedy, isNotApplicable }, index) => {
         const Icon = isNotApplicable ? Minus : ICONS[state];
         return (
-          <li key={name} data-check={name} data-state={state}>
+          // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and several can have the same name
+          <li key={index} data-check={name} data-state={state}>
             <Icon role="img" aria-label={isNotApplicable ? messages.ready.notApplicable : messages.ready.states[state]} />
             <strong>{messages.ready.names[name]}</strong>
             <span>{what}</span>

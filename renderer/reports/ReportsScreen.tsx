@@ -9,6 +9,7 @@ import { getSiteTime, useNow } from '../api/clock';
 import { queryClient, routeQuery, useQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../features/filters';
+import { LeftOpenShifts } from '../features/LeftOpenShifts';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
@@ -82,6 +83,12 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             </p>
           </header>
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
+          {report.refundsDue.map(({ event: id, name, cents, tickets }) => (
+            <p key={id} className="dialog-warning" data-testid="refunds-due">
+              {texts.refundsDue(name, formatMoney(cents, currency), messages.common.tickets(tickets))}
+            </p>
+          ))}
+          <LeftOpenShifts view={view} />
           <p className="note">
             {event !== ALL && <strong className="not-printed">{findName(view.events, event)}: </strong>}
             {texts.scope}
@@ -114,15 +121,17 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   );
 }
 
-function Totals({ report: { totals, comps }, currency }: { report: SalesReport; currency: string }) {
+function Totals({ report: { totals, comps, events }, currency }: { report: SalesReport; currency: string }) {
   const texts = messages.reports;
   const money = (cents: number) => formatMoney(cents, currency);
   const compCount = comps.reduce((sum, { tickets }) => sum + tickets, 0);
+  const cancelledCents = events.reduce((sum, row) => sum + (row.cancelled ? row.cents - row.refundedCents : 0), 0);
   const tiles = [
     [
       texts.netRevenue,
       money(totals.cents - totals.refundedCents),
       totals.refundedCents > 0 && texts.afterRefunds(money(totals.refundedCents)),
+      cancelledCents > 0 && texts.ofWhichCancelled(money(cancelledCents)),
     ],
     [messages.payment.kinds.cash, money(totals.cash), totals.rounding !== 0 && texts.roundingInCash(money(totals.rounding))],
     [messages.payment.kinds.card, money(totals.card)],
@@ -135,11 +144,12 @@ function Totals({ report: { totals, comps }, currency }: { report: SalesReport; 
   ] as const;
   return (
     <ul className="tiles">
-      {tiles.map(([label, value, note]) => (
+      {tiles.map(([label, value, note, warning]) => (
         <li key={label} className="card tile flex-column">
           <span className="label">{label}</span>
           <strong>{value}</strong>
           {note && <span className="note">{note}</span>}
+          {warning && <span className="text-warn semibold">{warning}</span>}
         </li>
       ))}
     </ul>
@@ -151,6 +161,10 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
   const amount = (cents: number, tickets: number) => (
     <Noted notes={[messages.common.tickets(tickets)]}>{formatMoney(cents, currency)}</Noted>
   );
+  const describeCancellation = (event: string) => {
+    const due = report.refundsDue.find((other) => other.event === event);
+    return [messages.events.phases.cancelled, due !== undefined && texts.leftToRefund(formatMoney(due.cents, currency))];
+  };
   const [timeTitle, times, formatTime] =
     report.days.length > 1 ? [texts.perDay, report.days, formatDate] : [texts.perHour, report.hours, formatHour];
   return (
@@ -161,7 +175,11 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
           currency={currency}
           rows={sortByDate(report.events, 0).map((row) => ({
             ...row,
-            name: <Noted notes={[describeEventDate(row, timeZone)]}>{row.name}</Noted>,
+            name: (
+              <Noted notes={[describeEventDate(row, timeZone), ...(row.cancelled ? describeCancellation(row.event) : [])]}>
+                {row.name}
+              </Noted>
+            ),
           }))}
           showsRemaining
         />

@@ -96,6 +96,8 @@ export interface SalesReport {
   readonly categories: readonly (SalesFigures & { readonly name: string })[];
   /** The attendance of those events, and of the events that start in the period or to which somebody came in it. */
   readonly attendance: readonly Attendance[];
+  /** What is still to be refunded for each cancelled event, whenever its tickets were sold. It stays in the revenue until it is refunded. */
+  readonly refundsDue: readonly (ReportedEvent & { readonly tickets: number; readonly cents: number })[];
   /** The comps that were given in the period, in log order. */
   readonly comps: readonly CompRow[];
   /** Totals for each hour with sales or refunds, in the site's time zone, oldest first. `from` is the hour's start in ms since 1970. */

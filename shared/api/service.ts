@@ -7,6 +7,7 @@ import type { EventState } from '../domain/events';
 import type { FaultKind } from '../domain/faults';
 import type { IncidentView } from '../domain/incidents';
 import type { KeyState } from '../domain/keys';
+import type { Leftover } from '../domain/leftovers';
 import type { ListView } from '../domain/lists';
 import type { PaymentDetails } from '../domain/payment';
 import type { Remedy } from '../domain/remedy';
@@ -138,6 +139,8 @@ export interface KioskView {
   readonly problem: string | null;
   /** Problems that the operator should correct, but that don't stop sales. */
   readonly warnings: readonly LocalizedMessage[];
+  /** What should have been finished by now. The page gets only what concerns the clerk who is signed in. */
+  readonly leftovers: readonly Leftover[];
   /** The wrong PINs and the refused links at all kiosks. The page gets them only while a manager is signed in. */
   readonly incidents: readonly IncidentView[];
   /** The reserves of all kiosks, according to this kiosk's log. */

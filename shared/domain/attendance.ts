@@ -5,6 +5,7 @@ import type { EventTimes } from './eventTimes';
 export interface ReportedEvent extends Pick<EventTimes, 'starts' | 'allDay' | 'postponed'> {
   readonly event: string;
   readonly name: string;
+  readonly cancelled?: true;
 }
 
 /**

@@ -17,7 +17,7 @@ import { isCaughtUp, isKnown, isMember, isNonVoter, isOnline } from './members';
 export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
 
 /** The parts of a kiosk's view that the checks need. */
-export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending' | 'lists'> & {
+export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending' | 'lists' | 'leftovers'> & {
   readonly session: Pick<KioskView['session'], 'clerks' | 'hasResetCode' | 'demo'>;
 };
 

@@ -46,6 +46,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
     reserves: [],
     pending: [],
     lists: [],
+    leftovers: [],
     ...site,
   };
 }

@@ -39,6 +39,25 @@ it('finds no fault in a good site, even one of a single kiosk', () => {
   ).toBe('links version clock disk printer reserve backup');
 });
 
+it('warns of each thing that is left over', () => {
+  const leftovers = [
+    { kind: 'shift', shift: 1, kiosk: 1, days: 1, isInService: true },
+    { kind: 'shift', shift: 2, kiosk: 2, days: 14, isInService: true },
+    { kind: 'shift', shift: 3, kiosk: 3, days: 0, isInService: false },
+    { kind: 'refunds', event: 'match', name: 'Match', tickets: 3 },
+    { kind: 'postponed', event: 'cup', name: 'Cup' },
+    { kind: 'reopened', event: 'gala', name: 'Gala' },
+  ] as const;
+  expect(listFaults([BACKED_UP, {}], { leftovers })).toEqual([
+    'shift, warning: The shift at this kiosk has been open since yesterday',
+    'shift, warning: Shift 2 at kiosk 2 has been open for 14 days',
+    'shift, warning: Shift 3 is still open at kiosk 3, which is out of service',
+    'refunds, warning: 3 tickets left to refund: Match is cancelled',
+    'postponed, warning: No new date yet: Cup is postponed',
+    'reopened, warning: Still on sale: Gala is over',
+  ]);
+});
+
 it('finds no fault in a kiosk without a vote, whether it is on or off', () => {
   const kiosks = [
     BACKED_UP,

@@ -1,5 +1,6 @@
 import type { KioskSummary } from '../api/service';
 import type { Check, Finding } from '../domain/findings';
+import type { Leftover } from '../domain/leftovers';
 import {
   type CheckName,
   checkCanSell,
@@ -10,6 +11,7 @@ import {
   type ReadinessTexts,
   type SiteFacts,
 } from './checks';
+import { describeLeftover } from './leftovers';
 import { isMember, isOnline } from './members';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
 
@@ -31,7 +33,7 @@ export interface Readiness {
   /** The worst state of all checks. */
   readonly state: Finding['state'];
   readonly faultCount: number;
-  readonly site: readonly Check<'sales' | 'backups' | 'managers' | 'imports' | 'erasing'>[];
+  readonly site: readonly Check<'sales' | 'backups' | 'managers' | 'imports' | 'erasing' | Leftover['kind']>[];
   /** The voters, and the other kiosks that are switched on. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
@@ -46,6 +48,7 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
     ...(isRemoved ? [] : [{ name: 'backups', ...checkSiteBackup(site, now, texts) } as const]),
     ...(managers === null ? [] : [{ name: 'managers', ...managers } as const]),
     ...(isRemoved ? [] : checkLists(site, texts)),
+    ...site.leftovers.map((leftover) => ({ name: leftover.kind, state: 'warning', ...describeLeftover(leftover, site, texts) }) as const),
   ];
   const kiosks = site.kiosks
     .filter((kiosk) => (isRemoved ? kiosk.isSelf : isMember(kiosk) || isOnline(kiosk)))

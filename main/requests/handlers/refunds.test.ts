@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { formatResponse } from '../../client/format';
+import { Reports, type ReportsDeps } from '../../reports/reports';
 import { batch, bootstrapSite, buy, event } from '../../tickets/fixtures';
 import { handleRefunds } from './refunds';
 
@@ -9,6 +10,7 @@ const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', i
 function openSite() {
   const tickets = bootstrapSite(event('match', 10), event('gala', 10));
   return {
+    tickets,
     run: (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands)),
     list: (eventId?: string) => handleRefunds({ op: 'refunds', event: eventId }, tickets),
   };
@@ -28,6 +30,27 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
   expect(await list()).toMatchObject({ sales: 1, tickets: 1, total: 1_200, due: [{ sale: '2.1', event: 'gala', tickets: [2] }] });
   expect(await list('match')).toMatchObject({ sales: 0 });
   expect(await list('opera')).toMatchObject({ ok: false, reason: 'unknown_event' });
+});
+
+it('reports and their exports mark a cancelled event, and have the same amount left to refund in any period', async () => {
+  const { tickets, run, list } = openSite();
+  const deps = { site: 'ucsb', tickets: () => tickets, now: () => 0, venueSettings: () => tickets.venueSettings, kioskName: String };
+  const reports = new Reports(deps as unknown as ReportsDeps);
+  run(buy('a', '2 gala + 1 match'), buy('b', '1 gala/child'), {
+    op: 'void',
+    ...base('v'),
+    sale: '2.1',
+    tickets: [{ event: 'gala', number: 1 }],
+  });
+  expect((await reports.report({})).refundsDue).toEqual([]);
+  run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
+  expect(await list()).toMatchObject({ tickets: 2, total: 1_700 });
+  for (const query of [{}, { from: 1e12 }, { event: 'gala' }])
+    expect((await reports.report(query)).refundsDue).toMatchObject([{ event: 'gala', tickets: 2, cents: 1_700 }]);
+  expect((await reports.report({ event: 'match' })).refundsDue).toEqual([]);
+  const { text } = await reports.exportCsv({ what: 'report', query: {} }, 'en');
+  expect(text).toMatch(/,left to refund,Event gala,.*,event cancelled,17\.00/);
+  expect(text.match(/,event,Event \w+(?=,.*,event cancelled,)/g)).toEqual([',event,Event gala']);
 });
 
 it('counts the cash of a sale with two cancelled events once, and names used tickets', async () => {

@@ -3,6 +3,8 @@
 import type { Catalogue } from '../catalogue';
 import { formatTicketCount } from './plurals';
 
+const since = (days: number) => (days === 1 ? 'seit gestern' : `seit ${days} Tagen`);
+
 export const ready: Catalogue['ready'] = {
   title: 'Bereit für heute Abend?',
   hint: 'Alle Kioske prüfen',
@@ -11,8 +13,19 @@ export const ready: Catalogue['ready'] = {
   faults: (n) => `${n} ${n === 1 ? 'Punkt ist' : 'Punkte sind'} zu klären. Diese Seite aktualisiert sich selbst.`,
   noFaults: 'Alle Prüfungen sind bestanden. Diese Seite aktualisiert sich selbst.',
   states: { good: 'In Ordnung', warning: 'Warnung', bad: 'Störung' },
-  leftOpenShift: (shift, kiosk) =>
-    `Schicht ${shift} ist an Kiosk ${kiosk} noch offen, der außer Betrieb ist. Wählen Sie sie unter „Schicht“, zählen Sie die Kasse und schließen Sie sie.`,
+  leftovers: {
+    ownShift: (days) => `Die Schicht an diesem Kiosk ist ${since(days)} offen`,
+    ownShiftRemedy: 'Zählen Sie unter „Schicht“ die Kasse, schließen Sie ab und öffnen Sie für heute eine neue Schicht.',
+    shift: (shift, kiosk, days) => `Schicht ${shift} an Kiosk ${kiosk} ist ${since(days)} offen`,
+    strandedShift: (shift, kiosk) => `Schicht ${shift} ist an Kiosk ${kiosk} noch offen, der außer Betrieb ist`,
+    shiftRemedy: 'Wählen Sie sie unter „Schicht“, zählen Sie die Kasse und schließen Sie sie.',
+    refunds: (event, n) => `Noch ${formatTicketCount(n)} zu erstatten: ${event} ist abgesagt`,
+    refundsRemedy: 'Die Liste steht unter „Verkäufe“.',
+    postponed: (event) => `Noch kein neuer Termin: ${event} ist verschoben`,
+    postponedRemedy: 'Tragen Sie unter „Programm“ ein Datum ein, oder sagen Sie die Veranstaltung ab und erstatten Sie die Tickets.',
+    reopened: (event) => `Noch im Verkauf: ${event} ist vorbei`,
+    reopenedRemedy: 'Der Verkauf wurde wieder geöffnet und endet nicht von selbst. Stoppen Sie ihn unter „Programm“.',
+  },
   lastKnown: 'Zuletzt bekannt',
   names: {
     sales: 'Verkauf',
@@ -29,6 +42,10 @@ export const ready: Catalogue['ready'] = {
     lists: 'Gästelisten',
     imports: 'Importe',
     erasing: 'Alte Listen',
+    shift: 'Schicht',
+    refunds: 'Erstattung',
+    postponed: 'Termin',
+    reopened: 'Termin',
   },
   sales: {
     good: (running, voters, others) =>

@@ -2,6 +2,8 @@
 
 import { formatTicketCount } from './plurals';
 
+const since = (days: number) => (days === 1 ? 'since yesterday' : `for ${days} days`);
+
 export const ready = {
   title: 'Ready for tonight?',
   hint: 'Check all kiosks',
@@ -10,8 +12,19 @@ export const ready = {
   faults: (n: number) => `${n} ${n === 1 ? 'thing needs' : 'things need'} attention. This page updates itself.`,
   noFaults: 'All checks have passed. This page updates itself.',
   states: { good: 'Good', warning: 'Warning', bad: 'Fault' },
-  leftOpenShift: (shift: number, kiosk: number) =>
-    `Shift ${shift} is still open at kiosk ${kiosk}, which is out of service. Select it under Shift, count its cash and close it.`,
+  leftovers: {
+    ownShift: (days: number) => `The shift at this kiosk has been open ${since(days)}`,
+    ownShiftRemedy: 'Count and close it under Shift, and open a new one for today.',
+    shift: (shift: number, kiosk: number, days: number) => `Shift ${shift} at kiosk ${kiosk} has been open ${since(days)}`,
+    strandedShift: (shift: number, kiosk: number) => `Shift ${shift} is still open at kiosk ${kiosk}, which is out of service`,
+    shiftRemedy: 'Select it under Shift, count its cash and close it.',
+    refunds: (event: string, n: number) => `${formatTicketCount(n)} left to refund: ${event} is cancelled`,
+    refundsRemedy: 'The list is under Sales.',
+    postponed: (event: string) => `No new date yet: ${event} is postponed`,
+    postponedRemedy: 'Give it a date under Events, or call it off and refund its tickets.',
+    reopened: (event: string) => `Still on sale: ${event} is over`,
+    reopenedRemedy: 'Its sales were reopened, and don’t end by themselves. Stop them under Events.',
+  },
   lastKnown: 'Last known',
   names: {
     sales: 'Sales',
@@ -28,6 +41,10 @@ export const ready = {
     lists: 'Guest lists',
     imports: 'Imports',
     erasing: 'Old lists',
+    shift: 'Shift',
+    refunds: 'Refunds',
+    postponed: 'Event',
+    reopened: 'Event',
   },
   sales: {
     good: (running: number, voters: number, others: number) =>
