@@ -63,7 +63,12 @@ export const MAX_RESERVE_PER_EVENT = 500;
 export const MAX_RESERVE_TOTAL = 999;
 
 export const MAX_TICKETS_PER_BUY = 100;
+/** The most lines in an order. A package is one line, however many events it has. */
 export const MAX_ITEMS_PER_BUY = 20;
+
+/** The most packages that a site offers at once. */
+export const MAX_PACKAGES = 50;
+export const PACKAGE_NAME_LENGTH_MAX = 80;
 
 export const REASON_LENGTH_MAX = 200;
 /** The maximum length of the customer's name on a hold. */

@@ -8,6 +8,8 @@ import { findShownEvent, formatStock, type ShowRequest, show } from '../../share
 import { breakLine, quote } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
 import { formatMoney } from '../../shared/domain/money';
+import type { PackageSpec } from '../../shared/domain/packageSpec';
+import { PACKAGE_PREFIX } from '../../shared/domain/packages';
 import * as messages from '../../shared/i18n/en';
 import { formatHeldBack, formatReserve } from '../../shared/i18n/reserveText';
 import { formatId, formatTickets } from '../../shared/i18n/ticketText';
@@ -47,11 +49,12 @@ export class ShowText {
   /** Returns the lines before the table. The first one is the summary. */
   formatState(): readonly string[] {
     const { request, response, shownEvent } = this;
-    const { events, reserves = [], heldBack = [], alarms = [] } = response.state;
+    const { events, packages = [], reserves = [], heldBack = [], alarms = [] } = response.state;
     if (request.event !== undefined && shownEvent === undefined)
       return [`there is no event ${quote(request.event)}; show --all lists them`];
     const details = [
       ...(request.all ? events.flatMap((event) => this.formatEvent(event)) : []),
+      ...(request.all ? packages.map((spec) => this.formatPackage(spec)) : []),
       ...events.filter((event) => request.all || event === shownEvent).flatMap(formatHolds),
       ...events.filter((event) => request.all || event === shownEvent).flatMap(formatLists),
       ...events.flatMap(formatLostHolds),
@@ -81,6 +84,11 @@ export class ShowText {
       `${event.name}: ${formatStock(event)}${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}`,
       `  ${event.id}: ${prices}`,
     ];
+  }
+
+  private formatPackage({ id, name, price, tickets, events }: PackageSpec): string {
+    const contents = tickets.map(({ category, n }) => `${n} ${category}`).join(' + ');
+    return `package ${id}: ${name}, ${formatMoney(price, this.currency)}, ${contents} for ${events?.join(', ') ?? 'any one event'}`;
   }
 
   private formatEntry(entry: LogEntryView): readonly string[] {
@@ -183,8 +191,12 @@ function describeAsTyped(command: LoggedCommand, entry: LogEntryView, brevity: B
     return [text, entry.inForce === undefined ? 'members unchanged' : `members ${entry.members?.join(' ')} from slot ${entry.inForce}`];
   }
   if (command.op !== 'buy') return [];
-  const { n, items, result } = command;
-  const text = `buy ${items.every(({ event }) => event === brevity?.event) ? n : items.map((item) => `${item.n} ${item.event}`).join(' + ')}`;
+  const { n, items, packages = [], result } = command;
+  const lines = [
+    ...packages.map((order) => `${order.n} ${PACKAGE_PREFIX}${order.package}`),
+    ...items.map((item) => `${item.n} ${item.event}`),
+  ];
+  const text = `buy ${packages.length === 0 && items.every(({ event }) => event === brevity?.event) ? n : lines.join(' + ')}`;
   if (!result.ok) return [text];
   // Ticket numbers are unique only within an event.
   const sold = groupByEvent(result.items).map(

@@ -5,10 +5,10 @@ import { formatSaleId, selectTickets, type Tickets, toSoldItems } from '../ticke
 export const formatTime = (at: number) => `${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /**
- * Describes the parts of a state that a hand-in does not enter: events, holds, clerks, shifts, corrected payments and replacements.
+ * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, corrected payments and replacements.
  * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text
  */
-export function describeState({ inventory, clerks, shifts, sales, venueSettings }: Tickets): Map<string, string> {
+export function describeState({ inventory, packages, clerks, shifts, sales, venueSettings }: Tickets): Map<string, string> {
   const money = (cents: number) => formatPlainAmount(cents, venueSettings!.currency);
   const texts = new Map<string, string>();
   const add = (name: string, ...parts: readonly (string | false | undefined)[]) => texts.set(name, parts.filter(Boolean).join(', '));
@@ -25,6 +25,8 @@ export function describeState({ inventory, clerks, shifts, sales, venueSettings 
     );
     for (const hold of holds.all) add(`hold ${formatId(hold.id)}`, `${hold.n} of ${spec.id} for ${hold.for}`, `until ${hold.until}`);
   }
+  for (const { id, name, price, tickets, events = ['any one event'] } of packages.values())
+    add(`package ${id}`, name, money(price), ...tickets.map(({ category, n }) => `${n} ${category}`), `for ${events.join(' ')}`);
   for (const { id, name, permissions, active } of clerks.values())
     add(`clerk ${id}`, name, `may ${permissions.join(' ') || 'nothing'}`, !active && 'disabled');
   for (const { shift, kiosk, clerk, openedAt, float, totals, expected, closed } of shifts.list(null, Infinity).toReversed())

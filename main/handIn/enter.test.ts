@@ -307,3 +307,23 @@ describe('a hand-in', () => {
     expect([check(handedIn, 3, third), check(handedIn, 5, thief)]).toEqual([false, false]);
   });
 });
+
+it('a handed-in sale keeps its packages and their shares, although this log has lost the package', async () => {
+  const games = Array.from({ length: 25 }, (_, index) => event(index === 0 ? 'match' : `game${index}`, 10));
+  const site = new TestLog([bootstrap(...games)]);
+  const other = site.fork();
+  site.apply(recovery());
+  const terms = { id: 'season', name: 'Season', price: 20_001, tickets: [{ category: 'adult', n: 1 }], events: games.map(({ id }) => id) };
+  other.execute({ op: 'package', action: { kind: 'create', ...terms } });
+  const sale = other.sell(1, { packages: [{ package: 'season', n: 2 }] })!;
+  other.refund(sale, 1);
+  const report = await site.enter(await other.handIn());
+  expect(report).toMatchObject({ ok: true, notes: [], refunded: 1 });
+  const read = ({ tickets }: TestLog) => {
+    const { packages, total, items } = tickets.sale(sale)!;
+    return { packages, total, items: items.map(({ price, states }) => ({ price, states })) };
+  };
+  expect(read(site)).toEqual(read(other));
+  expect(read(site).packages).toHaveLength(2);
+  expect(await readFile(report.ok ? report.differences! : '', 'utf8')).toContain('package season');
+});

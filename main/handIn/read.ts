@@ -153,7 +153,7 @@ async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
 
 /** @param shifts newest first */
 export function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly ShiftView[], gaveUp: boolean): HandedInSale {
-  const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining, comp, heldFor } = sale;
+  const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining, comp, heldFor, packages } = sale;
   const items = sale.items.map(toReserveItem);
   const reversals = tickets.reversals.findBySale(row).map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => {
     const drawer = shifts.find((other) => other.kiosk === reversal.kiosk && other.openedSlot <= slot);
@@ -181,6 +181,7 @@ export function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly Sh
       confirmed: [...sale.confirmed],
       ...(comp && { comp }),
       ...(heldFor !== undefined && { heldFor }),
+      ...(packages && { packages }),
       ...(gaveUp && { gaveUp }),
     },
     history: { reversals, admissions },

@@ -159,7 +159,7 @@ export class History {
 /** Returns the items (tickets, grouped by event) that a command sold, lent to an offline reserve, or returned to the pool. */
 function listItems(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
-  if (op === 'buy') return command.items;
+  if (op === 'buy') return result.ok ? result.items : command.items;
   if ('lent' in result) return result.lent;
   return [...('sales' in result ? result.sales.flatMap(({ items }) => items) : []), ...('freed' in result ? result.freed : [])];
 }

@@ -7,6 +7,7 @@ import { clerkSchema, logTagSchema, saleSecretSchema } from '../../shared/domain
 import { KEY_STATES, keyListSchema } from '../../shared/domain/keys';
 import { guestListSchema } from '../../shared/domain/lists';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
+import { packageSchema } from '../../shared/domain/packageSpec';
 import { centsSchema } from '../../shared/domain/payment';
 import { resetCodeHashSchema } from '../../shared/domain/pinHash';
 import { reservesSchema } from '../../shared/domain/reserves';
@@ -175,6 +176,8 @@ export const snapshotHeaderSchema = z.strictObject({
   /** The venue settings: currency, time zone and name. */
   locality: venueSettingsSchema,
   pools: z.array(poolSchema),
+  /** Omitted if there are none. */
+  packages: z.array(packageSchema).optional(),
   membership: z
     .array(
       z.strictObject({

@@ -1,4 +1,5 @@
 import type { SaleView } from '../../shared/api/service';
+import { groupByPackage } from '../../shared/domain/packages';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
@@ -26,6 +27,17 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
       ...(refunded.length === 0 ? [] : [paragraph(texts.refunded(formatTicketRanges(refunded)), BOLD)]),
       gap(12),
     ]);
+  };
+  const { packages, singles } = groupByPackage(sale);
+  const layOutPackage = ({ name, items }: (typeof packages)[number], index: number) => {
+    const price = items.reduce((sum, item) => sum + item.price * item.tickets.length, 0);
+    const [first, ...others] = items.map(layOutItem);
+    const isLast = index === packages.length - 1 && singles.length === 0;
+    return [
+      stack([paragraph(`${name}: ${money(price)}`, { ...BOLD, size: 33 }), gap(12), first!]),
+      ...others,
+      ...(isLast ? [] : [rule('thin')]),
+    ];
   };
 
   const { kind, given, change, rounding } = sale.payment;
@@ -66,7 +78,8 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
       paragraph(formatDateAndTime(sale.at, site.timeZone, texts)),
       paragraph(formatSeller(sale, context)),
       rule('thin'),
-      ...sale.items.map(layOutItem),
+      ...packages.flatMap(layOutPackage),
+      ...singles.map(layOutItem),
       stack([...payment, ...(refundedTotal === 0 ? [] : refunds), gap(18), paragraph(texts.noTaxInvoice)]),
       ...(sale.status === 'cancelled' || refundStamps.length === 0 ? [] : [rule('thin'), ...refundStamps]),
     ],

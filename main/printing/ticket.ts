@@ -1,4 +1,5 @@
 import type { SaleView } from '../../shared/api/service';
+import { findPackageName } from '../../shared/domain/packages';
 import { findReplacements, isReplacementPrint } from '../../shared/domain/sales';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatId } from '../../shared/i18n/ticketText';
@@ -30,6 +31,7 @@ export function layOutTicket({ sale, item, number, code, copyNumber }: TicketCon
   ];
   const mark = invalidMark ?? (marks.join(' · ') || null);
   const details = { ...BOLD, size: 33, maxHeight: 72 };
+  const packageName = findPackageName(sale, item);
   const qrCode = createQrCode(code);
   const width = SLIP_WIDTH - MARGIN - qrCode.sideLength;
   // The clerk at the gate types these numbers if the QR code can't be scanned.
@@ -57,6 +59,7 @@ export function layOutTicket({ sale, item, number, code, copyNumber }: TicketCon
             details,
           ),
       row(item.categoryName, formatPrice(item.price, site.currency, texts), details),
+      ...(packageName === undefined ? [] : [paragraph(packageName, { maxHeight: 60 })]),
       ...(item.checkId ? [paragraph(texts.showId)] : []),
       gap(6),
       rule('dashed'),

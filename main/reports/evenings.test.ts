@@ -63,6 +63,27 @@ function parseCsv({ text }: { text: string }): Record<string, string>[] {
 
 const toCents = (amount = '') => Math.round(Number(amount) * 100);
 
+/** Tallies the packages by the names that they were sold under. One is refunded when the last of its tickets is. */
+function tallyPackages({ sales }: Evening, isInPeriod: (deed: Deed) => boolean, event: string | undefined) {
+  const rows: Record<string, Record<string, number>> = {};
+  const add = (name: string, deed: Deed, figures: Record<string, number>) => {
+    if (!isInPeriod(deed)) return;
+    rows[name] ??= { sales: 0, tickets: 0, cents: 0, refundedSales: 0, refundedTickets: 0, refundedCents: 0 };
+    for (const [field, n] of Object.entries(figures)) rows[name][field]! += n;
+  };
+  for (const sale of sales) {
+    const counted = sale.tickets.filter((ticket) => ticket.event === (event ?? ticket.event));
+    for (const sold of new Set(counted.flatMap((ticket) => ticket.package ?? []))) {
+      const tickets = counted.filter((ticket) => ticket.package === sold);
+      add(sold.name, sale, { sales: 1, tickets: tickets.length, cents: sum(tickets, ({ price }) => price) });
+      for (const { refund, price } of tickets) if (refund !== null) add(sold.name, refund, { refundedTickets: 1, refundedCents: price });
+      if (!tickets.some(isValid))
+        add(sold.name, tickets.map(({ refund }) => refund!).sort((a, b) => b.at - a.at)[0]!, { refundedSales: 1 });
+    }
+  }
+  return rows;
+}
+
 async function checkReport(evening: Evening, reports: Reports, query: ReportQuery): Promise<void> {
   const { from = 0, to = Number.POSITIVE_INFINITY, event } = query;
   const isInPeriod = ({ at }: { at: number }) => at >= from && at < to;
@@ -109,6 +130,12 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   const categories = report.events.flatMap((row) => row.categories.map((category) => ({ ...category, event: row.event })));
   compare('event and price', categories, (line, row) => line.event === row.event && line.category === row.category, false);
   compare('price', report.categories, (line, row) => line.category === categories.find(({ name }) => name === row.name)!.category, false);
+
+  const packages = tallyPackages(evening, isInPeriod, event);
+  expect(Object.fromEntries(report.packages.map(({ package: _, name, ...figures }) => [name, figures]))).toEqual(packages);
+  expect(csv.flatMap((row) => (row.table === 'package' ? [[row.name, Number(row.sales), toCents(row['net revenue'])]] : []))).toEqual(
+    report.packages.map(({ name, sales, refundedSales, cents, refundedCents }) => [name, sales - refundedSales, cents - refundedCents]),
+  );
 
   const comps = evening.sales
     .filter((sale) => sale.guest !== undefined && isInPeriod(sale))
@@ -287,6 +314,10 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   const rows = parseCsv(await reports.exportCsv({ what: 'sales', query: {} }, 'en'));
   const addUp = (sales: typeof rows) => ['net revenue', 'cash', 'card'].map((column) => sum(sales, (row) => toCents(row[column])));
   expect([sum(rows, (row) => Number(row.tickets)), ...addUp(rows)]).toEqual([tickets, revenue, cash, card]);
+  const packed = evening.sales.flatMap((sale) => sale.tickets).filter((ticket) => ticket.package !== undefined && isValid(ticket));
+  expect(rows.flatMap((row) => (row.package ? Array(Number(row.tickets)).fill(row.package) : [])).sort()).toEqual(
+    packed.map((ticket) => ticket.package!.name).sort(),
+  );
   for (const drawer of evening.drawers) {
     const addUpIn = (shift: string, column: string) =>
       sum(rows, (row) => (Number(row[shift]) === drawer.number ? toCents(row[column]) : 0));
@@ -339,6 +370,7 @@ slowIt('the evenings have everything that moves money or tickets', () => {
   });
   const expected = `split, payment corrected, cancellation, refund, refund in another shift, refund on another day, hold, shift in, shift out,
     shift float, handover, offline opening, offline comp, count during an outage, guests sent home, import, import again, erase,
-    entry, exit, undo, offline entry, offline exit, offline undo, copy, invalid entry, unreported guest, late report of an earlier day`;
+    entry, exit, undo, offline entry, offline exit, offline undo, copy, invalid entry, unreported guest, late report of an earlier day,
+    package renamed, package refunded, package refunded in part, package cancelled`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);
 });

@@ -1,9 +1,18 @@
 import { setImmediate } from 'node:timers/promises';
-import type { ExportQuery, ReportQuery, SalesFigures, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type {
+  ExportQuery,
+  PackageFigures,
+  ReportQuery,
+  SalesFigures,
+  SalesReport,
+  SearchPage,
+  SearchQuery,
+} from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { Attendance, GuestKind, ReportedEvent } from '../../shared/domain/attendance';
 import { toDateInput } from '../../shared/domain/day';
+import { findPackageName } from '../../shared/domain/packages';
 import { findReplacements } from '../../shared/domain/sales';
 import { SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../../shared/domain/shifts';
 import type { VenueSettings } from '../../shared/domain/site';
@@ -38,7 +47,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ...(['tickets', 'revenue', 'cash', 'card', 'refundedTickets', 'refundedAmount', 'guest'] as const),
     ...(['cashTaken', 'cardTaken', 'cashRefunded', 'cardRefunded', 'refundShift'] as const),
     ...(['refundedAt', 'refundedBy', 'approvedBy', 'reason', 'firstPayment', 'editedBy', 'editApprovedBy'] as const),
-    ...(['replaced', 'manual', 'event', 'requestId'] as const),
+    ...(['replaced', 'manual', 'event', 'requestId', 'package'] as const),
   ],
   report: [
     ...(['from', 'to', 'by', 'eventName', 'eventDate', 'category', 'name'] as const),
@@ -224,6 +233,7 @@ function toSaleRows(sale: SaleView, onlyEvent: string | undefined, shifts: reado
       manual: { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
       event: { id: item.event },
       requestId: { id: sale.requestId },
+      package: findPackageName(sale, item),
     };
   });
   return rows.filter((_, index) => onlyEvent === undefined || groups[index]!.item.event === onlyEvent);
@@ -247,18 +257,21 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
   });
   const identifyById = (id: string | undefined) => report.events.filter(({ event }) => event === id).map(identify);
   const toDate = (at: number) => ({ date: toDateInput(at, timeZone) });
-  const amounts = (figures: SalesFigures): Row => ({
+  const soldAmounts = (figures: SalesFigures | PackageFigures): Row => ({
     sales: figures.sales - figures.refundedSales,
     tickets: figures.tickets - figures.refundedTickets,
-    freeTickets: figures.freeTickets,
     revenue: { cents: figures.cents - figures.refundedCents },
-    cash: { cents: figures.cash },
-    card: { cents: figures.card },
-    rounding: { cents: figures.rounding },
     refundedAmount: { cents: figures.refundedCents },
     refundedTickets: figures.refundedTickets,
     grossAmount: { cents: figures.cents },
     grossTickets: figures.tickets,
+  });
+  const amounts = (figures: SalesFigures): Row => ({
+    ...soldAmounts(figures),
+    freeTickets: figures.freeTickets,
+    cash: { cents: figures.cash },
+    card: { cents: figures.card },
+    rounding: { cents: figures.rounding },
   });
   const toAttendanceRows = (day: Attendance): Row[] => {
     const { earlierDay, kinds, gates, quarters } = day;
@@ -312,6 +325,7 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
       ),
     ),
     ...report.categories.map((category) => row('category', { category: category.name }, amounts(category))),
+    ...report.packages.map((figures) => row('package', { of: { id: figures.package }, name: figures.name }, soldAmounts(figures))),
     ...report.clerks.map((clerk) => row('clerk', { of: { id: clerk.clerk }, name: clerk.name }, amounts(clerk))),
     ...report.kiosks.map((kiosk) => row('kiosk', { of: kiosk.kiosk, name: kiosk.name }, amounts(kiosk))),
     ...report.days.map((day) => row('day', { name: toDate(day.from) }, amounts(day))),

@@ -10,6 +10,7 @@ import { SerialQueue } from '../serialQueue';
 import type { Reversal, SaleReportFields, Tickets } from '../tickets';
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
+import { PackageTotals } from './packageTotals';
 
 /** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
@@ -56,6 +57,7 @@ export class SalesTotals {
   /** The rows and the hours of the sales that have complimentary tickets. */
   private compSales: { readonly row: number; readonly hour: number }[] = [];
   private categoryNames = new CategoryNames();
+  private packages = new PackageTotals();
   private nextSale = 0;
   private nextReversal = 0;
   private correctionCount = 0;
@@ -96,6 +98,7 @@ export class SalesTotals {
     this.countedState = tickets;
     this.compSales = [];
     this.categoryNames = new CategoryNames();
+    this.packages = new PackageTotals();
     this.correctionCount = tickets.sales.corrections;
     this.timeZone = this.deps.venueSettings().timeZone;
     this.hourStarts.clear();
@@ -107,6 +110,7 @@ export class SalesTotals {
   private countSale(tickets: Tickets): void {
     const saleFields = tickets.sales.readReportFields(this.nextSale);
     if (saleFields?.hasComps) this.compSales.push({ row: this.nextSale, hour: this.findHourStart(saleFields.at) });
+    if (saleFields?.hasPackages) this.packages.addSale(tickets.sales.read(this.nextSale), this.findHourStart(saleFields.at), 1);
     this.nextSale += 1;
     if (saleFields !== null) this.add(saleFields, 1, saleFields.lines, this.allocate(saleFields));
   }
@@ -119,12 +123,18 @@ export class SalesTotals {
     // Unlike a refund, a cancellation means that the customer never got the tickets, so subtract the sale as if it had never been made.
     if (reversal.status === 'cancelled') this.add(saleFields, -1, saleFields.lines, this.allocate(saleFields));
     else this.countRefund(saleFields, reversal, tickets.reversals.findBySale(reversal.sale));
+    if (!saleFields.hasPackages) return;
+    const sale = tickets.sales.read(reversal.sale);
+    if (reversal.status === 'cancelled') this.packages.addSale(sale, this.findHourStart(sale.at), -1);
+    else {
+      const earlierIndexes = listEarlierIndexes(reversal, tickets.reversals.findBySale(reversal.sale));
+      this.packages.addRefund(sale, this.findHourStart(reversal.at), reversal.ticketIndexes, earlierIndexes);
+    }
   }
 
   /** Adds `refund` to the totals. `refunds` lists all refunds of the same sale, oldest first, and includes `refund`. */
   private countRefund(saleFields: SaleReportFields, refund: Reversal, refunds: readonly Reversal[]): void {
-    const position = refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === refund.ticketIndexes[0]);
-    const earlierIndexes = refunds.slice(0, position).flatMap(({ ticketIndexes }) => ticketIndexes);
+    const earlierIndexes = listEarlierIndexes(refund, refunds);
     const lines = selectLines(saleFields.lines, (index) => refund.ticketIndexes.includes(index));
     const linesBefore = selectLines(saleFields.lines, (index) => !earlierIndexes.includes(index));
     const linesAfter = selectLines(saleFields.lines, (index) => !earlierIndexes.includes(index) && !refund.ticketIndexes.includes(index));
@@ -233,6 +243,7 @@ export class SalesTotals {
       refundsDue: tickets.inventory.pools.flatMap((pool) =>
         pool.refundsDue !== null && pool.spec.id === (event ?? pool.spec.id) ? [{ ...toReportedEvent(pool), ...pool.refundsDue }] : [],
       ),
+      packages: this.packages.list(event, from, to),
       comps: this.compSales.flatMap(({ row, hour }) => (hour >= from && hour < to ? listComps(tickets, row, event) : [])),
       days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),
@@ -251,6 +262,12 @@ function listComps(tickets: Tickets, row: number, onlyEvent: string | undefined)
     const isListed = count > 0 && event === (onlyEvent ?? event) && record.items[index]!.isComp;
     return isListed ? [{ ...record.comp!, sale, at, clerk, event, eventName, categoryName, tickets: count }] : [];
   });
+}
+
+/** Returns the indexes of the tickets that were refunded before `refund`, which is one of the sale's `refunds`. */
+function listEarlierIndexes(refund: Reversal, refunds: readonly Reversal[]): number[] {
+  const position = refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === refund.ticketIndexes[0]);
+  return refunds.slice(0, position).flatMap(({ ticketIndexes }) => ticketIndexes);
 }
 
 function emptyCell({ hour, day, event, category, kiosk, clerk }: Omit<Cell, 'figures'>): Cell {

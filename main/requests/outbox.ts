@@ -333,11 +333,12 @@ export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId
     return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
   if (result.ok && result.op === 'buy') {
     // List the fields explicitly, because copying them with a rest pattern measurably slows down a sale.
-    const { sale, items, total, payment, shift, remaining, slot, voided, unreported } = result;
+    const { sale, items, packages, total, payment, shift, remaining, slot, voided, unreported } = result;
     const event = items[0]!.event;
     const tickets = items.length === 1 ? items[0]!.tickets : items.flatMap((item) => item.tickets);
     const response = { ok: true, op: 'buy', sale, items, total, payment, shift, remaining, slot, requestId, event, tickets } as const;
     if (unreported) return { ...response, unreported };
+    if (packages !== undefined) return { ...response, packages, ...(voided && { voided }) };
     return voided === undefined ? response : { ...response, voided };
   }
   const { duplicate: _, ...fields } = result;

@@ -376,8 +376,9 @@ export class Requests implements KioskService {
   }
 
   /** Returns the same order for the soonest other event that can fill it, if there is one and the order is a plain one. */
-  private suggestNextEvent({ items, payment, guest, hold, at }: BuyCommand): Refusal['next'] {
-    if (items.length > 1 || guest !== undefined || hold !== undefined || payment?.kind === 'split') return undefined;
+  private suggestNextEvent({ items, packages, payment, guest, hold, at }: BuyCommand): Refusal['next'] {
+    if (items.length > 1 || packages !== undefined || guest !== undefined || hold !== undefined || payment?.kind === 'split')
+      return undefined;
     const { inventory } = this.deps.engine.tickets;
     const { event, category, n } = items[0]!;
     const isFirstPrice = inventory.get(event)?.categories[0]?.id === category;
@@ -419,14 +420,17 @@ export class Requests implements KioskService {
     // A retry reuses the pending attempt's payment unless the client specifies a new one.
     const payment = request.payment ?? pendingBuy?.payment;
     const expects = request.expects ?? pendingBuy?.expects;
+    const expectsTickets = request.expectsTickets ?? pendingBuy?.expectsTickets;
     const hold = request.hold ?? pendingBuy?.hold;
     const guest = request.guest ?? pendingBuy?.guest;
     return {
       op: 'buy',
       ...base,
       items: [...resolution.items],
+      ...(request.packages === undefined ? {} : { packages: request.packages }),
       ...(payment === undefined ? {} : { payment }),
       ...(expects === undefined ? {} : { expects }),
+      ...(expectsTickets === undefined ? {} : { expectsTickets }),
       ...(hold === undefined ? {} : { hold }),
       ...(guest === undefined ? {} : { guest }),
       secret: randomInt(1, SECRET_LIMIT),

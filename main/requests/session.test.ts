@@ -577,6 +577,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ['verify', 'manual', { ticket: { number: 1 } }],
     ['clock', 'admit'],
     ['event', 'events', { action: { kind: 'postpone' } }],
+    ['package', 'events'],
     ['event', 'clerks', { action: { kind: 'revalidate' } }],
     ['clerk', 'clerks', { action: { kind: 'change', target: 'role', permissions: ['void'] } }],
     ['shifts', 'reports'],

@@ -208,6 +208,7 @@ export class Status {
       clockJumpMs: clockJumpMs && Math.round(clockJumpMs / MINUTE_MS) * MINUTE_MS,
       isLogOutdated: engine.isLogOutdated,
       events: engine.tickets.events(),
+      packages: [...engine.tickets.packages.values()],
       lists: listGuestLists(this.deps),
       session: this.requests.session.view(),
       warnings: this.listWarnings(),

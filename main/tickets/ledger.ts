@@ -219,6 +219,7 @@ export class Ledger {
 
   /** Returns the ledger record for selling from a reserve, or a refusal. It does not change the ledger. `at` is in ms since 1970. */
   planSale(command: BuyCommand, reserve: Reserve, at: number): SaleRecord | Refused {
+    if (command.packages !== undefined) return refuse('buy', 'not_allowed', 'package_needs_network');
     const state = this.state();
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
@@ -318,7 +319,8 @@ export class Ledger {
     const offlineSale = this.findByRequest(command.requestId);
     if (offlineSale === undefined) return null;
     const result = toUnreportedResult(offlineSale);
-    if (command.op !== 'buy' || formatItems(command) !== formatItems(result)) return refuseReusedId(command);
+    if (command.op !== 'buy' || command.packages !== undefined || formatItems(command) !== formatItems(result))
+      return refuseReusedId(command);
     const sale = this.state().sales.findReported(offlineSale);
     if (sale === null) return result;
     return sale.status === 'cancelled' ? refuseCancelled(command) : toBuyResult(sale);

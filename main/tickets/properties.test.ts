@@ -12,6 +12,7 @@ import { batch, bootstrap, event, fakeEnrolment, fakeKey, PIN, setTime } from '.
 import { Tickets } from './index';
 import { drawListCommand } from './testing/lists';
 import { listTickets, Model } from './testing/model';
+import { drawPackageCommand } from './testing/packages';
 
 const SEEDS = Array.from({ length: byDepth({ quick: 10, all: 200, nightly: 200 }) }, (_, seed) => seed);
 const SLOT_COUNT = 60;
@@ -20,7 +21,9 @@ const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, even
 /** The outcomes that the random logs must reach, so that the comparison with the model covers them. Refusals are named by message code. */
 const OUTCOMES = {
   buy: `ok sold_out not_enough category_sold_out category_not_enough closed sales_ended event_cancelled unknown_event unknown_category
-    event_postponed unknown_hold price_changed not_paid not_free part_unfit shift_closed unknown_shift cancelled id_reused`,
+    event_postponed unknown_hold price_changed not_paid not_free part_unfit shift_closed unknown_shift cancelled id_reused
+    unknown_package package_not_for_event package_changed packages_too_many`,
+  package: 'ok package_exists unknown_package unknown_event package_too_large package_fits_no_event package_price_missing',
   hold: 'ok sold_out not_enough closed unknown_event unknown_hold hold_past hold_after_sales',
   cancel: 'ok not_cancellable printed already_void refunded_in_part refund_short',
   void: 'ok unknown_sale not_all_of_sale already_void sale_cancelled ticket_refunded used_refund shift_closed refund_short',
@@ -112,7 +115,14 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     {
       op: 'hold',
       action: random.chance(0.7)
-        ? { kind: 'make', event: pickEvent(), n: pick(1, 4), for: 'Smith', until: pickTime(), replaces: sometimes(0.3, hold) }
+        ? {
+            kind: 'make',
+            event: pickEvent(),
+            n: pick(1, 4),
+            for: 'Smith',
+            until: sometimes(0.2, '2000-01-01T00:00:00Z') ?? pickTime(),
+            replaces: sometimes(0.3, hold),
+          }
         : { kind: 'release', hold },
     },
     { op: 'cancel', target: pick(nearbyId, target?.requestId ?? nearbyId) },
@@ -139,7 +149,15 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
       },
     ),
   );
-  const body = random.chance(0.15) ? drawListCommand(random, tickets, ['match', 'match', 'gala', pickEvent()], 5) : contents;
+  const drawPackage = () => {
+    const drawn = drawPackageCommand(random, tickets, pickEvent);
+    return drawn.op === 'buy' ? { ...buy, ...drawn } : drawn;
+  };
+  const body = random.chance(0.15)
+    ? drawListCommand(random, tickets, ['match', 'match', 'gala', pickEvent()], 5)
+    : random.chance(0.15)
+      ? drawPackage()
+      : contents;
   // Some commands are retries, and some reuse the id of another request.
   const request =
     earlierCommands.length > 0 && random.chance(0.1)
@@ -199,6 +217,7 @@ function readState(tickets: Tickets) {
     tickets.roster.state(),
     tickets.sales.replacements,
     tickets.lists.all,
+    [...tickets.packages.values()],
     [...tickets.clerks.values()],
     tickets.shifts.list(null, 99),
   ];
@@ -220,8 +239,12 @@ it('a log gives the results, the sales and the ticket counts that the model pred
       for (const id of results.map((_, index) => `${slot}.${index + 1}`))
         expect(tickets.sale(id)?.requestId).toBe(model.sales.get(id)?.requestId);
     }
-    for (const [id, { status, payment, receipt }] of model.sales)
+    for (const [id, { status, payment, receipt, tickets: sold }] of model.sales) {
       expect(tickets.sale(id), `seed ${seed}`).toMatchObject({ status, payment, receipts: receipt.claims });
+      const prices = tickets.sale(id)!.items.flatMap((item) => item.tickets.map(() => item.price));
+      expect(prices, `seed ${seed}`).toEqual(sold.map(({ price }) => price));
+    }
+    expect(tickets.packages, `seed ${seed}`).toEqual(model.packages.all);
     const counts = [...model.events].map(([id, pool]) => ({
       id,
       capacity: pool.capacity,

@@ -29,7 +29,8 @@ export function unpackReceiptClaims(byte: number): number {
  * Byte offsets of the fields in a sale's row. These fields come first, with their sizes in bytes: slot (8), index (2), kiosk (1), status
  * and receipt claims (1), time (8), remaining (4), kind of payment (1), cash given (4), shift (4) and secret (4). They are followed by the
  * request id, the clerk, one byte of print claims per ticket, and the line items. The row of an offline sale continues with its sale id,
- * that of a sale with comps with their guest and approver, and that of a collected hold with the customer's name.
+ * that of a sale with comps with their guest and approver, that of a collected hold with the customer's name, and that of a sale
+ * with packages with these.
  */
 export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
 
@@ -37,6 +38,8 @@ export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 2
 export const COMP_FLAG = 0x2000;
 /** A flag in a row's index field. It marks a sale that collected a hold. */
 export const HOLD_FLAG = 0x1000;
+/** A flag in a row's index field. It marks a sale with packages. */
+export const PACKAGES_FLAG = 0x0400;
 
 /** Search criteria for sales. A sale matches if it meets all criteria that are given. */
 export interface SaleCriteria {
@@ -138,6 +141,7 @@ export interface SaleReportFields {
   readonly at: number;
   readonly payment: Pick<PaymentDetails, 'kind' | 'given'>;
   readonly hasComps: boolean;
+  readonly hasPackages: boolean;
   readonly lines: readonly {
     /** The event's index in `Inventory.pools`. */
     readonly event: number;
@@ -172,5 +176,7 @@ export function readSaleReportFields({ view, start }: Row): SaleReportFields | n
     return { event, categoryIndex, categoryName, tickets, cents: price * tickets };
   });
   const hasComps = (view.getUint16(start + ROW_OFFSETS.index) & COMP_FLAG) !== 0;
-  return { kiosk: view.getUint8(start + ROW_OFFSETS.kiosk), clerk, at: view.getFloat64(start + ROW_OFFSETS.at), payment, hasComps, lines };
+  const hasPackages = (view.getUint16(start + ROW_OFFSETS.index) & PACKAGES_FLAG) !== 0;
+  const [kiosk, at] = [view.getUint8(start + ROW_OFFSETS.kiosk), view.getFloat64(start + ROW_OFFSETS.at)];
+  return { kiosk, clerk, at, payment, hasComps, hasPackages, lines };
 }

@@ -1,9 +1,10 @@
 import type { SaleStatus, SaleView, TicketState } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { BuyItem } from '../../shared/commands/buy';
+import type { BuyCommand } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import { joinId, type RequestId, splitId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
+import { groupByPackage } from '../../shared/domain/packages';
 import type { PaymentDetails } from '../../shared/domain/payment';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import type { Admission, NamedSale, SoldItem } from '../../shared/domain/sales';
@@ -19,6 +20,7 @@ import { RowReader, type Rows, RowWriter } from './rows';
 import {
   COMP_FLAG,
   HOLD_FLAG,
+  PACKAGES_FLAG,
   packStatus,
   RECEIPT_CLAIMS_MAX,
   ROW_OFFSETS,
@@ -42,7 +44,7 @@ const OFFLINE_FLAG = 0x8000;
 const OWNED_FLAG = 0x4000;
 /** A flag in a row's index field; see `Sale.isHandedIn`. */
 const HANDED_IN_FLAG = 0x0800;
-const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG | HOLD_FLAG | HANDED_IN_FLAG;
+const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG | HOLD_FLAG | HANDED_IN_FLAG | PACKAGES_FLAG;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
@@ -352,7 +354,8 @@ export class Sales {
       (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) |
       (sale.own ? OWNED_FLAG : 0) |
       (sale.comp ? COMP_FLAG : 0) |
-      (sale.heldFor ? HOLD_FLAG : 0);
+      (sale.heldFor ? HOLD_FLAG : 0) |
+      (sale.packages ? PACKAGES_FLAG : 0);
     writer.u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
@@ -369,6 +372,8 @@ export class Sales {
     if (sale.offlineId !== undefined) writer.ascii(sale.offlineId);
     if (sale.comp !== undefined) writer.text(sale.comp.guest).text(sale.comp.approver ?? '');
     if (sale.heldFor) writer.text(sale.heldFor);
+    if (sale.packages) writer.u8(sale.packages.length);
+    for (const { id, name, lines } of sale.packages ?? []) writer.ascii(id).text(name).u8(lines);
     this.index.add(sale.requestId, writer.addTo(this.rows));
     for (const { pool, tickets, price } of sale.items) pool.addPaid(tickets.length, price);
   }
@@ -416,6 +421,10 @@ export class Sales {
       offlineId: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
       comp: indexWithFlags & COMP_FLAG ? { guest: reader.text(), approver: reader.text() || null } : undefined,
       heldFor: indexWithFlags & HOLD_FLAG ? reader.text() : undefined,
+      packages:
+        indexWithFlags & PACKAGES_FLAG
+          ? Array.from({ length: reader.u8() }, () => ({ id: reader.ascii(), name: reader.text(), lines: reader.u8() }))
+          : undefined,
       own: (indexWithFlags & OWNED_FLAG) !== 0,
       isHandedIn: (indexWithFlags & HANDED_IN_FLAG) !== 0,
       kiosk,
@@ -511,6 +520,7 @@ export function toBuyResult(sale: NewSale & { readonly status?: RowStatus }): Co
     op: 'buy',
     sale: formatSaleId(sale),
     items: toSoldItems(sale),
+    ...(sale.packages && { packages: sale.packages }),
     total: computeTotal(sale),
     payment: sale.payment,
     shift: sale.shift,
@@ -520,9 +530,17 @@ export function toBuyResult(sale: NewSale & { readonly status?: RowStatus }): Co
   };
 }
 
-/** Reports whether a sale has exactly the requested items, in the same order. */
-export function hasSameItems({ items }: Sale, requestedItems: readonly BuyItem[]): boolean {
+/** Reports whether a sale has exactly the requested packages and items, in the same order. */
+export function hasSameItems(sale: Sale, request: Pick<BuyCommand, 'items' | 'packages'>): boolean {
+  const { packages, singles: items } = groupByPackage(sale);
+  const { items: requestedItems, packages: orders = [] } = request;
+  const requestedPackages = orders.flatMap((order) => Array<typeof order>(order.n).fill(order));
   return (
+    requestedPackages.length === packages.length &&
+    packages.every(({ id, items: lines }, index) => {
+      const { package: requestedId, event } = requestedPackages[index]!;
+      return requestedId === id && (event === undefined || lines.some(({ pool }) => pool.spec.id === event));
+    }) &&
     requestedItems.length === items.length &&
     items.every((soldItem, index) => {
       const item = requestedItems[index]!;
@@ -582,6 +600,7 @@ export function toSaleView(
     shift,
     ...(sale.comp && { comp: sale.comp }),
     ...(sale.heldFor && { heldFor: sale.heldFor }),
+    ...(sale.packages && { packages: sale.packages }),
     receipts,
     reversals: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
       const part = selectTickets(sale, ticketIndexes);

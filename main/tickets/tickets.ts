@@ -10,6 +10,8 @@ import type { TicketCode } from '../../shared/domain/codes';
 import type { EventList, EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
 import { listKiosksIn, toKnownKey } from '../../shared/domain/keys';
+import type { PackageSpec } from '../../shared/domain/packageSpec';
+import { groupByPackage } from '../../shared/domain/packages';
 import type { VenueSettings } from '../../shared/domain/site';
 import type { Updates } from '../../shared/domain/updates';
 import type { MessageFields } from '../../shared/i18n/messages';
@@ -35,6 +37,7 @@ import { event } from './commands/event';
 import type { CommandHandler, State } from './commands/handler';
 import { hold } from './commands/hold';
 import { list } from './commands/list';
+import { ticketPackage } from './commands/package';
 import { payment } from './commands/payment';
 import { confirm, print } from './commands/print';
 import { replace } from './commands/replace';
@@ -85,6 +88,7 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   import: importSale,
   lend,
   list,
+  package: ticketPackage,
   payment,
   print,
   replace,
@@ -150,6 +154,7 @@ export class Tickets implements State {
   readonly lists: GuestLists;
   readonly codeDigests: CodeDigests;
   readonly inventory: Inventory;
+  readonly packages: Map<string, PackageSpec>;
   readonly reserves: Reserves;
   readonly roster: Roster;
   /** Oldest first; see `epochs.ts`. */
@@ -184,6 +189,7 @@ export class Tickets implements State {
       header.pools.map((state) => Pool.restore(state)),
       header.time,
     );
+    this.packages = new Map(header.packages?.map((spec) => [spec.id, spec]));
     this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
     this.resetCodeHash = header.resetCodeHash ?? null;
     this.updates = header.updates;
@@ -218,6 +224,7 @@ export class Tickets implements State {
       version: this.version,
       locality: this.venueSettings,
       pools: this.inventory.pools.map((pool) => pool.state()),
+      ...(this.packages.size === 0 ? {} : { packages: [...this.packages.values()] }),
       membership: this.membership,
       ...(this.logTags.all.length === 0 ? {} : { logTags: this.logTags.all }),
       clerks: [...this.clerks.values()],
@@ -438,10 +445,12 @@ export class Tickets implements State {
     return { ok: true, items: resolved };
   }
 
-  /** Returns the items of the `buy` request with this id, or null if that request is not in the log. */
+  /** Returns the items of the `buy` request with this id, without its packages, or null if that request is not in the log. */
   findItems(id: RequestId): readonly BuyItem[] | null {
     const sale = this.sales.findByRequest(id);
-    if (sale !== null) return sale.status === 'never' ? null : toSoldItems(sale).map(({ event, category, n }) => ({ event, category, n }));
+    if (sale?.status === 'never') return null;
+    if (sale !== null)
+      return toSoldItems({ items: groupByPackage(sale).singles }).map(({ event, category, n }) => ({ event, category, n }));
     const stored = this.findStoredResult(id);
     if (stored?.result.op !== 'buy') return null;
     const [, items] = JSON.parse(stored.fingerprint) as ['buy', BuyItem[]];
@@ -559,7 +568,7 @@ export class Tickets implements State {
     const sale = this.sales.findByRequest(command.requestId);
     if (sale !== null) {
       if (sale.status === 'never') return command.op === 'change' ? refuseWithdrawnChange() : refuseCancelled(command);
-      if (command.op !== 'buy' || !hasSameItems(sale, command.items)) return refuseReusedId(command);
+      if (command.op !== 'buy' || !hasSameItems(sale, command)) return refuseReusedId(command);
       if (sale.status === 'cancelled') return refuseCancelled(command);
       return toBuyResult(sale);
     }

@@ -32,6 +32,7 @@ const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
   event: 'setup',
   list: 'setup',
   clerk: 'setup',
+  package: 'setup',
   'reset-code': 'setup',
   site: 'setup',
   change: 'kiosks',
@@ -190,7 +191,7 @@ export function advanceScan(scan: LogScan, range: SlotRange, entries: readonly L
 /** Returns the objects in a command or its result that refer to an event. */
 function listEventReferences(command: LoggedCommand): readonly { readonly event: string }[] {
   const { op, result } = command;
-  if (op === 'buy') return command.items;
+  if (op === 'buy') return result.ok ? result.items : command.items;
   if (op === 'admit' || op === 'event') return [command];
   if (op === 'hold' && command.action.action.kind === 'make') return [command.action.action];
   if ('items' in result) return result.items;

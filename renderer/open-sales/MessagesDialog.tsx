@@ -79,7 +79,8 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
     <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
       <div className="open-text">
         <strong>
-          {messages.actions.states[state]} · {describeCommand(command, { ...view.site, events: view.events, clerks, messages })}
+          {messages.actions.states[state]} ·{' '}
+          {describeCommand(command, { ...view.site, events: view.events, packages: view.packages, clerks, messages })}
         </strong>
         <span>
           {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : describeOutcome(action, view.site.currency)}

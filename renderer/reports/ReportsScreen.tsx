@@ -165,6 +165,7 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
     const due = report.refundsDue.find((other) => other.event === event);
     return [messages.events.phases.cancelled, due !== undefined && texts.leftToRefund(formatMoney(due.cents, currency))];
   };
+  const count = (packages: number, tickets: number) => <Noted notes={[messages.common.tickets(tickets)]}>{formatNumber(packages)}</Noted>;
   const [timeTitle, times, formatTime] =
     report.days.length > 1 ? [texts.perDay, report.days, formatDate] : [texts.perHour, report.hours, formatHour];
   return (
@@ -184,6 +185,17 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
           showsRemaining
         />
         <BreakdownTable title={texts.perCategory} currency={currency} rows={report.categories} />
+        <Table
+          title={messages.packages.title}
+          columns={[texts.sold, texts.refunded, texts.revenue]}
+          rows={report.packages.map(({ name, sales, refundedSales, tickets, refundedTickets, cents, refundedCents }) => [
+            name,
+            count(sales, tickets),
+            count(refundedSales, refundedTickets),
+            formatMoney(cents - refundedCents, currency),
+          ])}
+          hint={messages.packages.reportHint}
+        />
       </div>
       <div className="reports-tables">
         <Table

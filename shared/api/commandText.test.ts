@@ -24,6 +24,7 @@ const CREATE_EVENT: LoggedAction = {
 
 const ACTIONS: readonly LoggedAction[] = [
   { op: 'event', action: { kind: 'close', event: 'e7005' } },
+  { op: 'package', action: { kind: 'change', id: 'p7005', name: 'n7007', tickets: [{ category: 'adult', n: 7008 }], events: null } },
   { op: 'clerk', action: { kind: 'change', target: 'c7006', name: 'n7007', newPin: true } },
   { op: 'shift', action: { kind: 'close', shift: 7008, counted: 0 } },
   { op: 'hold', action: { kind: 'make', event: 'e7003', n: 7008, for: 'Smith', until: '2026-12-18T09:30:00Z' } },

@@ -1,10 +1,12 @@
 import type { ClerkActionView } from '../commands/clerk';
 import type { EventAction } from '../commands/event';
 import type { HoldAction } from '../commands/hold';
+import type { PackageAction } from '../commands/package';
 import type { OfflineSalesReport } from '../commands/settle';
 import type { ShiftAction } from '../commands/shift';
 import type { EventState } from '../domain/events';
 import { formatMoney } from '../domain/money';
+import { groupByPackage } from '../domain/packages';
 import type { TicketNumbers } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
 import type { DrawerCount } from '../domain/shifts';
@@ -16,7 +18,7 @@ import { describeReconciliationNote } from '../i18n/reserveText';
 import { formatLineAmount } from '../i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges, formatZNumber } from '../i18n/ticketText';
 import type { CommandView, LoggedCommand, ResultView } from './log';
-import { findLineNames, findName, formatSoldItems, groupByEvent, spansSeveralEvents } from './orderText';
+import { findLineNames, findName, formatSoldItems, groupByEvent, listPackageCounts, spansSeveralEvents } from './orderText';
 
 /** The site data and the texts that are needed to describe a command. */
 export interface SiteContext {
@@ -25,6 +27,8 @@ export interface SiteContext {
   readonly messages: Catalogue;
   readonly clerks: readonly { readonly id: string; readonly name: string }[];
   readonly events: readonly EventState[];
+  /** A package that is not listed is called by its id. */
+  readonly packages?: readonly { readonly id: string; readonly name: string }[];
 }
 
 type Op = CommandView['op'];
@@ -42,8 +46,9 @@ const money = (cents: number, site: Pick<SiteContext, 'currency' | 'messages'>) 
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
     // An order that was not sold has only ids, so it gets today's names.
-    formatCommand: ({ items, guest }, _texts, site) =>
+    formatCommand: ({ items, packages = [], guest }, _texts, site) =>
       describeBuy(
+        packages.map((order) => site.messages.sell.order(order.n, findName(site.packages ?? [], order.package))),
         items.map((item) => ({ ...item, ...findLineNames(item, site.events) })),
         guest,
         site,
@@ -97,6 +102,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       change === 'import' ? texts.listImported(count, added, removed) : texts.done,
   },
   event: { formatCommand: ({ action }, texts, site) => describeEventAction(action.action, texts, site) },
+  package: { formatCommand: ({ action }, texts, site) => describePackageAction(action.action, texts, site) },
   clerk: {
     formatCommand: ({ action: { action }, byResetCode }, texts, site) =>
       byResetCode ? texts.pinReset(action.target) : describeClerkAction(action, texts, site),
@@ -159,7 +165,8 @@ export function listSupersededSales({ result }: LoggedCommand): readonly string[
 
 /** Like `describeCommand`, but describes the sales that were made, also those in a report of offline sales. */
 export function describeLoggedCommand(command: LoggedCommand, site: SiteContext): string {
-  if (command.op === 'buy' && command.result.ok) return describeBuy(command.result.items, command.guest, site);
+  if (command.op === 'buy' && command.result.ok)
+    return describeBuy(listPackageCounts(command.result), groupByPackage(command.result).singles, command.guest, site);
   const sales = listNewSales(command);
   if (sales.length === 0) return describeCommand(command, site);
   return joinParts(
@@ -225,8 +232,10 @@ export function eventName(id: string, { events }: SiteContext): string {
 
 type NamedLine = Pick<SoldItem, 'event' | 'categoryName' | 'n'>;
 
-function describeBuy(items: readonly NamedLine[], guest: string | undefined, site: SiteContext): string {
-  return joinParts(guest !== undefined && site.messages.comps.for(guest), site.messages.commands.buy(describeItems(items, site)));
+function describeBuy(packages: readonly string[], items: readonly NamedLine[], guest: string | undefined, site: SiteContext): string {
+  const { comps, commands, openSales } = site.messages;
+  const lines = items.length === 0 ? packages : [...packages, describeItems(items, site)];
+  return joinParts(guest !== undefined && comps.for(guest), commands.buy(openSales.what(lines)));
 }
 
 /** Describes the items of an order or a sale, in the same format that the Sales screen uses for a sale. */
@@ -339,6 +348,19 @@ function describeEventAction(action: EventAction, texts: Texts, site: SiteContex
       return texts.eventChanged(event, details);
     }
   }
+}
+
+function describePackageAction(action: PackageAction, texts: Texts, site: SiteContext): string {
+  if (action.kind === 'withdraw') return texts.packageWithdrawn(action.id);
+  const { kind, id, name, price, tickets = [], events } = action;
+  const { packages, sell, openSales } = site.messages;
+  const details = joinParts(
+    name !== undefined && texts.name(name),
+    price !== undefined && money(price, site),
+    tickets.length > 0 && openSales.what(tickets.map(({ category, n }) => sell.order(n, category))),
+    events ? events.map((event) => eventName(event, site)).join(', ') : (kind === 'create' || events === null) && packages.forAnyEvent,
+  );
+  return (kind === 'create' ? texts.packageCreated : texts.packageChanged)(id, details);
 }
 
 function describeClerkAction(

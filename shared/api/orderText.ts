@@ -1,5 +1,6 @@
 import type { EventState } from '../domain/events';
 import { groupBy } from '../domain/groupBy';
+import type { NamedSale } from '../domain/sales';
 import type { Catalogue } from '../i18n/catalogue';
 import { formatTicketRanges } from '../i18n/ticketText';
 import type { CartLine } from './checkout';
@@ -62,6 +63,11 @@ export function formatSoldItems(items: readonly NamedItem[], messages: Catalogue
       : `${formatSoldEvents(group, messages)} (${formatSoldCategories(group, messages)})`;
   });
   return messages.openSales.what(lines);
+}
+
+/** Lists the packages of a sale, for example "2 × Family ticket". */
+export function listPackageCounts({ packages = [] }: Pick<NamedSale, 'packages'>): string[] {
+  return groupBy(packages, ({ name }) => name).map((group) => `${group.length} × ${isolateBidi(group[0]!.name)}`);
 }
 
 /** Formats the total ticket count of `items`, followed by `name`, for example "2 × Adult". */

@@ -86,6 +86,12 @@ export interface EventFigures extends SalesFigures, ReportedEvent {
   readonly categories: readonly (SalesFigures & { readonly category: string; readonly name: string })[];
 }
 
+/** The figures of a package, under the name that it was sold with. `sales` and `refundedSales` count whole packages. */
+export interface PackageFigures extends Omit<SalesFigures, 'freeTickets' | 'cash' | 'card' | 'rounding'> {
+  readonly package: string;
+  readonly name: string;
+}
+
 /** A sales report, computed from the part of the log that this kiosk has applied. */
 export interface SalesReport {
   readonly applied: Slot;
@@ -94,6 +100,8 @@ export interface SalesReport {
   readonly events: readonly EventFigures[];
   /** The categories of those events. Categories with the same name are added up, so a sale may be counted more than once. */
   readonly categories: readonly (SalesFigures & { readonly name: string })[];
+  /** The packages that have sales or refunds in the period. A report for one event has only their tickets for that event. */
+  readonly packages: readonly PackageFigures[];
   /** The attendance of those events, and of the events that start in the period or to which somebody came in it. */
   readonly attendance: readonly Attendance[];
   /** What is still to be refunded for each cancelled event, whenever its tickets were sold. It stays in the revenue until it is refunded. */

@@ -9,6 +9,7 @@ import type { IncidentView } from '../domain/incidents';
 import type { KeyState } from '../domain/keys';
 import type { Leftover } from '../domain/leftovers';
 import type { ListView } from '../domain/lists';
+import type { PackageSpec } from '../domain/packageSpec';
 import type { PaymentDetails } from '../domain/payment';
 import type { Remedy } from '../domain/remedy';
 import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
@@ -113,6 +114,8 @@ export interface KioskView {
   readonly reachableMemberCount: number;
   readonly memberCount: number;
   readonly events: readonly EventState[];
+  /** The packages that are not withdrawn, oldest first. */
+  readonly packages: readonly PackageSpec[];
   /** The guest lists that are not erased, oldest first. */
   readonly lists: readonly ListView[];
   readonly kiosks: readonly KioskSummary[];

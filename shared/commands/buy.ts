@@ -3,6 +3,8 @@ import { CUSTOMER_NAME_LENGTH_MAX, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from
 import { customerNameSchema } from '../domain/events';
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
 import { formatMoney } from '../domain/money';
+import type { SoldPackage } from '../domain/packageSpec';
+import { PACKAGE_PREFIX, toPackageId } from '../domain/packages';
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
 import type { TicketNumbers } from '../domain/reserves';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
@@ -17,6 +19,7 @@ import {
   parseCategoryId,
   parseEventId,
   parseHoldId,
+  parseNameId,
   parseOptional,
   parsePaymentKind,
   parseRequestOptions,
@@ -29,7 +32,15 @@ import { parseDigits, quote } from './typedText';
 
 const opSchema = z.literal('buy');
 const quantitySchema = z.int().min(1).max(MAX_TICKETS_PER_BUY);
+/**
+ * An order of `n` packages. `event` says which event a package for any one event is for. It defaults to that of the hold, or else to the
+ * next event on sale. A package that lists its events must still have `event` among them.
+ */
+const packageOrderSchema = z.strictObject({ package: nameIdSchema, n: quantitySchema, event: nameIdSchema.optional() });
 const optionalFields = {
+  packages: z.array(packageOrderSchema).min(1).max(MAX_ITEMS_PER_BUY).optional(),
+  /** How many tickets the customer was promised. If a package has since lost an event or was changed, nothing is sold. */
+  expectsTickets: z.int().min(1).optional(),
   /** How the customer pays. The default is the exact amount in cash, or `free` if the total is 0. */
   payment: paymentSchema.optional(),
   /** The total in cents that the customer was quoted. If the price has changed, nothing is sold. */
@@ -40,43 +51,55 @@ const optionalFields = {
   guest: customerNameSchema.optional(),
 };
 
+const hasLines = [
+  ({ items, packages = [] }: { readonly items: readonly unknown[]; readonly packages?: readonly unknown[] | undefined }) =>
+    items.length + packages.length > 0,
+  'name tickets or packages',
+] as const;
+
 /** A request for `n` tickets. `event` defaults to the next event on sale, even if it is sold out, and `category` to its first one. */
 const requestedItemSchema = z.strictObject({ n: quantitySchema, event: nameIdSchema.optional(), category: nameIdSchema.optional() });
-const requestSchema = z.strictObject({
-  op: opSchema,
-  items: z
-    .array(requestedItemSchema)
-    .min(1)
-    .max(MAX_ITEMS_PER_BUY)
-    .refine((items) => countTickets(items) <= MAX_TICKETS_PER_BUY, `take at most ${MAX_TICKETS_PER_BUY} tickets in all`),
-  ...optionalFields,
-  ...requestFields,
-});
+const requestSchema = z
+  .strictObject({
+    op: opSchema,
+    items: z
+      .array(requestedItemSchema)
+      .max(MAX_ITEMS_PER_BUY)
+      .refine((items) => countTickets(items) <= MAX_TICKETS_PER_BUY, `take at most ${MAX_TICKETS_PER_BUY} tickets in all`),
+    ...optionalFields,
+    ...requestFields,
+  })
+  .refine(...hasLines);
 
 const itemSchema = z.strictObject({ event: nameIdSchema, category: nameIdSchema, n: quantitySchema });
-const commandSchema = z.strictObject({
-  op: opSchema,
-  ...commandFields,
-  ...recallFields,
-  items: z.array(itemSchema).min(1).max(MAX_ITEMS_PER_BUY),
-  ...optionalFields,
-  /** The secret that is embedded in the sale's ticket codes. If it is absent, none of the sale's codes is valid. */
-  secret: saleSecretSchema.optional(),
-  /** The shift whose drawer gets the money. */
-  shift: shiftNumberSchema.optional(),
-  /**
-   * Set if the selling kiosk owns the sale. No other kiosk may then print the original tickets or cancel the sale. See "Printing" in
-   * docs/reserves.md.
-   */
-  own: z.literal(true).optional(),
-});
+const commandSchema = z
+  .strictObject({
+    op: opSchema,
+    ...commandFields,
+    ...recallFields,
+    items: z.array(itemSchema).max(MAX_ITEMS_PER_BUY),
+    ...optionalFields,
+    /** The secret that is embedded in the sale's ticket codes. If it is absent, none of the sale's codes is valid. */
+    secret: saleSecretSchema.optional(),
+    /** The shift whose drawer gets the money. */
+    shift: shiftNumberSchema.optional(),
+    /**
+     * Set if the selling kiosk owns the sale. No other kiosk may then print the original tickets or cancel the sale. See "Printing" in
+     * docs/reserves.md.
+     */
+    own: z.literal(true).optional(),
+  })
+  .refine(...hasLines);
 
 export type BuyItem = z.infer<typeof itemSchema>;
+export type PackageOrder = z.infer<typeof packageOrderSchema>;
 export type BuyRequest = z.infer<typeof requestSchema>;
 export type BuyCommand = z.infer<typeof commandSchema>;
 export interface BuyResult extends AppliedResult<'buy'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
+  /** The packages that the first of the items belong to. Omitted if there are none. */
+  readonly packages?: readonly SoldPackage[];
   /** The total price in cents. */
   readonly total: number;
   readonly payment: PaymentDetails;
@@ -108,6 +131,7 @@ export const buy = {
   help: [
     { usage: 'buy <n>', description: 'sell n tickets for the next event, all or none, at its first price, for exact cash' },
     { usage: 'buy <n> <event>[/category] [+ <n> event/category ...]', description: 'other events or prices; show --all lists them' },
+    { usage: `buy <n> [event/]${PACKAGE_PREFIX}<id> [+ ...]`, description: 'sell n packages, each whole or not at all' },
     {
       usage: 'buy ... [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY]',
       description: 'how it is paid; --expects: only if that is the total',
@@ -123,7 +147,9 @@ export const buy = {
       else lines.at(-1)!.push(word);
     }
     if (lines.length > MAX_ITEMS_PER_BUY) throw new ParseError(`one buy takes at most ${MAX_ITEMS_PER_BUY} lines, not ${lines.length}`);
-    const items = lines.map(parseItem);
+    const parsedLines = lines.map(parseItem);
+    const items = parsedLines.filter((line) => !isPackageOrder(line));
+    const packages = parsedLines.filter(isPackageOrder);
     const ticketCount = countTickets(items);
     if (ticketCount > MAX_TICKETS_PER_BUY) throw new ParseError(formatTooManyTickets(String(ticketCount)));
     const payment = parsePayment(options, currency);
@@ -131,6 +157,7 @@ export const buy = {
     return {
       op: 'buy',
       items,
+      packages: packages.length === 0 ? undefined : packages,
       payment,
       expects,
       hold: parseOptional(options.get('hold'), parseHoldId),
@@ -138,22 +165,32 @@ export const buy = {
       ...parseRequestOptions(options),
     };
   },
-  formatResponse({ items, sale, total, payment, remaining, event, unreported, voided }: BuyResponse, currency, nameEvent): string {
+  formatResponse(response: BuyResponse, currency, nameEvent): string {
+    const { items, packages = [], sale, total, payment, remaining, event, unreported, voided } = response;
+    const packagesText = packages.length === 0 ? '' : `${packages.map(({ name }) => name).join(' + ')}: `;
     const groups = groupByEvent(items);
     const sold = groups.map((group) => `${formatTickets(group.tickets)} for ${nameEvent(group.event)}`).join(' + ');
     const paid = `${formatMoney(total, currency)}${formatPayment(payment, total, currency)}`;
     const left = `${remaining} left${groups.length > 1 ? ` for ${nameEvent(event)}` : ''}${unreported ? " in this kiosk's reserve" : ''}`;
-    return `sold ${sold}, ${paid} (sale ${formatId(sale)}); ${voided ? 'it has been refunded since' : left}`;
+    return `sold ${packagesText}${sold}, ${paid} (sale ${formatId(sale)}); ${voided ? 'it has been refunded since' : left}`;
   },
   logView: defineLogView({
-    command: ({ items, own, guest }: BuyCommand) => ({
+    command: ({ items, packages, own, guest }: BuyCommand) => ({
       n: countTickets(items),
-      event: items[0]!.event,
+      event: (items[0] ?? packages![0]!).event,
       items,
+      ...(packages && { packages }),
       ...(own && { own }),
       ...(guest !== undefined && { guest }),
     }),
-    result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTicketNumbers(items), total, payment, shift }),
+    result: ({ sale, items, packages, total, payment, shift }: BuyResult) => ({
+      sale,
+      ...withTicketNumbers(items),
+      ...(packages && { packages }),
+      total,
+      payment,
+      shift,
+    }),
   }),
 } as const satisfies LoggedDefinition;
 
@@ -162,11 +199,17 @@ function groupByEvent(items: readonly TicketNumbers[]): readonly TicketNumbers[]
   return events.map((event) => ({ event, tickets: items.flatMap((item) => (item.event === event ? item.tickets : [])) }));
 }
 
-function countTickets(items: readonly { readonly n: number }[]): number {
+export function countTickets(items: readonly { readonly n: number }[]): number {
   return items.reduce((sum, { n }) => sum + n, 0);
 }
 
-function parseItem([countText, target, ...extra]: readonly string[], index: number): BuyRequest['items'][number] {
+type OrderLine = BuyRequest['items'][number] | PackageOrder;
+
+function isPackageOrder(line: OrderLine): line is PackageOrder {
+  return 'package' in line;
+}
+
+function parseItem([countText, target, ...extra]: readonly string[], index: number): OrderLine {
   if (countText === undefined)
     throw new ParseError(
       index === 0
@@ -190,6 +233,9 @@ function formatTooManyTickets(countText: string): string {
 function parseEventCategory(text: string) {
   const [event = '', category, ...extra] = text.split('/');
   if (extra.length > 0) throw new ParseError(`say event/category, not ${quote(text)}`);
+  const packageId = toPackageId(category ?? event);
+  if (packageId !== null)
+    return { package: parseNameId(packageId, 'package'), event: category === undefined ? undefined : parseEventId(event) };
   return { event: parseEventId(event), category: parseOptional(category, parseCategoryId) };
 }
 

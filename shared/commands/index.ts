@@ -17,6 +17,7 @@ import { importLedger } from './import';
 import { invite } from './invite';
 import { lend } from './lend';
 import { list, listPreview, lists } from './list';
+import { ticketPackage } from './package';
 import { payment } from './payment';
 import { print } from './print';
 import { recover } from './recover';
@@ -55,6 +56,7 @@ export const COMMANDS = [
   listPreview,
   lists,
   event,
+  ticketPackage,
   clerk,
   resetCode,
   site,

@@ -20,6 +20,8 @@ export type AppliedRefusalReason =
   | 'id_reused'
   | 'unknown_event'
   | 'unknown_category'
+  /** The package was withdrawn, or never existed. */
+  | 'unknown_package'
   | 'change_pending'
   | 'unknown_kiosk'
   | 'not_allowed'

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, type Slot, slotSchema } from '../ballot';
 import type { EventState } from '../domain/events';
+import type { PackageSpec } from '../domain/packageSpec';
 import type { HeldBackView, ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { CommandDefinition } from './definition';
@@ -33,6 +34,8 @@ export interface ShowSummary {
   readonly ageSeconds?: number;
   readonly state: {
     readonly events: readonly EventState[];
+    /** Omitted if there are none. */
+    readonly packages?: readonly PackageSpec[];
     readonly members: readonly KioskId[];
     readonly leader: KioskId | null;
     readonly applied: Slot;
@@ -56,7 +59,7 @@ export const show = {
   requestSchema,
   help: [
     { usage: 'show', description: 'the next event, the members and the leader, then the committed log' },
-    { usage: 'show --all', description: 'also all events with their ids and prices, reserves, housekeeping and request ids' },
+    { usage: 'show --all', description: 'also all events and packages with their prices, reserves, housekeeping and request ids' },
     { usage: 'show [event] [--from SLOT] [--last N]', description: 'only one event, or a part of the log' },
   ],
   parse(words): ShowRequest {

@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../ballot';
-import { MAX_CAPACITY, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { MAX_CAPACITY, MAX_TICKETS_PER_BUY } from '../constants';
 import { customerNameSchema } from './events';
 import { clerkSchema, requestIdSchema, reserveIdSchema, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './ids';
 import { PAYMENT_KINDS } from './money';
+import { soldPackageSchema } from './packageSpec';
 import { centsSchema } from './payment';
 import { categorySchema, nameIdSchema } from './site';
 
@@ -88,6 +89,8 @@ export const reserveSaleSchema = z.strictObject({
   comp: z.strictObject({ guest: customerNameSchema, approver: clerkSchema.nullable() }).optional(),
   /** The customer's name, if a handed-in sale collected a hold. */
   heldFor: customerNameSchema.optional(),
+  /** The packages of a handed-in sale. A reserve sells none. */
+  packages: z.array(soldPackageSchema).min(1).max(MAX_TICKETS_PER_BUY).readonly().optional(),
   /** How many tickets for the first item's event were left in the reserve after this sale. */
   remaining: z.int().min(0).max(MAX_CAPACITY),
   items: z
@@ -103,7 +106,8 @@ export const reserveSaleSchema = z.strictObject({
       }),
     )
     .min(1)
-    .max(MAX_ITEMS_PER_BUY),
+    // A package can have a line for each of its tickets.
+    .max(MAX_TICKETS_PER_BUY),
   /**
    * Whether each ticket has been confirmed as issued, in the order of the items. It is set only if the sale is imported from a ledger or
    * a backup. Otherwise the selling kiosk reports what it prints in separate commands.

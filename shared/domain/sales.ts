@@ -1,4 +1,5 @@
 import type { KioskId, Slot } from '../ballot';
+import type { SoldPackage } from './packageSpec';
 import { matchesSearch } from './search';
 
 export interface SoldItem {
@@ -23,6 +24,8 @@ export interface NamedSale {
   readonly comp?: Comp | undefined;
   /** The customer's name, if the sale collected a hold. */
   readonly heldFor?: string | undefined;
+  /** Set if the sale has packages. */
+  readonly packages?: readonly SoldPackage[] | undefined;
 }
 
 /** Whether the name on a sale's hold or comps has the words of `search`. */

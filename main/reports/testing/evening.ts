@@ -26,6 +26,33 @@ export const EVENTS = [
   { ...GAME, id: 'men', name: "Men's Soccer vs. Fullerton", starts: '2026-12-04T20:00:00-08:00', ends: '2026-12-05T01:00:00-08:00' },
   { ...GAME, id: 'women', name: "Women's Soccer vs. Fullerton", starts: '2026-12-09T19:00:00-08:00', ends: '2026-12-09T22:00:00-08:00' },
 ] as const satisfies readonly EventSpec[];
+/** The packages, with the share of each ticket as worked out by hand. Those of the family ticket have no event, since it is for either. */
+const PACKAGES = [
+  {
+    terms: {
+      id: 'family',
+      price: 3_000,
+      tickets: [
+        { category: 'adult', n: 2 },
+        { category: 'youth', n: 1 },
+        { category: 'student', n: 1 },
+      ],
+    },
+    shares: [
+      { category: 'adult', price: 1_217 },
+      { category: 'adult', price: 1_216 },
+      { category: 'youth', price: 567 },
+      { category: 'student', price: 0 },
+    ],
+  },
+  {
+    terms: { id: 'season', price: 1_001, tickets: [{ category: 'student', n: 1 }], events: ['men', 'women'] },
+    shares: [
+      { event: 'men', category: 'student', price: 501 },
+      { event: 'women', category: 'student', price: 500 },
+    ],
+  },
+];
 const CLERKS = ['ann', 'ben', 'mia'];
 const INCARNATION = 'incarnation1';
 const SECRET = 7;
@@ -54,8 +81,13 @@ export interface Ticket extends Pass {
   readonly category: string;
   readonly number: number;
   readonly price: number;
+  /** The package that it is part of. The tickets of one package share this object. */
+  readonly package?: { readonly name: string };
   refund: Deed | null;
 }
+
+/** A ticket that is ordered, and has no number yet. */
+type OrderedTicket = Pick<Ticket, 'event' | 'category' | 'price' | 'package'>;
 
 export interface Sale extends Deed {
   readonly id: string;
@@ -88,6 +120,7 @@ export class Evening {
   private pendingReport: (() => void) | null = null;
   now = FIRST_DAY + 19 * HOUR_MS;
   private requestCount = 0;
+  private readonly packageNames = new Map(PACKAGES.map(({ terms }) => [terms.id, terms.id]));
   private lastReserve: string | null = null;
   private readonly ledger = new Ledger(() => this.tickets, []);
 
@@ -97,6 +130,8 @@ export class Evening {
   ) {
     const first = bootstrap(...EVENTS);
     this.apply({ ...first, locality: { ...first.locality, currency, timeZone: TIME_ZONE } });
+    for (const { terms } of PACKAGES)
+      this.run('package', { op: 'package', action: { kind: 'create', name: terms.id, ...terms } }, { kiosk: 1, clerk: 'mia' });
     this.crowd = new Crowd(dice, EVENTS, {
       evening: this,
       listTickets: () => this.sales.flatMap(({ tickets }) => tickets),
@@ -139,24 +174,40 @@ export class Evening {
   }
 
   private sell(deed: Deed): void {
-    const order = this.drawOrder();
-    const { event, n } = order.items[0]!;
-    const action = { kind: 'make', event, n, for: 'Smith', until: '2027-01-01T00:00:00Z' };
+    const { order, ordered } = this.drawOrder(this.dice.chance(0.3) ? this.dice.int(1, 2) : 0);
+    const action = { kind: 'make', event: ordered[0]!.event, n: this.dice.int(1, 3), for: 'Smith', until: '2027-01-01T00:00:00Z' };
     const held = this.dice.chance(0.2) ? this.run('hold', { op: 'hold', action }, deed) : null;
     const result = this.run('sale', { ...order, shift: deed.drawer.number, ...(held?.op === 'hold' && { hold: held.hold }) }, deed);
-    if (result.op === 'buy') this.recordSale(deed, order, result, `r${this.requestCount}`);
+    if (result.op === 'buy') this.recordSale(deed, order, ordered, result, `r${this.requestCount}`);
+    if (order.packages !== undefined && this.dice.chance(0.2)) this.renamePackage(order.packages[0]!.package, deed);
   }
 
-  private drawOrder() {
+  private renamePackage(id: string, deed: Deed): void {
+    const name = `${id} ${this.requestCount}`;
+    this.run('package renamed', { op: 'package', action: { kind: 'change', id, name } }, deed);
+    this.packageNames.set(id, name);
+  }
+
+  private drawOrder(packageLineCount: number) {
     const { dice } = this;
-    const items = Array.from({ length: dice.int(1, 3) }, () => ({
+    const ordered: OrderedTicket[] = [];
+    const packages = Array.from({ length: packageLineCount }, () => {
+      const [{ terms, shares }, event, n] = [dice.pick(PACKAGES), dice.pick(EVENTS).id, dice.int(1, 2)];
+      for (let copy = 0; copy < n; copy += 1) {
+        const sold = { name: this.packageNames.get(terms.id)! };
+        ordered.push(...shares.map((share) => ({ event, ...share, package: sold })));
+      }
+      return { package: terms.id, n, event };
+    });
+    const items = Array.from({ length: packages.length === 0 ? dice.int(1, 3) : dice.int(0, 1) }, () => ({
       event: dice.pick(EVENTS).id,
       category: dice.pick([...CATEGORIES, CATEGORIES[0]!]).id,
       n: dice.int(1, 3),
     }));
-    const total = sum(items, ({ category, n }) => n * findPrice(category));
+    for (const { event, category, n } of items) ordered.push(...Array(n).fill({ event, category, price: findPrice(category) }));
     const guest = items.some(({ category }) => category === 'guest') ? `Guest ${this.requestCount}` : undefined;
-    return { op: 'buy', items, secret: SECRET, ...this.drawPayment(total), ...(guest && { guest, approver: 'mia' }) } as const;
+    const fields = { ...(packages.length > 0 && { packages }), ...(guest && { guest, approver: 'mia' }) };
+    return { order: { op: 'buy', items, secret: SECRET, ...this.drawPayment(sumPrices(ordered)), ...fields } as const, ordered };
   }
 
   private drawPayment(total: number) {
@@ -178,25 +229,23 @@ export class Evening {
 
   private recordSale(
     deed: Deed,
-    order: ReturnType<Evening['drawOrder']>,
+    order: ReturnType<Evening['drawOrder']>['order'],
+    ordered: readonly OrderedTicket[],
     sold: { readonly sale: string; readonly items: readonly { readonly tickets: readonly number[] }[] },
     requestId: string,
     isReported = true,
   ): void {
-    const tickets = order.items.flatMap(({ event, category }, index) =>
-      sold.items[index]!.tickets.map(
-        (number): Ticket => ({
-          event,
-          category,
-          number,
-          price: findPrice(category),
-          refund: null,
-          kind: `price ${CATEGORIES.find(({ id }) => id === category)!.name}`,
-          code: { sale: sold.sale, number, secret: SECRET },
-          isValid: true,
-          isReported,
-        }),
-      ),
+    const numbers = sold.items.flatMap((item) => item.tickets);
+    const tickets = ordered.map(
+      (ticket, index): Ticket => ({
+        ...ticket,
+        number: numbers[index]!,
+        refund: null,
+        kind: `price ${CATEGORIES.find(({ id }) => id === ticket.category)!.name}`,
+        code: { sale: sold.sale, number: numbers[index]!, secret: SECRET },
+        isValid: true,
+        isReported,
+      }),
     );
     const paid = this.pay(order, sumPrices(tickets));
     deed.drawer.cash += paid.cash;
@@ -219,6 +268,11 @@ export class Evening {
     this.run(happening, { op: 'void', sale: sale.id, tickets: named, manager: true, shift: deed.drawer.number }, deed);
     if (sale.at < FIRST_DAY + 24 * HOUR_MS && deed.at >= FIRST_DAY + 24 * HOUR_MS) this.happenings.add('refund on another day');
     for (const ticket of tickets) Object.assign(ticket, { refund: deed, isValid: false });
+    for (const { package: refunded } of tickets)
+      if (refunded)
+        this.happenings.add(
+          sale.tickets.some((other) => other.package === refunded && other.isValid) ? 'package refunded in part' : 'package refunded',
+        );
     deed.drawer.cash -= cash;
     sale.refunds.push({ ...deed, cash, card });
   }
@@ -237,6 +291,7 @@ export class Evening {
     const sale = this.pickUntouchedSale(deed);
     if (sale === undefined || sale.tickets.some((ticket) => this.crowd.wasScanned(ticket))) return;
     this.run('cancellation', { op: 'cancel', target: sale.requestId, incarnation: INCARNATION }, deed);
+    if (sale.tickets[0]!.package) this.happenings.add('package cancelled');
     deed.drawer.cash -= sale.paid.cash;
     for (const ticket of sale.tickets) ticket.isValid = false;
     this.sales = this.sales.filter((other) => other !== sale);
@@ -294,12 +349,12 @@ export class Evening {
     }
     for (let count = dice.int(1, 4); count > 0; count -= 1) {
       this.now += dice.int(0, 15) * MINUTE_MS;
-      const [deed, order] = [{ at: this.now, kiosk: 1, clerk: dice.pick(CLERKS), drawer }, this.drawOrder()];
+      const [deed, { order, ordered }] = [{ at: this.now, kiosk: 1, clerk: dice.pick(CLERKS), drawer }, this.drawOrder(0)];
       const command = this.toCommand({ ...order, ...(drawer.number > 0 && { shift: drawer.number }) }, deed) as BuyCommand;
       const record = unlessRefused(ledger.planSale(command, reserve, this.now));
       ledger.add(record);
       if (order.guest !== undefined) this.happenings.add('offline comp');
-      this.recordSale(deed, order, record.sale, command.requestId, false);
+      this.recordSale(deed, order, ordered, record.sale, command.requestId, false);
     }
     if (drawer.number > 0 && dice.chance(0.3)) {
       this.happenings.add('count during an outage');
@@ -370,7 +425,7 @@ function findPrice(category: string): number {
   return CATEGORIES.find(({ id }) => id === category)!.price;
 }
 
-function sumPrices(tickets: readonly Ticket[]): number {
+function sumPrices(tickets: readonly OrderedTicket[]): number {
   return sum(tickets, ({ price }) => price);
 }
 

@@ -29,6 +29,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
   const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
     events,
+    ...(tickets.packages.size === 0 ? {} : { packages: [...tickets.packages.values()] }),
     members: replica.members.map(({ node }) => node),
     leader: replica.leader,
     applied: tickets.applied,

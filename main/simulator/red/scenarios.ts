@@ -313,3 +313,15 @@ export function handInRefunds(): void {
     }),
   );
 }
+
+/** Sells two season tickets, although one of the games has only one place. The reference model watches. */
+export function sellSeasonTickets(): void {
+  const [tickets, model] = [new Tickets(), new Model()];
+  const apply = (value: Value) => model.check(tickets.applied + 1, value, tickets.apply(tickets.applied + 1, value));
+  const stamp = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+  const terms = { id: 'season', name: 'Season', price: 2_000, tickets: [{ category: 'adult', n: 1 }], events: ['match', 'final'] };
+  apply(bootstrap(event('match', 10), event('final', 1)));
+  apply(batch({ op: 'package', ...stamp, requestId: 'make', action: { kind: 'create', ...terms } }));
+  for (const requestId of ['first', 'second'])
+    apply(batch({ op: 'buy', ...stamp, requestId, items: [], packages: [{ package: 'season', n: 1 }] }));
+}

@@ -171,6 +171,12 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
     caughtBy: /takes effect a second time/,
   },
   {
+    name: 'sells a package without the events that are sold out',
+    patches: [patch('main/tickets/commands/buy.ts', 'found.pools', '$&.filter((pool) => pool.remaining > 0)')],
+    scenario: ({ sellSeasonTickets }) => sellSeasonTickets(),
+    caughtBy: /buy should be refused as sold_out/,
+  },
+  {
     name: 'sells a number again that another log has refunded',
     patches: [patch(HAND_IN, 'state.reserves.heldBack.add(pool.spec.id, number)', '')],
     scenario: (scenarios) => scenarios.handInRefunds(),

@@ -1,6 +1,10 @@
 import type { Command } from '../../../shared/commands';
-import type { BuyCommand } from '../../../shared/commands/buy';
+import { type BuyCommand, countTickets } from '../../../shared/commands/buy';
+import { MAX_TICKETS_PER_BUY } from '../../../shared/constants';
+import { groupBy } from '../../../shared/domain/groupBy';
 import { roundToCoins } from '../../../shared/domain/money';
+import type { SoldPackage } from '../../../shared/domain/packageSpec';
+import { splitPrice } from '../../../shared/domain/packages';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import type { Comp } from '../../../shared/domain/sales';
 import { computePaymentDetails } from '../../../shared/domain/takings';
@@ -9,18 +13,19 @@ import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknown
 import { type NewSale, type SaleItem, toBuyResult } from '../sales';
 import { toTransaction } from '../shifts';
 import type { CommandHandler, State } from './handler';
+import { resolvePackage } from './package';
 import { checkAvailability, recallIfNeeded } from './recall';
 
-/** Sells all of the items or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
+/** Sells all of the items and packages, or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
 export const buy: CommandHandler<BuyCommand> = {
   // The fingerprint omits the payment: a retry with a different payment is still the same sale, and gets the original result.
-  fingerprint: ({ items }) => [items],
+  fingerprint: ({ items, packages }) => (packages === undefined ? [items] : [items, packages]),
 
   apply(state, command, slot, index) {
     const { inventory, shifts, sales, venueSettings } = state;
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
-    const { quantities, lines, total, comp } = order;
+    const { quantities, lines, packages, total, comp } = order;
     const heldTickets = command.hold === undefined ? null : inventory.findHold(command.hold);
     if (command.hold !== undefined && (heldTickets === null || !quantities.has(heldTickets.pool)))
       return refuseUnknownHold('buy', command.hold);
@@ -55,7 +60,24 @@ export const buy: CommandHandler<BuyCommand> = {
     const remaining = items[0]!.pool.remaining;
     const heldFor = heldTickets?.hold.for;
     const tag = state.logTags.find(slot);
-    const sale: NewSale = { requestId, slot, index, tag, kiosk, clerk, at, payment, shift, secret, own, remaining, items, comp, heldFor };
+    const sale: NewSale = {
+      requestId,
+      slot,
+      index,
+      tag,
+      kiosk,
+      clerk,
+      at,
+      payment,
+      shift,
+      secret,
+      own,
+      remaining,
+      items,
+      comp,
+      heldFor,
+      packages,
+    };
     sales.add(sale);
     shifts.addSale(shift, toTransaction(sale, currency));
     return toBuyResult(sale);
@@ -64,21 +86,35 @@ export const buy: CommandHandler<BuyCommand> = {
 
 type OrderLine = Omit<SaleItem, 'tickets'> & { readonly n: number };
 
-/** The items of a buy, resolved to pools and current prices. */
+/** The packages and items of a buy, resolved to pools and current prices. */
 interface Order {
   readonly quantities: ReadonlyMap<Pool, number>;
-  /** One line for each item of the buy. */
+  /** The lines of each package, and then one line for each item of the buy. */
   readonly lines: readonly OrderLine[];
+  readonly packages: readonly SoldPackage[] | undefined;
   /** The total price in cents. */
   readonly total: number;
   readonly comp: Comp | undefined;
 }
 
-/** Resolves the items of a buy, and refuses it if an event or a category is not on sale, or if comps lack a name. */
-export function resolveOrder({ inventory }: State, command: BuyCommand): Order | Refused {
-  const quantities = new Map<Pool, number>();
+/** Resolves a buy, and refuses it if an event, a category or a package is not on sale, or if comps lack a name. */
+export function resolveOrder(state: State, command: BuyCommand): Order | Refused {
+  const { inventory } = state;
   const lines: OrderLine[] = [];
-  let total = 0;
+  const packages: SoldPackage[] = [];
+  for (const order of command.packages ?? []) {
+    const found = resolvePackage(state, order, inventory.findHold(command.hold ?? '')?.pool ?? inventory.findDefaultPool(state.now));
+    if ('ok' in found) return found;
+    const { id, name, price, tickets } = found.spec;
+    const singly = found.pools.flatMap((pool) => tickets.map(({ category, n }) => toLine(pool, pool.indexOf(category), n)));
+    if (countTickets(lines) + order.n * countTickets(singly) + countTickets(command.items) > MAX_TICKETS_PER_BUY)
+      return refuse('buy', 'not_allowed', 'packages_too_many', MAX_TICKETS_PER_BUY);
+    const shares = sharePrice(price, singly);
+    for (let copy = 0; copy < order.n; copy += 1) {
+      lines.push(...shares);
+      packages.push({ id, name, lines: shares.length });
+    }
+  }
   let comp: Comp | undefined;
   for (const { event, category, n } of command.items) {
     const pool = inventory.get(event);
@@ -87,16 +123,35 @@ export function resolveOrder({ inventory }: State, command: BuyCommand): Order |
     if (closedRefusal !== null) return closedRefusal;
     const categoryIndex = pool.indexOf(category);
     if (categoryIndex === -1) return refuseUnknownCategory('buy', pool, category);
-    const { price, name, comp: isComp } = pool.spec.categories[categoryIndex]!;
+    const { name, comp: isComp } = pool.spec.categories[categoryIndex]!;
     if (isComp) {
       if (command.guest === undefined) return refuse('buy', 'not_allowed', 'comp_needs_guest', name);
       comp = { guest: command.guest, approver: command.approver ?? null };
     }
-    quantities.set(pool, (quantities.get(pool) ?? 0) + n);
-    lines.push({ pool, categoryIndex, categoryName: name, price, isComp, n });
-    total += price * n;
+    lines.push(toLine(pool, categoryIndex, n));
   }
-  return { quantities, lines, total, comp };
+  const { expectsTickets } = command;
+  if (expectsTickets !== undefined && expectsTickets !== countTickets(lines))
+    return refuse('buy', 'price_changed', 'package_changed', countTickets(lines), expectsTickets);
+  const quantities = new Map<Pool, number>();
+  for (const { pool, n } of lines) quantities.set(pool, (quantities.get(pool) ?? 0) + n);
+  const total = lines.reduce((sum, { price, n }) => sum + price * n, 0);
+  return { quantities, lines, packages: packages.length === 0 ? undefined : packages, total, comp };
+}
+
+/** Returns a line at the category's ordinary price. */
+function toLine(pool: Pool, categoryIndex: number, n: number): OrderLine {
+  const { price, name, comp } = pool.spec.categories[categoryIndex]!;
+  return { pool, categoryIndex, categoryName: name, price, isComp: comp, n };
+}
+
+/** Gives the tickets of a package their shares of its price. A line has one price, so it is divided if its shares differ by a cent. */
+function sharePrice(cents: number, lines: readonly OrderLine[]): OrderLine[] {
+  const ordinaryPrices = lines.flatMap(({ price, n }) => Array<number>(n).fill(price));
+  const shares = splitPrice(cents, ordinaryPrices);
+  return lines.flatMap((line) =>
+    groupBy(shares.splice(0, line.n), String).map((equal) => ({ ...line, price: equal[0]!, n: equal.length })),
+  );
 }
 
 /** Computes the payment of a buy, and refuses it if the customer was quoted a different total. */

@@ -3,6 +3,7 @@ import type { CommandResult } from '../../../shared/commands/results';
 import type { Clerk } from '../../../shared/domain/clerks';
 import type { TicketCode } from '../../../shared/domain/codes';
 import type { RequestId } from '../../../shared/domain/ids';
+import type { PackageSpec } from '../../../shared/domain/packageSpec';
 import type { VenueSettings } from '../../../shared/domain/site';
 import type { Updates } from '../../../shared/domain/updates';
 import type { EpochRecord, MembershipEntry } from '../../log/snapshot';
@@ -36,6 +37,8 @@ export interface State {
   readonly lists: GuestLists;
   readonly codeDigests: CodeDigests;
   readonly inventory: Inventory;
+  /** The packages that are not withdrawn, by id, oldest first. */
+  readonly packages: Map<string, PackageSpec>;
   /**
    * The clerks by id. PINs are checked at the kiosk where they are typed. The list is replicated so that a disabled clerk is refused
    * everywhere, and so that at least one manager always remains.

@@ -7,6 +7,7 @@ import type { OfflineSalesReport, SettleCommand } from '../../../shared/commands
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { getSalesEndTime } from '../../../shared/domain/eventTimes';
 import { advanceKey } from '../../../shared/domain/keys';
+import { groupByPackage } from '../../../shared/domain/packages';
 import { type HeldBackReserve, type ReconciliationNote, type ReserveSale, toBuyItems } from '../../../shared/domain/reserves';
 import { isOutOfEpochs } from '../../log/epochs';
 import { toHeldBackView } from '../heldBack';
@@ -246,7 +247,7 @@ function chooseRequestId(
     offlineSale.gaveUp &&
     earlierSale.kiosk === kiosk &&
     earlierSale.offlineId === undefined &&
-    hasSameItems(earlierSale, toBuyItems(offlineSale));
+    hasSameItems(earlierSale, { items: toBuyItems(offlineSale) });
   const incarnation = state.findOwner(earlierSale) ?? undefined;
   const command = {
     op: 'cancel',
@@ -289,7 +290,7 @@ function describeChanges({ shifts, clerks }: State, record: Sale): Reconciliatio
   const sale = formatSaleId(record);
   const cancelledEvents = new Set(items.filter(({ pool }) => pool.isCancelled).map(({ pool }) => pool.spec.id));
   const notes = [...cancelledEvents].map((event): ReconciliationNote => ({ kind: 'event_cancelled', sale, event }));
-  if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
+  if (groupByPackage(record).singles.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
     notes.push({ kind: 'price_changed', sale });
   if (shift !== null && !shifts.isOpen(shift)) notes.push({ kind: 'shift_closed', sale });
   for (const pool of new Set(items.map((item) => item.pool))) {

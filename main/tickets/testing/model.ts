@@ -5,6 +5,7 @@ import type { AppliedRefusalReason, CommandResult } from '../../../shared/comman
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import { KEY_STATES, type KeyRecord, type KeyState, KNOWN_KEYS_MAX } from '../../../shared/domain/keys';
+import type { SoldPackage } from '../../../shared/domain/packageSpec';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import type { SoldItem } from '../../../shared/domain/sales';
@@ -14,6 +15,7 @@ import { commandsIn, type Value } from '../../log/values';
 import { ALPHA } from '../../paxos';
 import { assertRule } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
+import { ModelPackages, matchPackages } from './modelPackages';
 import { type ModelScan, ModelVisits } from './modelVisits';
 
 type CommandOf<Op extends Command['op']> = Extract<Command, { op: Op }>;
@@ -57,6 +59,7 @@ export interface ModelSale {
   /** The only incarnation that may print the sale's original tickets or cancel the sale; undefined if any kiosk may. */
   readonly owner: string | undefined;
   readonly tickets: readonly Ticket[];
+  readonly packages: readonly SoldPackage[] | undefined;
   readonly shift: number | null;
   status: 'live' | 'cancelled' | 'void';
   payment: PaymentDetails;
@@ -95,6 +98,7 @@ interface Request {
  */
 export class Model {
   readonly events = new Map<string, ModelEvent>();
+  readonly packages = new ModelPackages(this.events);
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
   members: Pick<ReadonlyMap<number, string>, 'get' | 'keys' | 'size'> = new Map();
@@ -210,7 +214,7 @@ export class Model {
   findResults(command: Command): readonly ResultVersion[] {
     const request = this.requests.get(command.requestId);
     if (request === undefined) return [];
-    if (request.fingerprint === fingerprint(command)) return request.results;
+    if (request.sale ? isRetry(command, request.sale) : request.fingerprint === fingerprint(command)) return request.results;
     const reason = request.fingerprint !== null ? 'id_reused' : command.op === 'change' ? 'withdrawn' : 'cancelled';
     return [{ ...request.results[0]!, result: refuse(reason) }];
   }
@@ -245,6 +249,10 @@ export class Model {
         return this.manageList(command);
       case 'event':
         return this.manageEvent(command);
+      case 'package': {
+        const reason = this.packages.manage(command.action, this.now);
+        return reason === null ? this.succeed({ package: command.action.id }) : refuse(reason);
+      }
       case 'clerk':
         return this.manageClerk(command);
       case 'site':
@@ -330,15 +338,21 @@ export class Model {
   }
 
   private buy(command: CommandOf<'buy'>): ExpectedResult {
-    const { requestId, kiosk, items, hold: holdId = '', shift = null, without } = command;
-    const quantities = new Map<ModelEvent, number>();
-    for (const item of items) {
+    const { requestId, kiosk, hold: holdId = '', shift = null, without } = command;
+    const countTickets = (lines: readonly { readonly n: number }[]) => sum(lines, ({ n }) => n);
+    const unpacked = this.packages.unpack(command.packages ?? [], countTickets(command.items), holdId, this.now);
+    if (typeof unpacked === 'string') return refuse(unpacked);
+    const { lines: items, packages } = unpacked;
+    for (const item of command.items) {
       const event = this.events.get(item.event);
       if (event === undefined) return refuse('unknown_event');
       if (!event.isOnSale(this.now)) return refuse('closed');
       if (!event.categories.has(item.category)) return refuse('unknown_category');
-      quantities.set(event, (quantities.get(event) ?? 0) + item.n);
+      items.push({ ...item, price: this.category(item).price });
     }
+    if ((command.expectsTickets ?? countTickets(items)) !== countTickets(items)) return refuse('price_changed');
+    const quantities = new Map<ModelEvent, number>();
+    for (const item of items) quantities.set(this.event(item), (quantities.get(this.event(item)) ?? 0) + item.n);
     if (holdId !== '' && ![...quantities.keys()].some(({ holds }) => holds.has(holdId))) return refuse('unknown_hold');
     const available = (event: ModelEvent) => event.available(event.holds.get(holdId)?.n);
     for (const [event, n] of quantities) {
@@ -350,7 +364,7 @@ export class Model {
       const n = sum(items, (other) => (this.category(other) === this.category(item) ? other.n : 0));
       if (n > quota - sold) return refuseShortage(quota - sold);
     }
-    const total = sum(items, (item) => item.n * this.category(item).price);
+    const total = sum(items, (item) => item.n * item.price);
     if ((command.expects ?? total) !== total) return refuse('price_changed');
     const payment = this.pay(command.payment, total);
     if (payment === null) return refuse('not_paid');
@@ -364,12 +378,13 @@ export class Model {
     }
     const id = this.newId();
     const owner = command.own && this.members.get(kiosk);
-    const soldItems = items.map((item) => {
-      const { name, price } = this.category(item);
-      return { ...item, categoryName: name, price, tickets: this.event(item).sell(item.n, id) };
-    });
+    const soldItems = items.map((item) => ({
+      ...item,
+      categoryName: this.category(item).name,
+      tickets: this.event(item).sell(item.n, id),
+    }));
     const sale = this.addSale(
-      { id, requestId, kiosk, offline: false, owner, shift, payment },
+      { id, requestId, kiosk, offline: false, owner, shift, payment, packages },
       soldItems,
       this.remaining(this.event(items[0]!)),
     );
@@ -382,14 +397,14 @@ export class Model {
     items: ReserveSale['items'],
     remaining: number,
   ): ModelSale {
-    const { id, payment, shift } = fields;
+    const { id, payment, shift, packages } = fields;
     const tickets = items.flatMap(({ event, category, categoryName, price, tickets: numbers }, item) =>
       numbers.map((number) => ({ event, category, categoryName, number, price, item, claims: 0, returned: false })),
     );
     for (const ticket of tickets) this.category(ticket).sold += 1;
     const total = totalPrice(tickets);
     this.addCash(shift, this.cashPart(payment, total));
-    const result = this.succeed({ sale: id, items: toItems(tickets), total, payment, shift, remaining, voided: undefined });
+    const result = this.succeed({ sale: id, items: toItems(tickets), packages, total, payment, shift, remaining, voided: undefined });
     const sale: ModelSale = { ...fields, tickets, status: 'live', receipt: { claims: 0 }, results: [{ ...this.position, result }] };
     this.sales.set(id, sale);
     return sale;
@@ -870,7 +885,11 @@ export class Model {
       }
       const shift = this.shifts.get(rest.shift)?.kiosk === kiosk ? rest.shift : null;
       const owner = this.members.get(kiosk) === incarnation ? incarnation : undefined;
-      const sale = this.addSale({ id, requestId, kiosk, offline: true, owner, shift, payment }, items, rest.remaining);
+      const sale = this.addSale(
+        { id, requestId, kiosk, offline: true, owner, shift, payment, packages: rest.packages },
+        items,
+        rest.remaining,
+      );
       assertRule(
         matches(loggedSale, { items: toItems(sale.tickets), total: totalPrice(sale.tickets) }),
         'reported once',
@@ -953,7 +972,7 @@ export function matches(actual: unknown, expected: unknown): boolean {
 
 /** Returns a text that is equal for two commands if one is a retry of the other. */
 export function fingerprint(command: Command): string {
-  if (command.op === 'buy') return fingerprintItems(command.items);
+  if (command.op === 'buy') return fingerprintItems(command.items) + (command.packages ? canonicalJson(command.packages) : '');
   if (command.op === 'hold') return canonicalJson(['hold', { ...command.action, until: undefined }]);
   if (command.op === 'change') return canonicalJson(['change', command.change.kind, command.change.kiosk]);
   if (command.op === 'list') return canonicalJson([command.list, { ...command.action, draft: 0, digests: 0, isFirst: 0, rules: 0 }]);
@@ -962,6 +981,15 @@ export function fingerprint(command: Command): string {
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
   return canonicalJson([...keys, 'list', 'secret', 'hash', 'place', 'timeZone'].map((key) => fields[key] ?? null));
+}
+
+/** Reports whether a command asks for what a sale has. */
+function isRetry(command: Command, { tickets, packages = [] }: ModelSale): boolean {
+  if (command.op !== 'buy') return false;
+  const lines = toItems(tickets);
+  const events = lines.map(({ event }) => event);
+  const packedCount = matchPackages(command.packages ?? [], packages, events);
+  return packedCount !== null && fingerprintItems(lines.slice(packedCount)) === fingerprintItems(command.items);
 }
 
 export function listTickets(items: readonly TicketNumbers[]): { event: string; number: number }[] {

@@ -366,6 +366,20 @@ export const errors: Catalogue['errors'] = {
     'jeder Code dieser Datei gilt für einen Termin, aber diese Veranstaltungen haben mehrere; je Termin eine Liste anlegen',
   calendar_no_room: (room) => `dieser Standort hat nur noch Platz für ${room} Veranstaltungen; bitte weniger auswählen`,
   events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; einen Preis einer vorhandenen verwenden`,
+  package_exists: (id) => `das Paket ${id} gibt es schon; einen anderen Namen wählen oder dieses ändern`,
+  packages_full: (max) => `die Höchstzahl von ${max} Paketen ist erreicht; zuerst eines zurückziehen`,
+  unknown_package: (id) => `das Paket ${id} gibt es nicht, oder es wurde zurückgezogen; ein anderes wählen`,
+  package_too_large: (n, max) =>
+    `dieses Paket hat ${n} Tickets, ein Verkauf aber höchstens ${max}; weniger Tickets oder Veranstaltungen wählen`,
+  package_fits_no_event: (name) => `keine Veranstaltung hat alle Preise von „${name}“; Preise einer Veranstaltung wählen, ohne Ehrenkarten`,
+  package_price_missing: (name, price, event) =>
+    `„${name}“ braucht den Preis ${price}, den es für ${event} nicht oder nur als Ehrenkarte gibt; das Paket oder die Veranstaltung ändern`,
+  package_over: (name) => `alle Veranstaltungen von „${name}“ sind vorbei; ein anderes Paket wählen`,
+  package_not_for_event: (name, event) => `„${name}“ gilt nicht für ${event}; eine Veranstaltung des Pakets wählen`,
+  package_changed: (n, expected) =>
+    `ein Paket hat sich geändert, daher sind es jetzt ${n} Tickets, nicht ${expected}; darauf hinweisen und erneut verkaufen`,
+  packages_too_many: (max) => `ein Verkauf hat höchstens ${max} Tickets; die Pakete auf mehrere Verkäufe verteilen`,
+  package_needs_network: () => 'dieser Kiosk ist getrennt, und Pakete brauchen das Netzwerk; verkaufen Sie Einzeltickets oder warten Sie',
   category_twice: (category) => `der Preis ${category} kommt zweimal vor; jeden nur einmal nennen`,
   below_sold: (minimum, event) =>
     `${minimum} Tickets für ${event} sind verkauft oder reserviert; die Gesamtzahl muss mindestens ${minimum} betragen`,

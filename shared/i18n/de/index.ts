@@ -8,6 +8,7 @@ export * from './incidents';
 export * from './kiosks';
 export * from './lists';
 export * from './log';
+export * from './packages';
 export * from './printing';
 export * from './protocol';
 export * from './ready';

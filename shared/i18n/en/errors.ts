@@ -368,6 +368,20 @@ export const errors = {
   guests_several_dates: () => 'each code in this file is for one date, but these events are on several; make one list for each date',
   calendar_no_room: (room: number) => `this site has room for only ${room} more events; choose fewer`,
   events_full: (max: number) => `this site already has the maximum of ${max} events; use a price of an existing one`,
+  package_exists: (id: string) => `package ${id} already exists; use another id, or change that one`,
+  packages_full: (max: number) => `this site already has the maximum of ${max} packages; withdraw one first`,
+  unknown_package: (id: string) => `there is no package ${id}, or it was withdrawn; choose another`,
+  package_too_large: (n: number, max: number) =>
+    `this package has ${n} tickets, but one sale takes at most ${max}; choose fewer tickets or events`,
+  package_fits_no_event: (name: string) => `no event has all the prices of ${name}; choose prices of one event, and no comps`,
+  package_price_missing: (name: string, price: string, event: string) =>
+    `${name} needs the price ${price}, which ${event} lacks or gives only as comps; change the package or the event`,
+  package_over: (name: string) => `all events of ${name} are over; choose another package`,
+  package_not_for_event: (name: string, event: string) => `${name} is not for ${event}; choose one of its events`,
+  package_changed: (n: number, expected: number) =>
+    `a package has changed, so the order has ${n} tickets now, not ${expected}; tell the customer and sell again`,
+  packages_too_many: (max: number) => `one sale takes at most ${max} tickets; sell the packages in several sales`,
+  package_needs_network: () => 'this kiosk is cut off, and packages need the network; sell single tickets, or wait',
   category_twice: (category: string) => `category ${category} appears twice; list each one once`,
   below_sold: (minimum: number, event: string) =>
     `${minimum} tickets of ${event} are sold or held; choose a capacity of at least ${minimum}`,

@@ -1,0 +1,44 @@
+import { MAX_TICKETS_PER_BUY } from '../../constants';
+import type { Catalogue } from '../catalogue';
+import { formatTicketCount } from './plurals';
+
+export const packages: Catalogue['packages'] = {
+  title: 'Pakete',
+  create: 'Neues Paket',
+  none: 'Keine Pakete',
+  noneHint: 'Ein Paket ist ein Preis für mehrere Tickets, etwa eine Familienkarte oder eine Dauerkarte.',
+  nameHint: 'Familienkarte, Dauerkarte …',
+  price: (currency) => `Gesamtpreis in ${currency}`,
+  scope: 'Gilt für',
+  scopes: { any: 'Eine beliebige Veranstaltung', chosen: 'Alle ausgewählten' },
+  anyHint: 'Es wird wie eine Familienkarte bei jeder Veranstaltung angeboten, die diese Preise hat.',
+  chosenHint: 'Wie eine Dauerkarte. Wer spät kauft, erhält die restlichen Termine zum vollen Preis.',
+  tickets: { any: 'Enthaltene Tickets', chosen: 'Tickets je Veranstaltung' },
+  count: (price) => `Anzahl der Tickets: ${price}`,
+  summary: (n, singly) => `${formatTicketCount(n)}, einzeln ${singly}`,
+  inputErrors: {
+    name: 'Geben Sie dem Paket einen Namen.',
+    events: 'Wählen Sie die Veranstaltungen aus.',
+    tickets: 'Geben Sie in ganzen Zahlen an, wie viele Tickets es enthält.',
+  },
+  tooLarge: (n) =>
+    `Dieses Paket hat ${n} Tickets, ein Verkauf aber höchstens ${MAX_TICKETS_PER_BUY}. Wählen Sie weniger Tickets oder Veranstaltungen.`,
+  withdraw: 'Zurückziehen',
+  withdrawLabel: (name) => `${name} zurückziehen`,
+  withdrawTitle: (name) => `${name} zurückziehen?`,
+  withdrawText: 'Kein Kiosk verkauft das Paket mehr. Verkaufte Tickets bleiben gültig, und die Berichte behalten seine Zahlen.',
+  withdrawn: (name) => `${name} ist zurückgezogen.`,
+  forAnyEvent: 'für eine beliebige Veranstaltung',
+  forEvents: (n) => (n === 1 ? 'für 1 Veranstaltung' : `für jede von ${n} Veranstaltungen`),
+  events: (n) => (n === 1 ? '1 Termin' : `${n} Termine`),
+  eventsLeft: (left, all) => `${left} von ${all} Terminen`,
+  late: (left, all) => `Nur noch ${left} von ${all} Terminen, zum vollen Preis`,
+  notOffered: 'Bei keiner Veranstaltung im Verkauf',
+  obstacles: {
+    sold_out: (event) => `Zu wenige Tickets übrig: ${event}`,
+    closed: (event) => `Nicht im Verkauf: ${event}`,
+    price: (event) => `Ein Preis des Pakets fehlt: ${event}`,
+  },
+  useChanged: (n, total) => `Änderung übernehmen: ${formatTicketCount(n)}, ${total}`,
+  reportHint: 'Ihre Tickets zählen auch in den anderen Tabellen. Ein Paket gilt als erstattet, sobald alle seine Tickets erstattet sind.',
+};
