@@ -181,13 +181,15 @@ test('a site is created by touch and sells, and its backup is restored by touch 
         await typeAsScanner(page, ';4111111111111111=28061010000?\r');
         await expect(page.getByLabel('Search')).toHaveValue('zur');
         await tapButtons(page, 'Zurich, Europe', /^Currency/, 'Australian Dollar (AUD)');
+        await expect(page.getByRole('button', { name: /^Region/ })).toContainText('Switzerland');
       }
       if (heading === 'The first event') {
         await tapButtons(page, 'Tomorrow');
-        await expect(page.getByLabel('Starts')).toHaveValue(/T19:00$/);
-        // The year field must take only four digits, so that the following digits go into the hour field.
-        await page.getByLabel('Starts').pressSequentially('122620990730P', HUMAN_PACE);
-        await expect(page.getByLabel('Starts')).toHaveValue('2099-12-26T19:30');
+        await expect(page.getByLabel('Starts')).toHaveValue(/^\d\d\.\d\d\.\d{4}, 19:00$/);
+        await page.getByLabel('Starts').clear();
+        await page.getByLabel('Starts').pressSequentially('261220991930', HUMAN_PACE);
+        await page.getByLabel('Starts').blur();
+        await expect(page.getByLabel('Starts')).toHaveValue('26.12.2099, 19:30');
         await page.getByLabel('Starts').clear();
       }
       if (heading === 'Emergency sheet') await tapButtons(page, 'Save as PDF');
@@ -199,7 +201,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   const sheetText = await readFlowingText(path.join(machine.home, pdf!));
   for (const text of ['Hall', sheet.fingerprint, sheet.backupCode, sheet.resetCode!, 'choose Restore']) expect(sheetText).toContain(text);
   const kioskPage = await waitForKiosk(app);
-  expect((await call(kioskPage, 'view')).site).toMatchObject({ id: 'hall', currency: 'AUD', timeZone: 'Europe/Zurich' });
+  expect((await call(kioskPage, 'view')).site).toMatchObject({ id: 'hall', currency: 'AUD', timeZone: 'Europe/Zurich', region: 'CH' });
   await test.step('a forgotten PIN is set with the sheet, and a manager makes the next code', async () => {
     await enterResetCode(kioskPage, sheet.backupCode);
     await expect(kioskPage.getByRole('alert')).toContainText("not the site's reset code");

@@ -134,21 +134,30 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       }
     });
 
-    await test.step('the name and the time zone are corrected, and an event keeps its time of day', async () => {
+    await test.step('name, time zone and region are corrected, and an event keeps its time of day', async () => {
       await site.runClient(1, ['site', '--time-zone', 'Europe/Berlin']);
       await site.runClient(1, ['event', 'change', 'match', '--starts', '2090-01-20T19:00:00+01:00']);
       await expect.poll(async () => (await call(page, 'view')).events[0]?.starts).toContain('2090');
-      await tapButtons(page, 'Name and time zone');
+      await tapButtons(page, 'Name, time zone, region');
       await enterManagerPin(page, PIN);
       await dialog.getByLabel('Name of the venue').fill('Arena');
       await tapButtons(dialog, /^Time zone/);
       await typeByTouch(page.getByLabel('Search'), 'tok');
-      await tapButtons(page, 'Tokyo, Asia');
+      await tapButtons(page, 'Tokyo, Asia', /^Region/);
+      await typeByTouch(page.getByLabel('Search'), 'jap');
+      await tapButtons(page, 'Japan');
       await tapInFlow(page, 'Save');
       await finishFlow(page, 'Saved for all kiosks');
       const events = [{ starts: '2090-01-20T19:00:00+09:00' }];
-      expect(await call(page, 'view')).toMatchObject({ site: { place: 'Arena', timeZone: 'Asia/Tokyo' }, events, warnings: [] });
+      expect(await call(page, 'view')).toMatchObject({
+        site: { place: 'Arena', timeZone: 'Asia/Tokyo', region: 'JP' },
+        events,
+        warnings: [],
+      });
       expect(await call(page, 'emergencySheet', { approval: { clerk: 'maria', pin: PIN } })).toMatchObject({ site: 'Arena' });
+      await expect(page.locator('time.clock')).toHaveText(/^\d+:\d\d$/);
+      await site.runClient(1, ['site', '--region', 'US']);
+      await expect(page.locator('time.clock')).toHaveText(/[AP]M$/);
     });
 
     await test.step('the second kiosk joins and dies, and the first recovers and sells', async () => {

@@ -82,7 +82,7 @@ const FORMS: readonly Form[] = [
   { name: 'guest list', screen: 'Events', open: (page) => openOnLists(page, 'Edit Staff'), enter: tick },
   { name: 'card', screen: 'Events', open: (page) => openOnLists(page, 'Teach a card: Staff') },
   { name: 'new clerk', screen: 'Clerks', open: ['New clerk'] },
-  { name: 'venue', screen: 'Kiosks', open: ['Name and time zone'], isGuarded: true },
+  { name: 'venue', screen: 'Kiosks', open: ['Name, time zone, region'], isGuarded: true },
   { name: 'address', screen: 'Kiosks', open: ['More for kiosk 2', /^Change address/], isGuarded: true },
   { name: 'search of the log', screen: 'Log' },
   { name: 'command', screen: 'Console' },

@@ -408,12 +408,12 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   const salesEndTime = (await dialog.getByLabel('Sales end').inputValue()).slice(10);
   await press(page, 'Save');
   await expect(dialog.getByRole('alert')).toContainText('This is still the old date');
-  await dialog.getByLabel('Starts').fill(`2020-01-09${time}`);
+  await dialog.getByLabel('Starts').fill(`01/09/2020${time}`);
   await press(page, 'Save');
   await expect(dialog.getByRole('alert')).toContainText('That time has passed');
   await auditScreen(page, 'time-passed');
-  await dialog.getByLabel('Starts').fill(`2090-01-09${time}`);
-  await expect(dialog.getByLabel('Sales end')).toHaveValue(`2090-01-09${salesEndTime}`);
+  await dialog.getByLabel('Starts').fill(`01/09/2090${time}`);
+  await expect(dialog.getByLabel('Sales end')).toHaveValue(`01/09/2090${salesEndTime}`);
   await press(page, 'Save');
   await expect(dialog.getByRole('alert')).toContainText(/Monday, January 9, 2090.* is a year or more away/);
   await press(page, 'Save');

@@ -31,7 +31,7 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   // Enter moves to the next field. Typing replaces the quantity, and the date field has its own keys.
   await press(page, 'Enter', '4', 'Enter', 'Delete', 'Day: later', 'Hour: earlier', 'Minutes: later');
   await expect(page.getByLabel('Quantity')).toHaveValue('4');
-  await expect(page.getByLabel('Until')).toHaveValue(/T18:05$/);
+  await expect(page.getByLabel('Until')).toHaveValue(/, 6:05 PM$/);
   await checkThemes(page, 'date keys');
   await tap(holdButton);
   await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy Müller-Peña' })).toBeVisible();

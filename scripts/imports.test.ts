@@ -124,6 +124,16 @@ it('every import keeps the rules', () => {
   expect(FILES.flatMap((file) => findViolations(file, read(file)))).toEqual([]);
 });
 
+it('only shared/i18n/formatters.ts formats money, numbers and times, so that all of them follow the region', () => {
+  const findUsers = (pattern: RegExp) => FILES.filter((file) => !TEST_CODE.test(file) && pattern.test(read(file))).sort();
+  // day.ts calculates with time zones, and region.ts asks which zones and regions there are.
+  const allowed = ['shared/domain/day.ts', 'shared/domain/region.ts', 'shared/i18n/formatters.ts'];
+  const intl = /\bIntl[.[]\w|\bget(Date|Number)Format\b|\.toLocale\w*String\b|\.to(Date|Time|UTC)String\b/;
+  expect(findUsers(intl).filter((file) => !file.startsWith('e2e/'))).toEqual(allowed);
+  // These inputs follow the machine's settings.
+  expect(findUsers(/<input\b[^>]*\btype=(\{|"(date|time|month|week|number))/)).toEqual([]);
+});
+
 it('of any two folders of main, the lower one may not import the higher one, in any way', () => {
   for (const [index, lower] of MAIN.entries())
     for (const higher of MAIN.slice(index + 1)) {

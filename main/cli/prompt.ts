@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import type { KioskId } from '../../shared/ballot';
+import { NO_SITE } from '../../shared/i18n/formatters';
 import { runCommand } from '../childProcess';
 import { Client } from '../client/client';
 import { formatResponse } from '../client/format';
@@ -91,7 +92,7 @@ export async function runKioskPrompt(kiosk: KioskId, flags: ClientFlags, kill: (
       case 'stop':
         return;
       case 'exit':
-        print(formatResponse({ ok: true, op: 'exit' }, ''));
+        print(formatResponse({ ok: true, op: 'exit' }, NO_SITE));
         return kill();
     }
   }

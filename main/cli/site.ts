@@ -1,8 +1,9 @@
 import type { Command } from 'commander';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MEMBERS_MAX } from '../../shared/constants';
 import { KNOWN_KEYS_MAX } from '../../shared/domain/keys';
-import { formatPlainAmount } from '../../shared/domain/money';
+import { isRegion, listKnown } from '../../shared/domain/region';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
+import { formatClockTime, formatMoney } from '../../shared/i18n/formatters';
 import { formatAddress } from '../mesh/addresses';
 import { checkSite } from '../site/check';
 import { BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
@@ -33,6 +34,7 @@ export function defineSubcommand(site: Command): void {
     .option('--base-port <port>', 'the port of kiosk 1; the others count up', createIntegerParser('--base-port', 1, PORT_MAX), BASE_PORT)
     .option('--currency <code>', 'for example USD', parseCurrency)
     .option('--time-zone <name>', 'for example America/Los_Angeles', parseTimeZone)
+    .option('--region <code>', "the country whose formats are used, for example CA (default: the time zone's)", parseRegion)
     .option(
       '--event <id=capacity[:cents]>',
       `an event, and its price; repeat it for more (default: ${DEFAULT_EVENT}, 100 tickets at 12.00, or at 1200 in a currency without cents)`,
@@ -82,12 +84,13 @@ interface CreateOptions {
   readonly basePort: number;
   readonly currency?: string;
   readonly timeZone?: string;
+  readonly region?: string;
   readonly event?: readonly EventSpec[];
   readonly from?: string;
 }
 
 async function create(folder: string, options: CreateOptions): Promise<void> {
-  const { host, basePort, currency, timeZone } = options;
+  const { host, basePort, currency, timeZone, region } = options;
   const template = options.from === undefined ? null : await unwrapFileResult(loadSite(options.from));
   const site = options.site ?? template?.site;
   if (site === undefined) throw new UsageError('give the site a name: --site ID');
@@ -98,7 +101,7 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
     throw new UsageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
   const events = options.event ?? template?.events ?? [parseEvent(DEFAULT_EVENT)];
   const newSite = await unwrapFileResult(
-    createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, templateSite: template }),
+    createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, region, events, templateSite: template }),
   );
   const eventIds = newSite.events.map(({ id }) => id).join(' ');
   print(
@@ -115,12 +118,14 @@ async function runCheck(folder: string): Promise<void> {
 
 async function runList(folder: string): Promise<void> {
   const site = await unwrapFileResult(loadSite(siteFilePath(folder)));
-  print(`site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}`);
+  print(
+    `site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}, region ${site.region}`,
+  );
   for (const { id, name, host, port } of site.kiosks)
     print(`kiosk ${id}  ${name}  ${formatAddress({ host, port })}${site.members.includes(id) ? '  founding member' : ''}`);
   for (const { id, name, starts, capacity, categories } of site.events) {
-    const prices = categories.map((category) => `${category.id} ${formatPlainAmount(category.price, site.currency)}`).join(', ');
-    print(`event ${id}  ${name}${starts === undefined ? '' : `  ${starts}`}  ${capacity} tickets: ${prices}`);
+    const prices = categories.map((category) => `${category.id} ${formatMoney(category.price, site)}`).join(', ');
+    print(`event ${id}  ${name}${starts === undefined ? '' : `  ${formatClockTime(starts, site)}`}  ${capacity} tickets: ${prices}`);
   }
 }
 
@@ -135,8 +140,13 @@ function parseSiteId(text: string): string {
 }
 
 function parseCurrency(text: string): string {
-  if (Intl.supportedValuesOf('currency').includes(text)) return text;
+  if (listKnown('currency').includes(text)) return text;
   throw new UsageError(`--currency is a code of three capital letters, for example EUR, not "${text}"`);
+}
+
+function parseRegion(text: string): string {
+  if (isRegion(text.toUpperCase())) return text.toUpperCase();
+  throw new UsageError(`--region is a country's code of two letters, for example GB, not "${text}"`);
 }
 
 function parseTimeZone(text: string): string {

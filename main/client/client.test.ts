@@ -100,13 +100,13 @@ describe('a single command', () => {
 
   it("has amounts in the kiosk's currency, which it asks for if it needs it", async () => {
     const service = await serve(createHealthyService());
-    service.currency = 'KWD';
+    service.format.currency = 'KWD';
     expect((await run('buy', '1', '--given', '12.500', '--id', 'mine')).stdout).toContain('KWD\u00a01.200 ');
     expect(service.requests).toEqual([
       { op: 'status' },
       { op: 'buy', items: [{ n: 1 }], payment: { kind: 'cash', given: 12_500 }, id: 'mine' },
     ]);
-    service.currency = 'JPY';
+    service.format.currency = 'JPY';
     expect(await run('buy', '1', '--given', '12.50')).toMatchObject({
       status: 2,
       stdout: expect.stringContaining('for example 1250, not'),

@@ -9,7 +9,7 @@ import { changesState } from '../../shared/commands';
 import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
 import { formatTraceEvents, type TraceRequest } from '../../shared/commands/trace';
-import { NO_CURRENCY } from '../../shared/domain/money';
+import { NO_SITE, type SiteFormat } from '../../shared/i18n/formatters';
 import { SerialQueue } from '../serialQueue';
 import { type Result, toFailure } from '../site/load';
 import { writeLines } from '../terminal';
@@ -45,7 +45,7 @@ export class Client {
   private readonly outputQueue = new SerialQueue();
   private idCounter = 0;
   private pendingOpen: Promise<Result<Connection>> | null = null;
-  private currency: Promise<string> | null = null;
+  private format: Promise<SiteFormat> | null = null;
 
   constructor(private readonly options: ClientOptions) {}
 
@@ -161,19 +161,19 @@ export class Client {
    */
   private async parse(text: string): Promise<ParsedLine | null> {
     try {
-      return parseLine(text, this.currency === null ? null : await this.currency);
+      return parseLine(text, this.format === null ? null : await this.format);
     } catch (error) {
       if (!(error instanceof CurrencyRequiredError)) throw error;
-      this.currency ??= this.fetchCurrency();
-      return parseLine(text, await this.currency);
+      this.format ??= this.fetchFormat();
+      return parseLine(text, await this.format);
     }
   }
 
-  private async fetchCurrency(): Promise<string> {
+  private async fetchFormat(): Promise<SiteFormat> {
     const openResult = await this.connect();
-    if (!openResult.ok) return NO_CURRENCY;
+    if (!openResult.ok) return NO_SITE;
     await openResult.value.execute({ op: 'status' });
-    return openResult.value.currency;
+    return openResult.value.format;
   }
 
   /** Adds an id to a request that has none, so that the user can retry it even if the kiosk dies. */
@@ -218,7 +218,7 @@ export class Client {
     const show = await startShow(execute, request);
     if (!show.ok) return this.printResponse(line, show);
     const failure = await this.outputQueue.run(async () => {
-      const text = new ShowText(request, show.firstResponse, connection.currency);
+      const text = new ShowText(request, show.firstResponse, connection.format);
       const write = (lines: readonly string[]) => lines.length > 0 && this.write(lines.join('\n'));
       await write(text.formatState());
       let refusal: Refusal | null = null;
@@ -236,7 +236,7 @@ export class Client {
   private printResponse(line: number, response: Response, from: Connection | null = null, json = this.options.json): Promise<void> {
     this.status = Math.max(this.status, getExitStatus(response));
     if (json) return this.print(formatJson(line, response));
-    const text = formatResponse(response, from?.currency ?? NO_CURRENCY, from?.nameEvent);
+    const text = formatResponse(response, from?.format ?? NO_SITE, from?.nameEvent);
     const silentKiosks = response.ok ? undefined : response.silentKiosks;
     return this.print(silentKiosks === undefined ? text : `${text}\n${formatSilence(silentKiosks, this.options.formatPeerStartCommand)}`);
   }

@@ -4,7 +4,7 @@ import { isMutating, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
 import type { NameEvent } from '../../shared/commands/definition';
 import { CHANGE_TIMEOUT_MS, DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
-import { NO_CURRENCY } from '../../shared/domain/money';
+import { NO_SITE, type SiteFormat } from '../../shared/i18n/formatters';
 import { tryParseJson } from '../json';
 import { withTimeout } from '../timeout';
 import { findEndpoint } from './address';
@@ -41,7 +41,7 @@ export class Connection {
   private seq = 0;
   private isClosed = false;
   private closeCause = 'the kiosk ended before it answered';
-  private siteCurrency = NO_CURRENCY;
+  private siteFormat = NO_SITE;
   private readonly eventNames = new Map<string, string>();
 
   private constructor(private readonly socket: net.Socket) {
@@ -63,9 +63,9 @@ export class Connection {
     }
   }
 
-  /** The currency of the amounts in responses. It is known once the first response has arrived. */
-  get currency(): string {
-    return this.siteCurrency;
+  /** How the site writes amounts and times. It is known once the first response has arrived. */
+  get format(): SiteFormat {
+    return this.siteFormat;
   }
 
   /** Knows the events of the responses that have arrived. */
@@ -109,7 +109,7 @@ export class Connection {
     else if ('progress' in reply) this.pending.get(reply.seq)?.onProgress(reply.progress);
     else if ('slowdown' in reply) Object.assign(this.pending.get(reply.seq) ?? {}, { slowdown: reply.slowdown });
     else {
-      this.siteCurrency = reply.currency ?? NO_CURRENCY;
+      this.siteFormat = reply.format ?? NO_SITE;
       for (const [id, name] of reply.eventNames ?? []) this.eventNames.set(id, name);
       this.pending.get(reply.seq)?.resolve(reply.answer);
     }

@@ -118,7 +118,7 @@ class ClientConnection {
 
   private respond(seq: number, response: Response): void {
     const eventNames = listEvents(response).map((id) => [id, this.service.nameEvent(id)] as const);
-    this.reply({ seq, currency: this.service.currency, ...(eventNames.length > 0 && { eventNames }), answer: response });
+    this.reply({ seq, format: this.service.format, ...(eventNames.length > 0 && { eventNames }), answer: response });
   }
 
   private reply(reply: EndpointReply): void {

@@ -17,6 +17,7 @@ import { readCalendar } from '../../shared/calendar/read';
 import { formatStart } from '../../shared/commands/event';
 import { ParseError, parseRequestOptions } from '../../shared/commands/parsing';
 import type { EventState } from '../../shared/domain/events';
+import { type MoneyFormat, NO_SITE } from '../../shared/i18n/formatters';
 import { appError, toMessageFields } from '../../shared/i18n/messages';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
@@ -75,7 +76,7 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
   if (!site.ok || site.op !== 'status') return { ...(site as Refusal), op: 'event' };
   if (!shown.ok || shown.op !== 'show') return { ...(shown as Refusal), op: 'event' };
   const { events } = shown.state;
-  const template = parseTemplate(options, site.currency);
+  const template = parseTemplate(options, site);
   const { entries, unreadable } = readCalendarWithTimeout(await readImportFile('calendar', resolveUserPath(file)), site.timeZone);
   const plan = planImport(entries, events, site, Date.now());
   const filter = { text: options.get('match') ?? '', place: options.get('place') ?? '' };
@@ -99,10 +100,10 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
 }
 
 /** Returns the settings for newly created events, or null if `--capacity` or `--price` is missing. @throws ParseError */
-function parseTemplate(options: ReadonlyMap<string, string>, currency: string) {
+function parseTemplate(options: ReadonlyMap<string, string>, site: MoneyFormat) {
   if (!options.has('capacity') || !options.has('price')) return null;
   const words = TEMPLATE_OPTIONS.flatMap((option) => (options.has(option) ? `--${option} ${options.get(option)}` : []));
-  const parsed = parseLine(`event create template ${words.join(' ')}`, currency)!;
+  const parsed = parseLine(`event create template ${words.join(' ')}`, site)!;
   if (!parsed.ok) throw new ParseError(parsed.message);
   return parsed.request.op === 'event' && parsed.request.action.kind === 'create' ? parsed.request.action.event : null;
 }
@@ -133,7 +134,7 @@ function toGameReport(game: Game, isChosen: boolean): GameReport {
 /** Formats the result of an import as text: one line per game (past games are omitted), then a summary and any error. */
 export function formatImport(response: ImportResponse): string {
   const { games, missing = [], unreadable = [], dryRun } = response;
-  const error = response.ok ? [] : [formatResponse(response, '')];
+  const error = response.ok ? [] : [formatResponse(response, NO_SITE)];
   if (games === undefined) return error.join('');
   const lines = games
     .filter(({ status }) => status !== 'past')

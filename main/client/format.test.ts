@@ -5,6 +5,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { ChangeResponse } from '../../shared/commands/change';
 import { idToDisplayName } from '../../shared/commands/parsing';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { formatResponse } from './format';
 import { STATUS, soldResponse } from './testing/service';
 
@@ -68,7 +69,7 @@ describe('responses', () => {
     ['killed, as by a power cut', { ok: true, op: 'exit' }],
     [HELP_TEXT, { ok: true, op: 'help', text: HELP_TEXT }],
   ])('%s', (text, response) => {
-    expect(formatResponse(response, 'USD', idToDisplayName)).toBe(text);
+    expect(formatResponse(response, VENUE_SETTINGS, idToDisplayName)).toBe(text);
   });
 
   it('status has role, log, links and problems', () => {
@@ -83,20 +84,20 @@ describe('responses', () => {
       problem,
       notSelling: problem,
     };
-    expect(formatResponse(status, 'USD').split('\n')).toEqual([
+    expect(formatResponse(status, VENUE_SETTINGS).split('\n')).toEqual([
       'kiosk 3 is candidate, without a majority; leader none, ballot 1.0.1',
       'applied 40, committed 41; members 1 2 3; connected to nobody',
       'pid 4711, node 20.20.2, version 1.2.3, incarnation incarnation1',
       'problem: the disk is full',
     ]);
-    expect(formatResponse({ ...status, problem: null, notSelling: 'waiting for kiosk 2' }, 'USD')).toMatch(
+    expect(formatResponse({ ...status, problem: null, notSelling: 'waiting for kiosk 2' }, VENUE_SETTINGS)).toMatch(
       /\nnot selling: waiting for kiosk 2$/,
     );
-    expect(formatResponse({ ...status, lost: [2] }, 'USD')).toMatch(
+    expect(formatResponse({ ...status, lost: [2] }, VENUE_SETTINGS)).toMatch(
       /\nkiosk 2 has lost its data, and gets its vote back once it has loaded the log$/,
     );
     const leaderFields = { role: 'leader', leader: 3, majority: true, connected: [1, 2], problem: null, notSelling: null } as const;
-    expect(formatResponse({ ...status, ...leaderFields }, 'USD')).toMatch(
+    expect(formatResponse({ ...status, ...leaderFields }, VENUE_SETTINGS)).toMatch(
       /^kiosk 3 is leader; leader 3, ballot 1.0.1\n.*connected to 1 2\n[^\n]*$/,
     );
   });

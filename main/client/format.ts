@@ -2,13 +2,12 @@ import type { ProgressResponse, Refusal, Response } from '../../shared/api/respo
 import { findDefinition } from '../../shared/commands';
 import type { NameEvent } from '../../shared/commands/definition';
 import { breakLine } from '../../shared/commands/typedText';
+import type { SiteFormat } from '../../shared/i18n/formatters';
 
-/** Formats a response as text without a final newline. `currency` is the site's currency. For all of `show`, use `ShowText`. */
-export function formatResponse(response: Response, currency: string, nameEvent: NameEvent = (id) => id): string {
-  if (response.ok && response.op === 'trace') return findDefinition('trace').formatResponse(response as never, currency, nameEvent);
-  return breakLines(
-    response.ok ? findDefinition(response.op).formatResponse(response as never, currency, nameEvent) : formatRefusal(response),
-  );
+/** Formats a response as text without a final newline. For all of `show`, use `ShowText`. */
+export function formatResponse(response: Response, site: SiteFormat, nameEvent: NameEvent = (id) => id): string {
+  if (response.ok && response.op === 'trace') return findDefinition('trace').formatResponse(response as never, site, nameEvent);
+  return breakLines(response.ok ? findDefinition(response.op).formatResponse(response as never, site, nameEvent) : formatRefusal(response));
 }
 
 function formatRefusal({ message, next, reason, requestId }: Refusal): string {

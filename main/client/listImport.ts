@@ -6,6 +6,7 @@ import { listEventIds } from '../../shared/domain/listEvents';
 import { listNameSchema } from '../../shared/domain/lists';
 import { type GuestFile, type Selection, type Shop, selectCodes } from '../../shared/guestFiles/guestFile';
 import { readGuestFile } from '../../shared/guestFiles/read';
+import { NO_SITE } from '../../shared/i18n/formatters';
 import { appError } from '../../shared/i18n/messages';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
@@ -81,7 +82,7 @@ async function selectDate(
 /** Formats the result of an import as text: what was read, what it changes, and the outcome. */
 export function formatListImport(response: ListImportResponse): string {
   const { file, preview, dryRun } = response;
-  const outcome = response.ok ? (dryRun ? 'dry run, nothing was changed' : 'imported') : formatResponse(response, '');
+  const outcome = response.ok ? (dryRun ? 'dry run, nothing was changed' : 'imported') : formatResponse(response, NO_SITE);
   if (file === undefined || preview === undefined) return outcome;
   const leftOut = Object.entries(LEFT_OUT_TEXTS).flatMap(([reason, text]) => {
     const count = file.leftOut[reason as keyof typeof LEFT_OUT_TEXTS];

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { requestSchema } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
+import type { SiteFormat } from '../../shared/i18n/formatters';
 
 const NEWLINE = 0x0a;
 
@@ -63,13 +64,13 @@ export type EndpointRequest = z.infer<typeof endpointRequestSchema>;
 
 /**
  * A reply from a kiosk to its client, sent as one line of JSON. Any number of `progress` replies may precede the final one, which has the
- * response in `answer`, the currency of its amounts in `currency`, and the id and name of its events in `eventNames`. In the demo's slow
+ * response in `answer`, the site's currency, time zone and region in `format`, and the id and name of its events in `eventNames`. In the demo's slow
  * motion, `slowdown` comes first. It says how many times longer the request's time limit lasts.
  */
 export type EndpointReply =
   | {
       readonly seq: number;
-      readonly currency: string;
+      readonly format: SiteFormat;
       readonly eventNames?: readonly (readonly [string, string])[];
       readonly answer: Response;
     }

@@ -6,6 +6,7 @@ import type { ShowRequest } from '../../shared/commands/show';
 import { LINE_WIDTH } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
 import { makeBuyResult } from '../../shared/testing/sale';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { formatLogEntry, ShowText } from './showText';
 
 const BASE = { requestId: 'r', kiosk: 1, clerk: 'operator', at: 0 } as const;
@@ -70,7 +71,7 @@ const SHOW: ShowResponse = {
 };
 
 function format(response: ShowResponse, request: Omit<ShowRequest, 'op'> = {}, pages = [response.log]): readonly string[] {
-  const text = new ShowText({ op: 'show', ...request }, response, 'USD');
+  const text = new ShowText({ op: 'show', ...request }, response, { ...VENUE_SETTINGS, timeZone: response.state.timeZone });
   return [...text.formatState(), ...pages.flatMap((page) => text.formatEntries(page)), ...text.finish()];
 }
 
@@ -97,7 +98,7 @@ it('has everything with --all', () => {
     '  match: adult $12.00',
     'Gala: 97 of 100 left (2 in reserves)',
     '  gala: adult $12.00',
-    'reserve 2-1: kiosk 1 holds 2 of gala (1-2) since 1970-01-01T00:00:00Z',
+    'reserve 2-1: kiosk 1 holds 2 of gala (1-2) since 12/31/1969, 7:00 PM',
     'slot  ballot  kiosk  entry',
     '1     0.0.1          site opened by kiosks 1 2 3',
     '1     0.0.1          event match: 100 tickets',
@@ -180,7 +181,7 @@ it('puts an entry on one line for the audit, and names the events of a sale that
     { event: 'gala', category: 'adult', categoryName: 'Adult', n: 1, tickets: [1] },
   ];
   const mixed = buy('2.1', 'match', { items, result: { ...makeBuyResult('2.1', [3, 4, 1]), items, duplicate: true } });
-  expect(formatLogEntry(entry(2, [mixed, ADD]), { ...SHOW.state, currency: 'USD' })).toBe(
+  expect(formatLogEntry(entry(2, [mixed, ADD]), { ...VENUE_SETTINGS, ...SHOW.state })).toBe(
     '2  1.0.2  kiosk 1: buy 2 match + 1 gala -> match tickets 3-4, gala ticket 1 (sale 2-1), a repeat without effect [r]; kiosk 3: add_kiosk 4 -> members unchanged [r]',
   );
 });

@@ -7,10 +7,10 @@ import { findBallotLeader, type Slot } from '../../shared/ballot';
 import { findShownEvent, formatStock, type ShowRequest, show } from '../../shared/commands/show';
 import { breakLine, quote } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
-import { formatMoney } from '../../shared/domain/money';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
 import { PACKAGE_PREFIX } from '../../shared/domain/packages';
 import * as messages from '../../shared/i18n/en';
+import { formatClockTime, formatMoney, type SiteFormat, type TimeFormat } from '../../shared/i18n/formatters';
 import { formatHeldBack, formatReserve } from '../../shared/i18n/reserveText';
 import { formatId, formatTickets } from '../../shared/i18n/ticketText';
 import { breakLines } from './format';
@@ -25,7 +25,7 @@ interface Fold {
 /** What a row of the log says: which kiosk sent a command, if any, and the entry. */
 type Cells = readonly [kiosk: string, entry: string];
 
-type Site = Pick<SiteContext, 'currency' | 'timeZone' | 'events'>;
+type Site = SiteFormat & Pick<SiteContext, 'events'>;
 
 /**
  * The text of `show`: the state, and then a table that accounts for every slot of the log. Call `formatState`, then `formatEntries` for
@@ -41,24 +41,26 @@ export class ShowText {
   constructor(
     private readonly request: ShowRequest,
     private readonly response: ShowResponse,
-    private readonly currency: string,
+    private readonly format: SiteFormat,
   ) {
     this.shownEvent = findShownEvent(response);
   }
 
   /** Returns the lines before the table. The first one is the summary. */
   formatState(): readonly string[] {
-    const { request, response, shownEvent } = this;
+    const { request, response, format, shownEvent } = this;
     const { events, packages = [], reserves = [], heldBack = [], alarms = [] } = response.state;
     if (request.event !== undefined && shownEvent === undefined)
       return [`there is no event ${quote(request.event)}; show --all lists them`];
     const details = [
       ...(request.all ? events.flatMap((event) => this.formatEvent(event)) : []),
       ...(request.all ? packages.map((spec) => this.formatPackage(spec)) : []),
-      ...events.filter((event) => request.all || event === shownEvent).flatMap(formatHolds),
+      ...events.filter((event) => request.all || event === shownEvent).flatMap((event) => formatHolds(event, format)),
       ...events.filter((event) => request.all || event === shownEvent).flatMap(formatLists),
       ...events.flatMap(formatLostHolds),
-      ...(request.all ? [...reserves.map(formatReserve), ...heldBack.map(formatHeldBack)] : []),
+      ...(request.all
+        ? [...reserves.map((reserve) => formatReserve(reserve, format)), ...heldBack.map((held) => formatHeldBack(held, format))]
+        : []),
       ...alarms.map((alarm) => `alarm: ${alarm}`),
     ];
     return [show.formatResponse(response), ...details.map(breakLines)];
@@ -79,7 +81,7 @@ export class ShowText {
   }
 
   private formatEvent(event: EventState): readonly string[] {
-    const prices = event.categories.map(({ id, price }) => `${id} ${formatMoney(price, this.currency)}`).join(', ');
+    const prices = event.categories.map(({ id, price }) => `${id} ${formatMoney(price, this.format)}`).join(', ');
     return [
       `${event.name}: ${formatStock(event)}${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}`,
       `  ${event.id}: ${prices}`,
@@ -88,7 +90,7 @@ export class ShowText {
 
   private formatPackage({ id, name, price, tickets, events }: PackageSpec): string {
     const contents = tickets.map(({ category, n }) => `${n} ${category}`).join(' + ');
-    return `package ${id}: ${name}, ${formatMoney(price, this.currency)}, ${contents} for ${events?.join(', ') ?? 'any one event'}`;
+    return `package ${id}: ${name}, ${formatMoney(price, this.format)}, ${contents} for ${events?.join(', ') ?? 'any one event'}`;
   }
 
   private formatEntry(entry: LogEntryView): readonly string[] {
@@ -108,8 +110,8 @@ export class ShowText {
 
   /** Returns one row for each command of an entry. It returns none if the entry is folded. */
   private listCells(entry: LogEntryView): readonly Cells[] {
-    const { request, currency, shownEvent } = this;
-    const site = { ...this.response.state, currency };
+    const { request, format, shownEvent } = this;
+    const site = { ...this.response.state, ...format };
     if (entry.kind === 'no-op') return [];
     if (request.all) return describeEntry(entry, site, null);
     if (entry.kind === 'version') return [];
@@ -139,8 +141,10 @@ function isSideStep(command: LoggedCommand): boolean {
   return command.op === 'confirm' && !command.missing;
 }
 
-function formatHolds({ name, holds = [] }: EventState): readonly string[] {
-  return holds.map(({ id, n, until, for: person }) => `hold ${formatId(id)}: ${n} for ${name} until ${until}, for ${person}`);
+function formatHolds({ name, holds = [] }: EventState, site: TimeFormat): readonly string[] {
+  return holds.map(
+    ({ id, n, until, for: person }) => `hold ${formatId(id)}: ${n} for ${name} until ${formatClockTime(until, site)}, for ${person}`,
+  );
 }
 
 function formatLists({ name, lists = [] }: EventState): readonly string[] {

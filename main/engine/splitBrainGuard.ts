@@ -1,7 +1,7 @@
 import type { KioskId } from '../../shared/ballot';
-import { formatClockTime } from '../../shared/domain/day';
 import type { FenceKind } from '../../shared/domain/fences';
 import type { KeyState } from '../../shared/domain/keys';
+import { formatClockTime } from '../../shared/i18n/formatters';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { sha256 } from '../hash';
 import { areOtherLogs, type Greeting, LOG_ID_LENGTH, type LogStatus } from '../log/messages';
@@ -109,7 +109,7 @@ export class SplitBrainGuard {
     const now = this.deps.now();
     const previousReason = this.problem ?? this.otherLog;
     const { disputedBy } = statuses.divergence;
-    const formatClock = () => formatClockTime(config.clock(), (this.deps.tickets().venueSettings ?? config.venueSettings).timeZone);
+    const formatClock = () => formatClockTime(config.clock(), this.deps.tickets().venueSettings ?? config.venueSettings);
     this.evaluatedAt = now;
     // A rival's word ends as soon as it is retired or stolen.
     for (const [rival, at] of this.rivals)

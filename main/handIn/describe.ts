@@ -6,7 +6,8 @@ export const formatTime = (at: number) => `${new Date(at).toISOString().slice(0,
 
 /**
  * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, corrected payments and replacements.
- * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text
+ * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text. Two machines
+ * compare these texts, so they follow no region
  */
 export function describeState({ inventory, packages, clerks, shifts, sales, venueSettings }: Tickets): Map<string, string> {
   const money = (cents: number) => formatPlainAmount(cents, venueSettings!.currency);

@@ -254,7 +254,15 @@ describe('a hand-in', () => {
       { shift: null },
     ]);
     const text = await readFile(report.ok ? report.differences! : '', 'utf8');
-    const lines = ['ticket match 1 left', 'gala 1-2, 24.00 cash', 'match for Max', 'event gala', 'clerk mia', 'float 50.00', 'replaced at'];
+    const lines = [
+      'ticket match 1 left',
+      'gala 1-2, $24.00 cash',
+      'match for Max',
+      'event gala',
+      'clerk mia',
+      'float 50.00',
+      'replaced at',
+    ];
     for (const line of lines) expect(text).toContain(line);
     expect(text).not.toContain('event match');
     expect(report).toMatchObject({ notes: [], lost: { sales: 1, cents: 2_400, events: ['gala'] } });

@@ -6,8 +6,8 @@ import type { HandInSummary as Counts } from '../../shared/commands/invite';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
 import type { StolenCommand } from '../../shared/commands/stolen';
 import { findKey } from '../../shared/domain/keys';
-import { formatPlainAmount } from '../../shared/domain/money';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { formatMoney } from '../../shared/i18n/formatters';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { sha256 } from '../hash';
@@ -131,7 +131,7 @@ async function compare(handIn: HandIn, receiver: Receiver) {
       lost.cents += cents;
       lost.events = [...new Set([...lost.events, ...lostEvents])];
       const items = sale.items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ');
-      const amount = formatPlainAmount(cents, engine.tickets.venueSettings!.currency);
+      const amount = formatMoney(cents, engine.tickets.venueSettings!);
       notEntered.push(`${nameSale(sale)}: ${items}, ${amount} ${sale.payment.kind}; create its event, and import these data again`);
       return false;
     }

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
+import { formatClockTime } from '../../shared/i18n/formatters';
 import { encodeTicket as codeAt, readSaleSecret } from './testing/codes';
 
 let site: LiveSite;
@@ -118,18 +119,16 @@ describe('with the command-line client', () => {
     expect(await run(`admit ${keptCode}`)).toMatchObject({ ok: true });
   });
 
-  it('currency, time zone and place are those of the log, whatever the site file says', async () => {
+  it('currency, time zone, region and place are those of the log, whatever the site file says', async () => {
     const purchase = await run('buy 1 gala --id 1');
     const code = await encodeTicket('gala', 1, String(purchase.sale), await readSaleSecret(site, 1, '1'));
     await site.kill(1);
-    await site.editSite((file) => ({ ...file, currency: 'JPY', timeZone: 'Asia/Tokyo' }));
+    await site.editSite((file) => ({ ...file, currency: 'JPY', timeZone: 'Asia/Tokyo', region: 'JP' }));
     await site.start(1);
     await expect.poll(() => run(`admit ${code}`)).toMatchObject({ ok: true });
     const secondScan = await run(`admit ${code}`);
     const { at } = secondScan.first as { readonly at: number };
-    const siteTime = new Intl.DateTimeFormat('en-GB', { timeZone: 'America/Los_Angeles', dateStyle: 'medium', timeStyle: 'short' }).format(
-      at,
-    );
+    const siteTime = formatClockTime(at, { timeZone: 'America/Los_Angeles', region: 'US' });
     expect(secondScan.message).toContain(siteTime);
     const warning = "this kiosk's site file says JPY, but the site uses USD";
     expect(await run('status')).toMatchObject({ warnings: expect.arrayContaining([expect.stringContaining(warning)]) });

@@ -173,7 +173,7 @@ export const snapshotHeaderSchema = z.strictObject({
   hash: z.string().length(64),
   /** The newest version of the command set that the log may contain. */
   version: z.int().min(1),
-  /** The venue settings: currency, time zone and name. */
+  /** The venue settings: currency, time zone, region and name. */
   locality: venueSettingsSchema,
   pools: z.array(poolSchema),
   /** Omitted if there are none. */

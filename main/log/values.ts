@@ -29,7 +29,7 @@ export const bootstrapSchema = z.strictObject({
   kind: z.literal('bootstrap'),
   /** The site's unique id, from the site file. It distinguishes the logs of different sites. */
   uid: z.string().max(64),
-  /** The venue settings: currency, time zone and name. */
+  /** The venue settings: currency, time zone, region and name. */
   locality: venueSettingsSchema,
   members: z.array(memberSchema).min(1).max(MEMBERS_MAX),
   /** The keys in the site file, including those of the kiosks that have no vote. */
@@ -39,7 +39,7 @@ export const bootstrapSchema = z.strictObject({
   /** The version of the command set that all initial members support. */
   version: z.int().min(1),
 });
-/** The entry in slot 1, signed by all initial members. It holds those members, the events, and the site's currency, time zone and place. */
+/** The entry in slot 1, signed by all initial members. It holds those members, the events, and the venue settings. */
 export type Bootstrap = z.infer<typeof bootstrapSchema>;
 
 /** Begins a new generation after a majority was lost for good. From the next slot on, only the recovered kiosk is a member. */

@@ -1,5 +1,5 @@
-import { formatPlainAmount } from '../../shared/domain/money';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { formatMoney } from '../../shared/i18n/formatters';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { escapeControls } from '../terminal';
@@ -199,7 +199,7 @@ export function formatReport({ source, totals, offline, notes, finding, problems
   for (const problem of problems) lines.push(`  NOT VERIFIED: ${problem}`);
   for (const { id, capacity, sold, remaining } of totals.events) lines.push(`  ${id}: ${sold} of ${capacity} sold, ${remaining} left`);
   const [revenue, refunds, netRevenue] = [totals.taken, totals.givenBack, totals.taken - totals.givenBack].map((cents) =>
-    formatPlainAmount(cents, totals.currency),
+    formatMoney(cents, totals),
   );
   lines.push(`  ${totals.sales} sales: ${revenue} taken, ${refunds} refunded for ${totals.returned} tickets, ${netRevenue} in all`);
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);

@@ -5,9 +5,9 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { VoidResult } from '../../shared/commands/void';
 import { countHeld } from '../../shared/domain/holds';
 import type { KeyRecord } from '../../shared/domain/keys';
-import { NO_CURRENCY } from '../../shared/domain/money';
 import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
 import type { VenueSettings } from '../../shared/domain/site';
+import { NO_SITE, type SiteFormat } from '../../shared/i18n/formatters';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { formatLogEntry } from '../client/showText';
 import { canonicalJson } from '../hash';
@@ -40,6 +40,7 @@ export interface Totals {
   readonly taken: number;
   readonly givenBack: number;
   readonly currency: string;
+  readonly region: string;
 }
 
 /** What a site's log records about the site itself. A restore uses this to rebuild the site file and the keyring. */
@@ -135,8 +136,8 @@ export class HistoryVerifier {
     return this.tickets.inventory.describeOverbooking();
   }
 
-  get venue(): Pick<VenueSettings, 'currency' | 'timeZone'> {
-    return this.tickets.venueSettings ?? { currency: NO_CURRENCY, timeZone: 'UTC' };
+  get venue(): SiteFormat {
+    return this.tickets.venueSettings ?? NO_SITE;
   }
 
   /** What the verified entries record about the site, or null until the first entry has been verified. */
@@ -169,6 +170,7 @@ export class HistoryVerifier {
       taken: this.revenueCents,
       givenBack: this.refundedCents,
       currency: this.venue.currency,
+      region: this.venue.region,
     };
   }
 

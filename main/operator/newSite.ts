@@ -73,6 +73,7 @@ export async function inspectBackup(
     place: metadata.venueSettings.place,
     uid,
     timeZone: metadata.venueSettings.timeZone,
+    region: metadata.venueSettings.region,
     at: header?.at ?? metadata.lastBatchAt,
     fingerprint,
     chain: (fingerprint === null ? [] : chain).map((id) => ({

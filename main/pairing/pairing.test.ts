@@ -34,6 +34,7 @@ const SITE: SiteFile = pinKeys(
     uid: UID,
     currency: 'EUR',
     timeZone: 'UTC',
+    region: 'DE',
     place: '',
     kiosks: [{ id: 1, name: 'Office', host: '10.0.0.1', port: 7401, priority: 0 }],
     members: [1],

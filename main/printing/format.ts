@@ -1,9 +1,8 @@
 import { OPERATOR } from '../../shared/domain/clerks';
-import { formatMoney } from '../../shared/domain/money';
 import type { VenueSettings } from '../../shared/domain/site';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
-import { getDateFormat } from '../../shared/i18n/formatters';
+import { formatDateTime, formatMoney, type Moment } from '../../shared/i18n/formatters';
 import type { Language } from '../../shared/i18n/languages';
 
 export type PrintTexts = Catalogue['paper'];
@@ -26,23 +25,19 @@ export function formatSeller({ kiosk, clerk }: { readonly kiosk: number; readonl
   return clerk === OPERATOR ? kioskName : `${kioskName} · ${findClerkName(clerk, context)}`;
 }
 
-/** Like `formatAmount`, but a price of zero is shown as "Free". */
-export function formatPrice(cents: number, currency: string, texts: PrintTexts): string {
-  return cents === 0 ? texts.free : formatAmount(cents, currency, texts);
+/** Like `formatMoney`, but a price of zero is shown as "Free". */
+export function formatPrice(cents: number, { site, language }: PrintContext): string {
+  return cents === 0 ? CATALOGUES[language].paper.free : formatMoney(cents, site);
 }
 
-export function formatAmount(cents: number, currency: string, { locale }: PrintTexts): string {
-  return formatMoney(cents, currency, locale);
+export function formatDate(at: Moment, { site, language }: PrintContext): string {
+  return formatDateTime(at, 'date', site, language);
 }
 
-export function formatDate(at: string | number, timeZone: string, { locale }: PrintTexts): string {
-  return getDateFormat(locale, { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' }).format(new Date(at));
+export function formatTime(at: Moment, { site, language }: PrintContext): string {
+  return formatDateTime(at, 'time', site, language);
 }
 
-export function formatTime(at: string | number, timeZone: string, { locale }: PrintTexts): string {
-  return getDateFormat(locale, { timeZone, hour: 'numeric', minute: '2-digit' }).format(new Date(at));
-}
-
-export function formatDateAndTime(at: string | number, timeZone: string, texts: PrintTexts): string {
-  return `${formatDate(at, timeZone, texts)}, ${formatTime(at, timeZone, texts)}`;
+export function formatDateAndTime(at: Moment, context: PrintContext): string {
+  return `${formatDate(at, context)}, ${formatTime(at, context)}`;
 }

@@ -2,9 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../shared/domain/paper';
-import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
-import { formatAmount } from './format';
+import { formatPrice } from './format';
 import { layOutEmergencySheet, layOutTestPage, type PageDeps, renderSlips, renderTicketPreviews } from './index';
 import { type DocumentRenderer, type PageFormat, renderJob } from './pages';
 import { layOutReceipt } from './receipt';
@@ -14,7 +13,7 @@ import { extractText, findFaults, readSlip } from './testing/slip';
 import { layOutTicket, type TicketContent } from './ticket';
 
 const DEPS: PageDeps = {
-  site: { id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
+  site: { id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles', region: 'US' },
   encodeTicket: ({ event, number, sale }) => `QK3${event}${number}${sale}`,
   clerks: [{ id: 'ann', name: 'Ann López' }],
   language: 'en',
@@ -148,9 +147,15 @@ describe('a ticket', () => {
     expect(extractText(unclaimed!.svg)).toContain('COPY 1');
   });
 
-  it('speaks German', () => {
-    const words = extractText(renderTicketPreviews(SALE, { ...DEPS, language: 'de' })[1]!.svg).join(' ');
-    for (const part of ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 $', 'VERKAUF']) expect(words).toContain(part);
+  it.each([
+    ['de', 'DE', 'EUR', ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 €', 'VERKAUF']],
+    ['de', 'US', 'USD', ['KOPIE 2', 'Sa., Nov. 28, 2026', '7:00 PM', '$12.00']],
+    ['en', 'GB', 'GBP', ['28 Nov 2026', '19:00', '£12.00']],
+    ['en', 'CA', 'CAD', ['Nov 28, 2026', '7:00 p.m.', ' $12.00']],
+  ] as const)('has the words of the language %s, and the formats of the region %s', (language, region, currency, parts) => {
+    const site = { ...DEPS.site, region, currency };
+    const words = extractText(renderTicketPreviews(SALE, { ...DEPS, site, language })[1]!.svg).join(' ');
+    for (const part of parts) expect(words.replace(/\s/g, ' ')).toContain(part);
   });
 
   it.each(NAMES)('keeps any name on the paper, without overlaps: %s', (name) => {
@@ -314,8 +319,8 @@ it.each(LANGUAGES)('the test page and the emergency sheet fit the paper, with wh
 
 describe('money on paper', () => {
   it('has the decimal places of its currency', () => {
-    expect(formatAmount(1200, 'JPY', CATALOGUES.en.paper)).toBe('¥1,200');
-    expect(formatAmount(1250, 'USD', CATALOGUES.en.paper)).toBe('$12.50');
-    expect(formatAmount(12_500, 'KWD', CATALOGUES.en.paper)).toBe('KWD\u00a012.500');
+    expect(formatPrice(1200, { ...DEPS, site: { ...DEPS.site, currency: 'JPY' } })).toBe('¥1,200');
+    expect(formatPrice(1250, { ...DEPS, site: { ...DEPS.site, currency: 'USD' } })).toBe('$12.50');
+    expect(formatPrice(12_500, { ...DEPS, site: { ...DEPS.site, currency: 'KWD' } })).toBe('KWD\u00a012.500');
   });
 });

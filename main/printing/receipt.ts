@@ -2,8 +2,9 @@ import type { SaleView } from '../../shared/api/service';
 import { groupByPackage } from '../../shared/domain/packages';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { CATALOGUES } from '../../shared/i18n';
+import { formatMoney } from '../../shared/i18n/formatters';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
-import { formatAmount, formatDate, formatDateAndTime, formatSeller, type PrintContext } from './format';
+import { formatDate, formatDateAndTime, formatSeller, type PrintContext } from './format';
 import { BOLD, gap, paragraph, row, rule, type Slip, stack, stamp } from './slip';
 
 type Item = SaleView['items'][number];
@@ -12,7 +13,7 @@ type Item = SaleView['items'][number];
 export function layOutReceipt(sale: SaleView, copy: number, context: PrintContext): Slip {
   const { site } = context;
   const texts = CATALOGUES[context.language].paper;
-  const money = (cents: number) => formatAmount(cents, site.currency, texts);
+  const money = (cents: number) => formatMoney(cents, site);
   const rowUnlessZero = (label: string, cents: number, style = {}) => (cents === 0 ? [] : [row(label, money(cents), style)]);
   const isRefund = sale.status === 'void';
   const listRefunded = ({ tickets, states }: Item) => tickets.filter((_, index) => sale.status !== 'live' || states[index] === 'void');
@@ -21,7 +22,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
     return stack([
       paragraph(item.eventName, { ...BOLD, size: 30 }),
       ...(item.cancelled ? [paragraph(texts.eventCancelled, BOLD)] : []),
-      ...(item.starts === null ? [] : [paragraph((item.allDay ? formatDate : formatDateAndTime)(item.starts, site.timeZone, texts))]),
+      ...(item.starts === null ? [] : [paragraph((item.allDay ? formatDate : formatDateAndTime)(item.starts, context))]),
       row(`${item.tickets.length} × ${money(item.price)} ${item.categoryName}`, money(item.tickets.length * item.price)),
       paragraph(texts.tickets(formatTicketRanges(item.tickets), item.tickets.length)),
       ...(refunded.length === 0 ? [] : [paragraph(texts.refunded(formatTicketRanges(refunded)), BOLD)]),
@@ -62,7 +63,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   const title = isRefund ? texts.refundReceipt : texts.receipt;
   const refundStamps = sale.reversals.flatMap((reversal) => [
     paragraph(texts.refunded(formatTicketRanges(reversal.items.flatMap(({ tickets }) => tickets)))),
-    paragraph(formatDateAndTime(reversal.at, site.timeZone, texts)),
+    paragraph(formatDateAndTime(reversal.at, context)),
     paragraph(formatSeller(reversal, context)),
   ]);
   return {
@@ -75,7 +76,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
       ...(copy === 0 ? [] : [stamp(texts.copy(copy))]),
     ],
     body: [
-      paragraph(formatDateAndTime(sale.at, site.timeZone, texts)),
+      paragraph(formatDateAndTime(sale.at, context)),
       paragraph(formatSeller(sale, context)),
       rule('thin'),
       ...packages.flatMap(layOutPackage),

@@ -8,7 +8,7 @@ import { makeReport, makeSale } from './testing/job';
 import { findFaults, readSlip } from './testing/slip';
 
 const CONTEXT: PrintContext = {
-  site: { id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
+  site: { id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles', region: 'US' },
   clerks: [
     { id: 'ann', name: 'Ann López' },
     { id: 'mia', name: 'Mia' },

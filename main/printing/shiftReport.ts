@@ -1,6 +1,7 @@
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { BlindShiftReport, CashMovement, Correction, ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
+import { formatMoney } from '../../shared/i18n/formatters';
 import {
   compareWithLastCount,
   describeCorrection,
@@ -13,7 +14,7 @@ import {
   type ReportLine,
 } from '../../shared/i18n/shiftText';
 import { formatZNumber } from '../../shared/i18n/ticketText';
-import { findClerkName, formatAmount, formatDateAndTime, formatSeller, type PrintContext } from './format';
+import { findClerkName, formatDateAndTime, formatSeller, type PrintContext } from './format';
 import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
 
 /** The state of the kiosk when a report's figures were read. */
@@ -35,8 +36,8 @@ export function layOutShiftReport(
   const { site } = context;
   const catalogue = CATALOGUES[context.language];
   const { shift: texts, paper } = catalogue;
-  const money = (cents: number) => formatAmount(cents, site.currency, paper);
-  const time = (at: number) => formatDateAndTime(at, site.timeZone, paper);
+  const money = (cents: number) => formatMoney(cents, site);
+  const time = (at: number) => formatDateAndTime(at, context);
   const layOutLine = (line: ReportLine) => row(line.label, formatLineAmount(line, catalogue, money), line.isDifference && BOLD);
   const section = (blocks: readonly Block[]) => (blocks.length === 0 ? [] : [stack([rule('thin'), ...blocks])]);
 

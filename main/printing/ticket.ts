@@ -53,12 +53,8 @@ export function layOutTicket({ sale, item, number, code, copyNumber }: TicketCon
       gap(6),
       item.starts === null
         ? paragraph(texts.open, details)
-        : row(
-            formatDate(item.starts, site.timeZone, texts),
-            item.allDay ? texts.timeTba : formatTime(item.starts, site.timeZone, texts),
-            details,
-          ),
-      row(item.categoryName, formatPrice(item.price, site.currency, texts), details),
+        : row(formatDate(item.starts, context), item.allDay ? texts.timeTba : formatTime(item.starts, context), details),
+      row(item.categoryName, formatPrice(item.price, context), details),
       ...(packageName === undefined ? [] : [paragraph(packageName, { maxHeight: 60 })]),
       ...(item.checkId ? [paragraph(texts.showId)] : []),
       gap(6),

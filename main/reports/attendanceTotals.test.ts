@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { attendance } from '../../shared/commands/attendance';
 import { DAY_MS, HOUR_MS } from '../../shared/constants';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { handleAttendance } from '../requests/handlers/attendance';
 import type { Tickets } from '../tickets';
 import { applyOne, batch, bootstrapSite, buy, event, type PartialCommand } from '../tickets/fixtures';
@@ -95,11 +96,11 @@ it('the client says who came, and for one event also where and when', async () =
   run(tickets, buy('sale', '2 match', { at: STARTS }));
   const ask = async (event?: string) => {
     const response = await handleAttendance({ op: 'attendance', event }, tickets, totals, 'Europe/Berlin');
-    return response.ok && response.op === 'attendance' ? attendance.formatResponse(response).split('\n') : response;
+    return response.ok && response.op === 'attendance' ? attendance.formatResponse(response, VENUE_SETTINGS).split('\n') : response;
   };
   const kinds = ['Event match: 1 admitted, 1 inside', '  price Adult: 0; sold: 2', '  list Students: 1; listed: 100'];
   expect(await ask()).toEqual([...kinds, 'Event gala: 1 admitted, 1 inside', kinds[2]]);
-  expect(await ask('match')).toEqual([...kinds, '  kiosk 1, Gate 1: 1', '  from 2026-12-04 20:00: 1']);
+  expect(await ask('match')).toEqual([...kinds, '  kiosk 1, Gate 1: 1', '  from 12/04/2026, 11:00 AM: 1']);
   expect(await ask('opera')).toMatchObject({ reason: 'unknown_event' });
 });
 

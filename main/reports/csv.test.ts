@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CsvTable } from './csv';
 
 function toCsv(...rows: Parameters<CsvTable['add']>[0]): string {
-  const table = new CsvTable(['a', 'b'], { decimalComma: false, currency: 'USD', timeZone: 'America/Los_Angeles' });
+  const table = new CsvTable(['a', 'b'], { region: 'US', currency: 'USD', timeZone: 'America/Los_Angeles' });
   table.add(rows);
   return table.toText();
 }
@@ -35,7 +35,7 @@ describe('a CSV file', () => {
   });
 
   it('keeps ages from being dates, and ids from being formulas', () => {
-    const table = new CsvTable(['a', 'b', 'c'], { decimalComma: false, currency: 'USD', timeZone: 'UTC' });
+    const table = new CsvTable(['a', 'b', 'c'], { region: 'US', currency: 'USD', timeZone: 'UTC' });
     table.add([['6-12', '3/4 seats', { id: '=1+1' }]]);
     expect(table.toText()).toContain("\r\n\t6-12,\t3/4 seats,'=1+1\r\n");
   });
@@ -45,7 +45,7 @@ describe('a CSV file', () => {
   });
 
   it('is one for a German spreadsheet: separator, decimal mark, local time, and ids that stay text', () => {
-    const table = new CsvTable(['a', 'b', 'c', 'd'], { decimalComma: true, currency: 'EUR', timeZone: 'Europe/Berlin' });
+    const table = new CsvTable(['a', 'b', 'c', 'd'], { region: 'DE', currency: 'EUR', timeZone: 'Europe/Berlin' });
     table.add([[{ id: '12.10' }, { at: Date.UTC(2026, 10, 28, 18, 50, 3) }, { cents: 123_405 }, 'one; two']]);
     expect(table.toText()).toBe('\uFEFFa;b;c;d\r\n\t12.10;2026-11-28 19:50:03;1234,05;"one; two"\r\n');
     expect(table.rowCount).toBe(1);

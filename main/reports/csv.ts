@@ -1,5 +1,5 @@
 import { toWallClock } from '../../shared/domain/day';
-import { formatPlainAmount } from '../../shared/domain/money';
+import { formatTypedAmount, getCsvSeparator, type SiteFormat } from '../../shared/i18n/formatters';
 
 /** Without a byte order mark, spreadsheets assume a legacy encoding instead of UTF-8. */
 const BYTE_ORDER_MARK = '\uFEFF';
@@ -9,13 +9,10 @@ const LINE_END = '\r\n';
 export type CsvCell =
   string | number | { readonly cents: number } | { readonly at: number } | { readonly date: string } | { readonly id: string };
 
-export interface CsvFormat {
-  readonly decimalComma: boolean;
-  readonly currency: string;
-  readonly timeZone: string;
-}
-
-/** Builds a CSV file (RFC 4180) for spreadsheets. Text that a spreadsheet would evaluate as a formula is escaped. */
+/**
+ * Builds a CSV file (RFC 4180) for the spreadsheets of the site's region. Dates are in ISO 8601, which all of them read. Text that a
+ * spreadsheet would evaluate as a formula is escaped.
+ */
 export class CsvTable {
   private readonly parts: string[] = [BYTE_ORDER_MARK];
   /** The number of rows, not counting the header. */
@@ -23,7 +20,7 @@ export class CsvTable {
 
   constructor(
     header: readonly string[],
-    private readonly format: CsvFormat,
+    private readonly format: SiteFormat,
   ) {
     this.add([header]);
   }
@@ -38,9 +35,8 @@ export class CsvTable {
     return this.parts.join('');
   }
 
-  /** The cell separator. In locales that use a decimal comma, spreadsheets expect a semicolon. */
   private get separator(): string {
-    return this.format.decimalComma ? ';' : ',';
+    return getCsvSeparator(this.format.region);
   }
 
   private quote(cell: CsvCell): string {
@@ -49,14 +45,12 @@ export class CsvTable {
   }
 
   private formatCell(cell: CsvCell): string {
-    const { decimalComma, currency, timeZone } = this.format;
     if (typeof cell === 'number') return String(cell);
     if (typeof cell === 'string') return DATE_PATTERN.test(cell) ? `\t${cell}` : escapeFormula(cell);
     if ('id' in cell) return escapeId(cell.id);
     if ('date' in cell) return cell.date;
-    if ('at' in cell) return new Date(toWallClock(cell.at, timeZone)).toISOString().slice(0, 19).replace('T', ' ');
-    const amount = formatPlainAmount(cell.cents, currency);
-    return decimalComma ? amount.replace('.', ',') : amount;
+    if ('at' in cell) return new Date(toWallClock(cell.at, this.format.timeZone)).toISOString().slice(0, 19).replace('T', ' ');
+    return formatTypedAmount(cell.cents, this.format);
   }
 }
 

@@ -340,7 +340,7 @@ it.each(sample(SEEDS, { quick: 7 }))(
       tickets: () => evening.tickets,
       now: () => evening.now,
       history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
-      venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE }),
+      venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE, region: 'US' }),
       kioskName: (kiosk: number) => `Gate ${kiosk}`,
     } as unknown as ReportsDeps);
     for (let step = 1; step <= STEP_COUNT; step += 1) {

@@ -119,7 +119,7 @@ export async function buildExport(
   source: ExportSource,
 ): Promise<CsvTable> {
   const header = COLUMNS[query.what].map((column) => texts.columns[column]);
-  const table = new CsvTable(header, { ...venueSettings, decimalComma: texts.decimalComma });
+  const table = new CsvTable(header, venueSettings);
   const context: RowContext = { ...venueSettings, texts, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
   const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
   switch (query.what) {

@@ -443,7 +443,8 @@ describe('reports', () => {
   it('are CSV tables', async () => {
     const sale = { n: 2, hasSecondItem: true, event: 'gala', payment: 'card' } as const;
     const tickets = applySales([sale, { ...sale, end: 'void' }]);
-    const reports = createReports(tickets);
+    const settings = { ...VENUE_SETTINGS, timeZone: 'UTC' };
+    const reports = createReports(tickets, { venueSettings: () => settings });
     const sales = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
     expect(sales).toMatchObject({ name: 'ucsb-sales-until-1970-01-01.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
@@ -480,6 +481,9 @@ describe('reports', () => {
       text: expect.stringContaining(',,total,Event gala,,,,1,2,0,24.00,'),
     });
     expect(await reports.exportCsv({ what: 'shifts' }, 'en')).toMatchObject({ rows: 0 });
+    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text).toMatch(/^\uFEFFVerkauf,Zeit,.*,Adult,12\.00,/s);
+    settings.region = 'DE';
+    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/^\uFEFFsale;.*;Adult;12,00;/is);
     const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text.split('\r\n');
     expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;.*;manuell eingelassen;.*;Anfragekennung;Paket$/);
     expect(germanLines[1]).toContain(';erstattet;Karte;Event gala;;Adult;12,00;\t3-4;0;0,00;0,00;0,00;2;24,00;;');

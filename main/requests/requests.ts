@@ -20,6 +20,7 @@ import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { findNextTimeOfDay } from '../../shared/domain/day';
 import { toBuyItems } from '../../shared/domain/reserves';
+import type { SiteFormat } from '../../shared/i18n/formatters';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { isMember, isOnline } from '../../shared/readiness/members';
 import type { AutomaticBackups } from '../operator/automaticBackups';
@@ -143,7 +144,7 @@ export class Requests implements KioskService {
     if (
       performance.now() < drawerDeadline &&
       this.session.clerk?.id === clerk &&
-      needsCashDrawer(request, response, this.currency, isOwnSale)
+      needsCashDrawer(request, response, this.format.currency, isOwnSale)
     )
       this.openDrawer();
     if (clerk === OPERATOR) this.session.onResponse(response);
@@ -195,8 +196,9 @@ export class Requests implements KioskService {
     return sale !== null && sale.slot <= command.issued ? null : command;
   }
 
-  get currency(): string {
-    return getVenueSettings(this.deps).currency;
+  get format(): SiteFormat {
+    const { currency, timeZone, region } = getVenueSettings(this.deps);
+    return { currency, timeZone, region };
   }
 
   get slowdown(): number {

@@ -391,7 +391,7 @@ describe('the guided flows', () => {
       buildEmergencySheet: takeEffect,
     };
     const queue = { view: () => ({ choice: { printer: 'front' } }) };
-    const getPrintDeps = () => ({ site: { timeZone: 'UTC' }, language: 'en' });
+    const getPrintDeps = () => ({ site: { timeZone: 'UTC', region: 'US' }, language: 'en' });
     const deps = { kiosk, queue, getPrintDeps, lifecycle: { startOver: takeEffect } };
     const router = createRouter(
       createRunningRoutes(deps as unknown as RouteDeps),

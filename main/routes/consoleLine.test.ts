@@ -3,12 +3,13 @@ import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import { SHOW_ENTRIES_MAX } from '../../shared/commands/show';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { runConsoleLine } from './consoleLine';
 
 const LAST_APPLIED_SLOT = 25_000;
 
 const PAGE_SIZE = 90;
-const SITE = { currency: 'USD', nameEvent: String };
+const SITE = { format: VENUE_SETTINGS, nameEvent: String };
 
 function showResponse(request: Extract<Request, { op: 'show' }>, applied = LAST_APPLIED_SLOT, firstSlot = 1): ShowResponse {
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);

@@ -15,10 +15,10 @@ type Execute = (request: Request) => Promise<Response>;
 export async function runConsoleLine(
   execute: Execute,
   line: string,
-  site: Pick<KioskService, 'currency' | 'nameEvent'>,
+  site: Pick<KioskService, 'format' | 'nameEvent'>,
 ): Promise<ConsoleOutput> {
-  const { currency } = site;
-  const parsed = parseLine(line, currency);
+  const { format } = site;
+  const parsed = parseLine(line, format);
   if (parsed === null) return { text: '', ok: true };
   if (!parsed.ok) return { text: parsed.message, ok: false };
   const { request } = parsed;
@@ -27,13 +27,13 @@ export async function runConsoleLine(
   // The log comes in pages. Read all of them, as the client does.
   const response = request.op === 'show' ? await collectShowResponse(execute, request) : await execute(request);
   if (response.ok && response.op === 'show' && request.op === 'show') {
-    const show = new ShowText(request, response, currency);
+    const show = new ShowText(request, response, format);
     const [summary = '', ...details] = show.formatState();
     const lines = [...details, ...show.formatEntries(response.log), ...show.finish(), ...describeOmissions(request, response)];
     return { summary, text: lines.join('\n'), ok: true };
   }
   const text =
-    request.op === 'trace' && request.json ? JSON.stringify(response) : formatResponse(response, currency, (id) => site.nameEvent(id));
+    request.op === 'trace' && request.json ? JSON.stringify(response) : formatResponse(response, format, (id) => site.nameEvent(id));
   const requestId = 'requestId' in response ? response.requestId : undefined;
   return { text, ok: response.ok, requestId, needsPin: !response.ok && response.said?.code === 'needs_pin' };
 }

@@ -8,6 +8,7 @@ import type { ShiftCommand } from '../../shared/commands/shift';
 import { shifts } from '../../shared/commands/shifts';
 import type { Permission } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { unwrap } from '../cli/command';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -45,7 +46,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
   const range = vi.fn(async (from: number, to: number) =>
     entries.filter(({ slot }) => slot >= Math.max(from, state.firstSlot) && slot <= to),
   );
-  const venueSettings = () => ({ currency: 'USD', timeZone: 'UTC' });
+  const venueSettings = () => ({ currency: 'USD', timeZone: 'UTC', region: 'US' });
   const reports = new Reports({
     tickets: () => state.tickets,
     history: { range },
@@ -75,7 +76,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
     mode: 'counter',
     exportFolder: tempPath('exports'),
     getPrintDeps: () => ({ language: 'en' }),
-    kiosk: { service: { handle, currency: 'USD' }, session, reports, outbox, backups },
+    kiosk: { service: { handle, format: VENUE_SETTINGS }, session, reports, outbox, backups },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);
@@ -121,11 +122,11 @@ describe('a shift’s report', () => {
     apply({ op: 'shift', clerk: 'mia', action: { kind: 'in', shift: 1, cents: 2_000, reason: 'bank' } });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 10_600 } });
     state.tickets = new Tickets(state.tickets.snapshot());
-    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, 'USD').split('\n')).toEqual([
+    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
       'shift 1, ann at kiosk 1, Z report 1: $106.00 expected, $106.00 counted, difference $0.00',
       '  $100.00 at the start, $36.00 sold in cash, $0.00 refunded in cash, $20.00 paid in, $50.00 paid out',
-      '  1970-01-01T00:00:07Z paid out $50.00 by ann, approved by mia: "safe"',
-      '  1970-01-01T00:00:12Z paid in $20.00 by mia: "bank"',
+      '  12/31/1969, 4:00 PM paid out $50.00 by ann, approved by mia: "safe"',
+      '  12/31/1969, 4:00 PM paid in $20.00 by mia: "bank"',
     ]);
     expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text.split('\r\n').slice(1, -1)).toEqual([
       '2,,2,1970-01-01 00:00:11,7.00,coins,bob,',
@@ -140,11 +141,11 @@ describe('a shift’s report', () => {
     for (const _ of [1, 2]) apply({ op: 'payment', sale: '6.1', payment: { kind: 'card' }, clerk: 'bob', approver: 'mia' });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 14_900 } });
     state.tickets = new Tickets(state.tickets.snapshot());
-    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, 'USD').split('\n')).toEqual([
+    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
       'shift 1, ann at kiosk 1, Z report 1: $150.00 expected, $149.00 counted, difference -$1.00',
       '  $150.00 at the start, $0.00 sold in cash, $0.00 refunded in cash, $0.00 paid in, $0.00 paid out',
-      '  1970-01-01T00:00:07Z corrected the float from $100.00 to $150.00 by ann',
-      '  1970-01-01T00:00:08Z corrected sale 6-1 from cash to card by bob, approved by mia',
+      '  12/31/1969, 4:00 PM corrected the float from $100.00 to $150.00 by ann',
+      '  12/31/1969, 4:00 PM corrected sale 6-1 from cash to card by bob, approved by mia',
     ]);
     expect(state.tickets.sale('6.1')?.corrections).toMatchObject([{ from: 'cash', to: 'card', cents: -3_600 }]);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text).toContain(',150.00,149.00,-1.00,100.00,ann,\t6-1,-36.00,');

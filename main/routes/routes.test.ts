@@ -111,7 +111,7 @@ describe('an X report on paper', () => {
         reports: { shifts: () => [makeReport()], shiftReport: makeReport },
       },
       queue: { view: () => ({ jobs: [job] }), find: () => job, addReport: (_: unknown, slip: Slip) => printed.push(readSlip(slip)) },
-      getPrintDeps: () => ({ site: { id: 'arena', currency: 'USD', timeZone: 'UTC' }, clerks: [], language: 'en' }),
+      getPrintDeps: () => ({ site: { id: 'arena', currency: 'USD', timeZone: 'UTC', region: 'US' }, clerks: [], language: 'en' }),
       desktop: { openPath: electron.openPath },
     } as unknown as RouteDeps;
     return { call: routerFor(session, createRunningRoutes(deps)), printed };

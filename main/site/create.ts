@@ -3,6 +3,7 @@ import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { Enrolment } from '../../shared/domain/enrolment';
+import { guessRegion } from '../../shared/domain/region';
 import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
@@ -29,10 +30,12 @@ export interface CreateOptions {
   readonly basePort: number;
   readonly currency?: string | undefined;
   readonly timeZone?: string | undefined;
+  /** By default, it is guessed from the time zone. */
+  readonly region?: string | undefined;
   readonly events: readonly EventSpec[];
   /**
    * An existing site file to use as a template, or null. It supplies the place, the kiosks' names and priorities, and the defaults for
-   * `currency` and `timeZone`.
+   * `currency` and `timeZone`. Its region is kept unless another time zone is given.
    */
   readonly templateSite: SiteFile | null;
 }
@@ -93,7 +96,9 @@ export function generateUid(): string {
 }
 
 function buildDraftSite(options: CreateOptions): SiteFile {
-  const { templateSite, currency, timeZone } = options;
+  const { templateSite } = options;
+  const currency = options.currency ?? templateSite?.currency ?? 'USD';
+  const timeZone = options.timeZone ?? templateSite?.timeZone ?? 'America/Los_Angeles';
   const kiosks = Array.from({ length: options.kiosks }, (_, index): KioskSpec => {
     const id = index + 1;
     const template = templateSite?.kiosks.find((kiosk) => kiosk.id === id);
@@ -108,8 +113,9 @@ function buildDraftSite(options: CreateOptions): SiteFile {
   return {
     site: options.site,
     uid: generateUid(),
-    currency: currency ?? templateSite?.currency ?? 'USD',
-    timeZone: timeZone ?? templateSite?.timeZone ?? 'America/Los_Angeles',
+    currency,
+    timeZone,
+    region: options.region ?? (templateSite?.timeZone === timeZone ? templateSite.region : guessRegion({ timeZone, currency })),
     place: templateSite?.place ?? '',
     kiosks,
     members: kiosks.slice(0, options.members).map(({ id }) => id),

@@ -1,7 +1,7 @@
 import type { EmergencySheet } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
-import { toDateInput } from '../../shared/domain/day';
 import type { SiteFile } from '../../shared/domain/site';
+import { formatNumericDate } from '../../shared/i18n/formatters';
 import type { Keyring } from './keyring';
 import { formatFingerprint } from './keys';
 
@@ -16,6 +16,6 @@ export function buildEmergencySheet(
     fingerprint: formatFingerprint(site.uid, keyring.chain(kiosk).at(-1)!),
     backupCode: keys.backupCode,
     resetCode,
-    date: toDateInput(Date.now(), site.timeZone),
+    date: formatNumericDate(Date.now(), site),
   };
 }

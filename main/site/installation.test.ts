@@ -34,6 +34,7 @@ function makeFiles(kiosk: number, siteId = 'gate'): KioskFiles {
     uid: 'abcdefgh',
     currency: 'EUR',
     timeZone: 'UTC',
+    region: 'DE',
     place: '',
     kiosks: [{ id: kiosk, name: 'Gate', host: 'gate', port: 7401, priority: 0 }],
     members: [kiosk],

@@ -38,7 +38,7 @@ describe('create', () => {
     expect(result).toMatchObject({ status: 0, stderr: '' });
     expect(result.stdout).toContain(`made site arena in ${folder}: 5 kiosks, members 1 2 3, events demo`);
     const site = await readSite(folder);
-    expect(site).toMatchObject({ site: 'arena', currency: 'USD', members: [1, 2, 3] });
+    expect(site).toMatchObject({ site: 'arena', currency: 'USD', region: 'US', members: [1, 2, 3] });
     expect(site.uid).toMatch(/^[a-f0-9]{24}$/);
     expect(site.kiosks.map(({ id, name, host, port }) => [id, name, host, port])).toEqual(
       [1, 2, 3, 4, 5].map((id) => [id, `Kiosk ${id}`, '127.0.0.1', 7400 + id]),
@@ -57,12 +57,12 @@ describe('create', () => {
 
   it('accepts every option', async () => {
     const kioskOptions = ['--kiosks', '2', '--members', '1', '--host', 'till.example', '--base-port', '9000'];
-    const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin', '--event', 'a=5', '--event=b=7:250'];
+    const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin', '--region=at', '--event', 'a=5', '--event=b=7:250'];
     expect(await run('create', '--site', 'arena', ...options, folder)).toMatchObject({ status: 0 });
     const site = await readSite(folder);
     expect(site.kiosks.map(({ host, port }) => `${host}:${port}`)).toEqual(['till.example:9000', 'till.example:9001']);
     expect(site.members).toEqual([1]);
-    expect(site).toMatchObject({ currency: 'EUR', timeZone: 'Europe/Berlin' });
+    expect(site).toMatchObject({ currency: 'EUR', timeZone: 'Europe/Berlin', region: 'AT' });
     expect(site.events.map(({ id, capacity, categories }) => [id, capacity, categories[0]?.price])).toEqual([
       ['a', 5, 0],
       ['b', 7, 250],
@@ -150,6 +150,7 @@ describe('create', () => {
     [['create', 'x', '--site', 'a', '--event', 'm=5', '--event', 'm=6'], '--event m is given twice'],
     [['create', 'x', '--site', 'a', '--colour', 'red'], '--colour'],
     [['create', 'x', '--site', 'a', '--currency', 'EURO'], '--currency is a code of three capital letters, for example EUR, not "EURO"'],
+    [['create', 'x', '--site', 'a', '--region', 'UK'], 'for example GB, not "UK"'],
     [['create', 'x', '--site', 'a', '--currency', 'EUX'], 'not "EUX"'],
     [['create', 'x', '--site', 'a', '--time-zone', 'Europe/Bonn'], '--time-zone is a name such as Europe/Berlin, not "Europe/Bonn"'],
     [['create', 'x', '--site'], "option '--site <id>' argument missing"],
@@ -189,9 +190,9 @@ describe('check and list', () => {
 
   it('lists kiosks and events', async () => {
     const { stdout } = await run('list', folder);
-    expect(stdout).toMatch(/^site model \(uid [a-f0-9]+\), no place given, USD, America\/Los_Angeles\n/);
+    expect(stdout).toMatch(/^site model \(uid [a-f0-9]+\), no place given, USD, America\/Los_Angeles, region US\n/);
     expect(stdout).toContain('kiosk 1  Kiosk 1  127.0.0.1:7401  founding member\n');
-    expect(stdout).toContain('event demo  demo  100 tickets: adult 12.00\n');
+    expect(stdout).toContain('event demo  demo  100 tickets: adult $12.00\n');
     expect(await run('list', tempPath('nowhere'))).toMatchObject(failure('there is no site file'));
   });
 

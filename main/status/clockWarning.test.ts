@@ -12,6 +12,7 @@ const FACTS: ClockFacts = {
   siteTime: NOW,
   logTime: NOW,
   timeZone: 'Europe/Berlin',
+  region: 'DE',
 };
 
 function dispute(times: readonly number[], wrong: readonly number[]): Partial<ClockFacts> {
@@ -21,12 +22,12 @@ function dispute(times: readonly number[], wrong: readonly number[]): Partial<Cl
 it.each<[Partial<ClockFacts>, string | null]>([
   [{}, null],
   [{ logTime: NOW + HOUR_MS }, null],
-  [{ logTime: NOW + HOUR_MS, canPropose: false }, "says 2027-01-01 13:00, but the site's time was already 2027-01-01 14:00"],
-  [dispute([NOW - HOUR_MS, NOW, NOW], [1]), '60 min behind the other kiosks: it says 2027-01-01 12:00, and they say 2027-01-01 13:00'],
+  [{ logTime: NOW + HOUR_MS, canPropose: false }, "says 01.01.2027, 13:00, but the site's time was already 01.01.2027, 14:00"],
+  [dispute([NOW - HOUR_MS, NOW, NOW], [1]), '60 min behind the other kiosks: it says 01.01.2027, 12:00, and they say 01.01.2027, 13:00'],
   [dispute([NOW + 9_600 * HOUR_MS, NOW, NOW], [1]), "this machine's clock is 400 d ahead"],
-  [dispute([0, NOW], [1]), "this machine's clock says 1970-01-01 01:00, which can't be right"],
-  [dispute([NOW, 0], [2]), "another kiosk's clock is ignored (kiosk 2: 1970-01-01 01:00)"],
-  [dispute([NOW + HOUR_MS, NOW], []), 'the clocks disagree (kiosk 1: 2027-01-01 14:00; 2: 2027-01-01 13:00)'],
+  [dispute([0, NOW], [1]), "this machine's clock says 01.01.1970, 01:00, which can't be right"],
+  [dispute([NOW, 0], [2]), "another kiosk's clock is ignored (kiosk 2: 01.01.1970, 01:00)"],
+  [dispute([NOW + HOUR_MS, NOW], []), 'the clocks disagree (kiosk 1: 01.01.2027, 14:00; 2: 01.01.2027, 13:00)'],
 ])('warns of %j with %j', (facts, text) => {
   const warning = findClockWarning({ ...FACTS, ...facts });
   expect(warning && toEnglish(warning)).toEqual(text && expect.stringContaining(text));

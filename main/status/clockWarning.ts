@@ -1,22 +1,21 @@
 import type { KioskId } from '../../shared/ballot';
 import { isClearlyAfter, isPossibleTime } from '../../shared/clocks';
 import { MINUTE_MS } from '../../shared/constants';
-import { formatClockTime } from '../../shared/domain/day';
+import { formatClockTime, type TimeFormat } from '../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { EngineView } from '../engine';
 
-export interface ClockFacts extends Pick<EngineView, 'clockDispute' | 'clockOffMs' | 'canPropose'> {
+export interface ClockFacts extends TimeFormat, Pick<EngineView, 'clockDispute' | 'clockOffMs' | 'canPropose'> {
   readonly self: KioskId;
   /** The site's time and the log's time, in ms since 1970. */
   readonly siteTime: number;
   readonly logTime: number;
-  readonly timeZone: string;
 }
 
 /** Returns a warning that names the wrong clocks or, if it is not clear which are wrong, shows all times. Returns null if all agree. */
 export function findClockWarning(facts: ClockFacts): LocalizedMessage | null {
-  const { self, clockDispute, clockOffMs, canPropose, siteTime, logTime, timeZone } = facts;
-  const format = (time: number) => formatClockTime(time, timeZone);
+  const { self, clockDispute, clockOffMs, canPropose, siteTime, logTime } = facts;
+  const format = (time: number) => formatClockTime(time, facts);
   // While there is a leader, it corrects the log's time.
   if (clockDispute === null)
     return !canPropose && isClearlyAfter(logTime, siteTime) ? localized('clock_before_log', format(siteTime), format(logTime)) : null;

@@ -13,7 +13,7 @@ afterEach(() => Promise.all(servers.splice(0).map((metrics) => metrics.close()))
 
 const VIEW = {
   kiosk: { id: 2, name: 'Two' },
-  site: { id: 'cam"pus\\', place: '', currency: 'USD', timeZone: 'UTC' },
+  site: { id: 'cam"pus\\', place: '', currency: 'USD', timeZone: 'UTC', region: 'US' },
   connection: 'selling',
   role: 'leader',
   reachableMemberCount: 2,

@@ -36,7 +36,7 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
       .filter((alarm) => isUnresolved(tickets, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)))
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .map(({ note }) => ('scan' in note ? withNames(note, tickets) : note))
-      .map((note) => describeReconciliationNote(note, tickets.venueSettings?.timeZone)),
+      .map((note) => describeReconciliationNote(note, tickets.venueSettings ?? undefined)),
     ...tickets.inventory.describeOverbooking(),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];

@@ -261,8 +261,8 @@ export class Status {
 
   private findClockWarning(): LocalizedMessage | null {
     const { self, engine, driver } = this.deps;
-    const { timeZone } = getVenueSettings(this.deps);
-    return findClockWarning({ ...driver.view(), self: self.id, siteTime: engine.siteTime, logTime: engine.tickets.now, timeZone });
+    const { timeZone, region } = getVenueSettings(this.deps);
+    return findClockWarning({ ...driver.view(), self: self.id, siteTime: engine.siteTime, logTime: engine.tickets.now, timeZone, region });
   }
 
   private listWarnings(): readonly LocalizedMessage[] {
@@ -288,7 +288,7 @@ export class Status {
   }
 }
 
-/** Returns the site's currency, time zone and place: from the log, or from the site file until this kiosk has the log. */
+/** Returns the site's currency, time zone, region and place: from the log, or from the site file until this kiosk has the log. */
 export function getVenueSettings({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): VenueSettings {
   return engine.tickets.venueSettings ?? pickVenueSettings(files.site);
 }

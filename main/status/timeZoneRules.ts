@@ -7,7 +7,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../shared/constants';
 import { toWallClock } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { type EventTimes, isOver } from '../../shared/domain/eventTimes';
-import { getDateFormat } from '../../shared/i18n/formatters';
+import { getStandardName } from '../../shared/domain/region';
 import { runCommand } from '../childProcess';
 
 /** How often the events are looked at. The system is asked only if they have changed, or if its answer is `ASK_AGAIN_MS` old. */
@@ -49,7 +49,7 @@ export function listComingTimes(events: readonly ScheduledEvent[], now: number):
  */
 export async function findMismatch(timeZone: string, times: readonly EventTime[]): Promise<Mismatch> {
   if (process.platform === 'win32' || times.length === 0) return null;
-  const standardName = getDateFormat('en', { timeZone }).resolvedOptions().timeZone;
+  const standardName = getStandardName(timeZone);
   const seconds = times.map(({ at }) => String(Math.floor(at / SECOND_MS)));
   const output = await runCommand('/bin/sh', ['-c', OFFSETS_SCRIPT, 'sh', timeZone, standardName, ...seconds], ASK_TIMEOUT_MS);
   for (const [index, offset] of (output.match(/^[+-]\d{4}$/gm) ?? []).entries()) {

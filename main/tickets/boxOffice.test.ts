@@ -92,7 +92,7 @@ describe('cash in francs', () => {
   function openSwissOffice(): Tickets {
     const tickets = new Tickets();
     const match = { ...event('match', 10), categories: [{ id: 'adult', name: 'Adult', price: 1_253 }] };
-    tickets.apply(1, { ...bootstrap(match), locality: { currency: 'CHF', timeZone: 'Europe/Zurich', place: '' } });
+    tickets.apply(1, { ...bootstrap(match), locality: { currency: 'CHF', timeZone: 'Europe/Zurich', region: 'CH', place: '' } });
     applyOne(tickets, shift({ kind: 'open', float: 10_000 }));
     return tickets;
   }

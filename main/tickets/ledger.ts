@@ -236,7 +236,7 @@ export class Ledger {
       if (remaining < n) return { ...refuse('buy', 'not_enough', 'few_left_here', spec.name, remaining), remaining };
       unsoldByEvent.set(spec.id, numbers);
     }
-    const payment = resolveBuyPayment(command, order.total, state.venueSettings!.currency);
+    const payment = resolveBuyPayment(command, order.total, state.venueSettings!);
     if ('ok' in payment) return payment;
     const items = order.lines.map(({ n, ...line }) =>
       toReserveItem({ ...line, tickets: unsoldByEvent.get(line.pool.spec.id)!.splice(0, n) }),

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { parseLine } from '../../shared/api/commandLine';
 import { commandSchema } from '../../shared/commands';
 import { DAY_MS } from '../../shared/constants';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { applyOne, bootstrapSite, event, setTime } from './fixtures';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
 import type { Tickets } from './tickets';
@@ -13,7 +14,7 @@ const FAMILY = 'package create family --price 30.01 --tickets adult=2,child=2';
 
 /** Returns the fields of the command that a line of the client stands for. */
 function parse(line: string) {
-  const parsed = parseLine(line, 'USD')!;
+  const parsed = parseLine(line, VENUE_SETTINGS)!;
   if (!parsed.ok) throw new Error(parsed.message);
   const { id, ...fields } = parsed.request as { id?: string };
   return { ...fields, ...(id && { requestId: id }) };
@@ -116,5 +117,5 @@ it.each([
   'package withdraw family --price 1',
   'buy 1 package:',
 ])('the client refuses: %s', (line) => {
-  expect(parseLine(line, 'USD')).toMatchObject({ ok: false });
+  expect(parseLine(line, VENUE_SETTINGS)).toMatchObject({ ok: false });
 });

@@ -136,7 +136,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     pick(
       { op: 'clerk', action: { kind: 'add', ...clerk, name: 'Somebody', pin: PIN } },
       { op: 'reset-code', hash: resetCodeHash },
-      { op: 'site', ...pick({ place: 'Arena' }, { timeZone: 'Asia/Tokyo' }) },
+      { op: 'site', ...pick({ place: 'Arena' }, { timeZone: 'Asia/Tokyo' }, { region: 'JP' }) },
       { op: 'clerk', action: { kind: 'change', target: clerk.target, pin: PIN }, resetCodeHash },
       {
         op: 'clerk',

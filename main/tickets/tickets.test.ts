@@ -70,8 +70,8 @@ describe('buy', () => {
     ['1 opera', {}, 'there is no event "opera"; events: match, gala'],
     ['1 match/vip', {}, 'event match has no category "vip"; categories: adult, child'],
     ['1 match', { shift: 7 }, 'there is no shift 7; open one'],
-    ['1 match', { payment: { kind: 'cash', given: 1_199 } }, 'the total is 12.00 USD, but only 11.99 USD was given: 0.01 USD is missing'],
-    ['1 match', { payment: { kind: 'free' } }, 'the total is 12.00 USD, so it is not free; choose cash or card'],
+    ['1 match', { payment: { kind: 'cash', given: 1_199 } }, 'the total is $12.00, but only $11.99 was given: $0.01 is missing'],
+    ['1 match', { payment: { kind: 'free' } }, 'the total is $12.00, so it is not free; choose cash or card'],
   ] as const)('explains why it refuses %s %j', (items, fields, message) => {
     const tickets = openOffice(['match', 1], ['gala', 1]);
     expect(run(tickets, buy('a', '1 gala'), { ...buy('b', items), ...fields })[1]).toMatchObject({ ok: false, op: 'buy', message });
@@ -360,7 +360,7 @@ describe('the hash chain', () => {
     const bootstrapJson =
       `{"enrolments":[{"by":null,"kiosk":1,"link":"${'site1'.padEnd(43, 'l')}","signature":"${'0'.repeat(86)}","signing":"${'site1'.padEnd(43, 's')}"}],` +
       '"events":[{"capacity":3,"categories":[{"id":"adult","name":"Adult","price":1200}],"id":"match","name":"Match"}],"kind":"bootstrap",' +
-      '"locality":{"currency":"USD","place":"Harder Stadium","timeZone":"America/Los_Angeles"},' +
+      '"locality":{"currency":"USD","place":"Harder Stadium","region":"US","timeZone":"America/Los_Angeles"},' +
       '"members":[{"host":"127.0.0.1","incarnation":"incarnation1","name":"One","node":1,"port":7401,"priority":0}],"uid":"uid00000",' +
       `"version":${COMMANDS_VERSION}}`;
     const buyJson = (id: string) =>

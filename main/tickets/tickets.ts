@@ -136,7 +136,7 @@ export type ResolvedItems =
 
 /**
  * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so this
- * class uses no clock, random numbers or locale.
+ * class uses no clock, random numbers or locale, except in the wording of refusals, which is not hashed.
  *
  * The state includes the results of earlier requests, so that each request takes effect at most once (Ongaro's dissertation, section 6.3).
  */

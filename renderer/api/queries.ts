@@ -15,6 +15,7 @@ import { applyPatch, type Operation } from 'fast-json-patch';
 import { useRef } from 'react';
 import type { WindowMode } from '../../shared/api/ipc';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import { region, setRegion } from '../messages';
 import { useIsHidden } from '../ui/Kept';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
@@ -112,6 +113,7 @@ export function subscribeToKiosk(): void {
    * fetches also write to it.
    */
   const lastResults = new Map<string, object>();
+  queryClient.getQueryCache().subscribe(() => setRegion(getCached('view')?.site.region ?? region));
   window.kiosk.onUpdate((route, update) => {
     const base = lastResults.get(route);
     const result = 'result' in update ? update.result : base && applyPatch(base, update.patch as Operation[], false, false).newDocument;

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { toDateInput } from '../../shared/domain/day';
+import { getMachineTimeZone, guessRegion } from '../../shared/domain/region';
 import type { EventSpec } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { describeError } from '../../shared/i18n/messages';
@@ -9,11 +10,12 @@ import { routeQuery, useCall, useQuery } from '../api/queries';
 import { describeFormError, endsSales, type FormError, toEventAction, toEventForm } from '../features/eventForm';
 import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/ManagerFields';
 import { SearchableSelect } from '../features/SearchableSelect';
-import { listTimeZones } from '../features/timeZones';
+import { ZoneAndRegion } from '../features/ZoneAndRegion';
 import { DateField } from '../input/DateField';
 import { DEFAULT_TIME, stepTime } from '../input/keyboard/DateKeys';
-import { messages } from '../messages';
+import { messages, setRegion } from '../messages';
 import { Button } from '../ui/Button';
+import { useLayoutEffect } from '../ui/effects';
 import { inputError } from '../ui/errors';
 import { NameField, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
@@ -28,10 +30,12 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.create.title, STEPS, onBack);
   const [venueSettings, setVenueSettings] = useState(() => {
-    const { timeZone } = template ?? new Intl.DateTimeFormat().resolvedOptions();
+    const timeZone = template?.timeZone ?? getMachineTimeZone();
     const place = template === null ? '' : template.place || template.site;
-    return { place, timeZone, currency: template?.currency ?? guessCurrency(timeZone, navigator.language) };
+    const currency = template?.currency ?? guessCurrency(timeZone, navigator.language);
+    return { place, timeZone, currency, region: template?.region ?? guessRegion({ timeZone, currency }) };
   });
+  useLayoutEffect(() => void setRegion(venueSettings.region), [venueSettings.region]);
   const [kioskName, setKioskName] = useState('');
   const [manager, setManager] = useState(EMPTY_MANAGER_FORM);
   const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
@@ -113,21 +117,14 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
             value={place}
             onValue={(value) => setVenueSettings({ ...venueSettings, place: value })}
           />
-          <div className="form-pair">
-            <SearchableSelect
-              label={texts.currency}
-              value={currency}
-              options={listCurrencies(currency, messages.locale)}
-              onChange={(value) => setVenueSettings({ ...venueSettings, currency: value })}
-            />
-            <SearchableSelect
-              label={texts.timeZone}
-              value={timeZone}
-              options={listTimeZones(timeZone)}
-              onChange={(value) => setVenueSettings({ ...venueSettings, timeZone: value })}
-            />
-          </div>
+          <SearchableSelect
+            label={texts.currency}
+            value={currency}
+            options={listCurrencies(currency, messages.languageCode)}
+            onChange={(value) => setVenueSettings({ ...venueSettings, currency: value })}
+          />
           <p className="hint">{texts.siteHint}</p>
+          <ZoneAndRegion site={venueSettings} onChange={(change) => setVenueSettings({ ...venueSettings, ...change })} />
           <TextField
             label={texts.kioskName}
             autoCapitalize="words"

@@ -7,7 +7,7 @@ import { chooseSheetSize, type SheetFormat } from '../../shared/domain/paper';
 import { useCall, useDeviceRoute } from '../api/queries';
 import { listPaperOptions } from '../features/paperOptions';
 import { ReceiptPrinterDialog } from '../features/ReceiptPrinterDialog';
-import { messages, useLanguage } from '../messages';
+import { messages, region, useLanguage } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
 import { Checkbox, SegmentedControl } from '../ui/fields';
 import { StatusLine } from '../ui/layout';
@@ -28,7 +28,7 @@ interface MachineSetup {
  * The printers are polled, because one may be plugged in later.
  * @param site the site's time zone, which determines the sheet size. If it is null, this machine's time zone is used
  */
-export function useMachineSetup(template: SiteTemplate | null, site: { readonly timeZone: string } | null = template): MachineSetup {
+export function useMachineSetup(template: SiteTemplate | null, site = { region }): MachineSetup {
   const language = useLanguage();
   const { data: printers = [], refetch } = useDeviceRoute('listPrintersForSetup');
   const [changes, setChanges] = useState<Partial<MachineChoices>>({});
@@ -41,7 +41,7 @@ export function useMachineSetup(template: SiteTemplate | null, site: { readonly 
     choices: { ...choices, printer: isRemoved ? printer : choices.printer, paper: receipt?.paper ?? choices.paper },
     refresh: () => void refetch(),
     printers,
-    sheet: chooseSheetSize(site ?? new Intl.DateTimeFormat().resolvedOptions()),
+    sheet: chooseSheetSize(site),
     update: (change) => setChanges({ ...changes, ...change }),
   };
 }

@@ -2,13 +2,14 @@ import { FolderOpen, HardDrive, Usb } from 'lucide-react';
 import { useState } from 'react';
 import type { BackupSummary, FoundBackup } from '../../shared/api/backups';
 import type { Unseen } from '../../shared/commands/recover';
+import { getMachineTimeZone } from '../../shared/domain/region';
 import { useCall, useDeviceRoute } from '../api/queries';
 import { toUnseenField, useEventFields } from '../features/useEventFields';
 import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Checkbox } from '../ui/fields';
-import { formatNumber } from '../ui/format';
+import { formatDateTime, formatNumber } from '../ui/format';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 
@@ -22,7 +23,7 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
   const { step, navigation, goToNext } = useSteps(texts.flows.restore.title, STEPS, onBack);
   const [summary, setSummary] = useState<BackupSummary | null>(null);
   const [unseen, setUnseen] = useState<Unseen>([]);
-  const machine = useMachineSetup(template, summary);
+  const machine = useMachineSetup(template, summary ?? undefined);
   const restore = useCall('restoreSite');
   const onOpened = (opened: BackupSummary) => {
     setSummary(opened);
@@ -94,7 +95,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
         >
           {backup.drive === null ? <HardDrive aria-hidden="true" /> : <Usb aria-hidden="true" />}
           <span>
-            <strong>{formatBackupTime(backup.at)}</strong>
+            <strong>{formatDateTime(backup.at, 'dateAndTime', getMachineTimeZone())}</strong>
             <span className="hint">{backup.drive === null ? texts.ownData(backup.name) : `${backup.drive} · ${backup.name}`}</span>
           </span>
         </button>
@@ -118,7 +119,7 @@ function VerifyBackupStep({ summary, ...navigation }: Navigation & { summary: Ba
   const isStolen = chain.some((kiosk) => kiosk.isStolen);
   return (
     <Step {...navigation} title={texts.checkTitle} canContinue={isConfirmed}>
-      <p>{texts.backupSummary(place || site, formatBackupTime(at, timeZone), formatNumber(sales))}</p>
+      <p>{texts.backupSummary(place || site, formatDateTime(at, 'dateAndTime', timeZone), formatNumber(sales))}</p>
       {fingerprint === null ? (
         <p className="dialog-warning">{texts.noFingerprint}</p>
       ) : (
@@ -159,12 +160,4 @@ function UnseenStep({ summary: { events }, initial, onSubmit, ...navigation }: U
       {fields}
     </Step>
   );
-}
-
-/**
- * Formats the time of a backup. It includes the year, because a USB stick may hold backups from several seasons. The default time zone is
- * this machine's.
- */
-function formatBackupTime(at: number, timeZone?: string): string {
-  return new Date(at).toLocaleString(messages.locale, { dateStyle: 'medium', timeStyle: 'short', timeZone });
 }

@@ -1,10 +1,12 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { findZoneRegion, getMachineTimeZone, guessLanguageRegion } from '../../shared/domain/region';
 import { queryClient } from '../api/queries';
 import { applySettings } from '../api/useSettings';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
 import { interceptScans } from '../input/useScan';
+import { setRegion } from '../messages';
 import { Assistant } from './Assistant';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
@@ -14,6 +16,8 @@ import '../ui/page.css';
 import './assistant.css';
 
 applySettings();
+// There is no site yet, so the machine's time zone has to say where we are.
+setRegion(findZoneRegion(getMachineTimeZone()) ?? guessLanguageRegion(navigator.language));
 interceptScans();
 createRoot(document.getElementById('root')!).render(
   <StrictMode>

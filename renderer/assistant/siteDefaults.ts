@@ -1,5 +1,6 @@
-import { listCountryZones } from '../../shared/domain/paper';
+import { findZoneRegion, guessLanguageRegion } from '../../shared/domain/region';
 import { makeSlug } from '../../shared/domain/slug';
+import { nameCode } from '../../shared/i18n/formatters';
 import type { Option } from '../ui/fields';
 
 /**
@@ -25,14 +26,13 @@ export function makeSiteId(name: string): string {
 
 /** Guesses a machine's currency. The time zone takes precedence over the language, which is often left at American English. */
 export function guessCurrency(timeZone: string, language: string): string {
-  const zoneCurrency = CURRENCIES.find((code) => listCountryZones(code.slice(0, 2)).includes(timeZone));
+  const findCurrency = (region: string | null) => CURRENCIES.find((code) => code.slice(0, 2) === region);
+  const zoneCurrency = findCurrency(findZoneRegion(timeZone));
   if (zoneCurrency !== undefined || timeZone.startsWith('Europe/')) return zoneCurrency ?? 'EUR';
-  const { region = 'US' } = new Intl.Locale(language).maximize();
-  return CURRENCIES.find((code) => code.startsWith(region)) ?? 'EUR';
+  return findCurrency(guessLanguageRegion(language)) ?? 'EUR';
 }
 
 /** Lists the currencies, with the chosen one first. */
-export function listCurrencies(chosen: string, locale: string): readonly Option[] {
-  const names = new Intl.DisplayNames(locale, { type: 'currency' });
-  return [...new Set([chosen, ...CURRENCIES])].map((value) => ({ value, label: `${names.of(value)} (${value})` }));
+export function listCurrencies(chosen: string, language: string): readonly Option[] {
+  return [...new Set([chosen, ...CURRENCIES])].map((value) => ({ value, label: `${nameCode('currency', value, language)} (${value})` }));
 }

@@ -6,7 +6,7 @@ const kiosks = [
   { id: 4, isConnected: false },
   { id: 5, isConnected: true },
 ];
-const view = { kiosks, site: { currency: 'USD' } } as unknown as KioskView;
+const view = { kiosks, site: { currency: 'USD', region: 'US' } } as unknown as KioskView;
 
 it.each(['add_kiosk 4', 'add_kiosk --id a 4', 'change add 4'])('says to start the kiosk that `%s` waits for', (line) => {
   expect(getWaitingText(line, view)).toBe('Waiting for kiosk 4. If it isn’t running, start it first.');

@@ -1,4 +1,4 @@
-import { parseMoney } from '../../shared/domain/money';
+import { parseMoney } from '../../shared/i18n/formatters';
 
 /** The face values of a currency's banknotes and coins, in cents and in descending order. */
 export interface Denominations {
@@ -45,7 +45,7 @@ export const DENOMINATIONS: Readonly<Record<string, string>> = {
 /** Returns a currency's notes and coins, or null if they are not known. */
 export function findDenominations(currency: string): Denominations | null {
   const [notes, coins] =
-    DENOMINATIONS[currency]?.split(' | ').map((list) => list.split(' ').map((text) => parseMoney(text, currency)!)) ?? [];
+    DENOMINATIONS[currency]?.split(' | ').map((list) => list.split(' ').map((text) => parseMoney(text, { currency, region: 'US' })!)) ?? [];
   return notes === undefined || coins === undefined ? null : { notes, coins };
 }
 

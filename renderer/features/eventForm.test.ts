@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventActionSchema } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
-import { setLanguage } from '../messages';
+import { setRegion } from '../messages';
 import { createFormLike, type EventForm, endsSales, moveFormTimes, toEventAction, toEventForm } from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };
@@ -24,10 +24,10 @@ const submitChange = (patch: Partial<EventForm>) => toEventAction({ ...form, ...
 describe('the form of an event', () => {
   it("has prices with the decimal places of the site's currency", () => {
     const priceText = (currency: string) => toEventForm(event, { ...SITE, currency }).categories[0]!.price;
-    setLanguage('de');
-    onTestFinished(() => setLanguage('en'));
+    setRegion('DE');
+    onTestFinished(() => setRegion('US'));
     expect(['EUR', 'KWD'].map(priceText)).toEqual(['12,00', '1,200']);
-    setLanguage('en');
+    setRegion('US');
     expect(['USD', 'JPY'].map(priceText)).toEqual(['12.00', '1200']);
     const submitPrice = (text: string, currency: string) =>
       toEventAction({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, ['match'], { ...SITE, currency });

@@ -3,11 +3,11 @@ import { DAY_MS, MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '..
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, moveTimes } from '../../shared/domain/eventTimes';
-import { parseCount, parseMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
+import { parseCount } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
-import { formatExampleAmount, formatMoney, formatTypedAmount, usesDecimalComma } from '../ui/format';
+import { formatExampleAmount, formatMoney, formatTypedAmount, parseMoney } from '../ui/format';
 
 export interface EventForm {
   readonly name: string;
@@ -151,7 +151,7 @@ export function toEventAction(
   if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, error: 'categories' };
   const categories: CategorySpec[] = [];
   for (const category of form.categories) {
-    const price = parseMoney(category.price, currency, usesDecimalComma());
+    const price = parseMoney(category.price, currency);
     const categoryName = category.name.trim();
     if (categoryName === '') return { ok: false, error: 'category_name' };
     if (categories.some((other) => other.name === categoryName)) return { ok: false, error: 'category_twice' };

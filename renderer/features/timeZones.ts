@@ -2,12 +2,13 @@ import type { EventAction } from '../../shared/commands/event';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { isOver } from '../../shared/domain/eventTimes';
+import { listKnown } from '../../shared/domain/region';
 import type { Option } from '../ui/fields';
 import { TIME_FIELDS } from './eventForm';
 
 /** Lists the time zones, with the chosen one first. Each label starts with the city, as in "Berlin, Europe". */
 export function listTimeZones(chosen: string): readonly Option[] {
-  return [...new Set([chosen, ...Intl.supportedValuesOf('timeZone')])].map((value) => ({
+  return [...new Set([chosen, ...listKnown('timeZone')])].map((value) => ({
     value,
     label: value.replaceAll('_', ' ').split('/').reverse().join(', '),
   }));

@@ -75,7 +75,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     .concat(released);
   const rows = allRows
     .filter(({ hold }) => matchesSearch(hold.for, search))
-    .sort((a, b) => a.hold.for.localeCompare(b.hold.for, messages.locale) || a.hold.id.localeCompare(b.hold.id));
+    .sort((a, b) => a.hold.for.localeCompare(b.hold.for, messages.languageCode) || a.hold.id.localeCompare(b.hold.id));
   const hasRow = rows.some(({ hold }) => hold.id === latestId);
   return (
     <div className="pane holds stack-wide">

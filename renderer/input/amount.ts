@@ -1,5 +1,4 @@
-import { parseMoney } from '../../shared/domain/money';
-import { usesDecimalComma } from '../ui/format';
+import { parseMoney } from '../ui/format';
 
 /** The largest amount that can be typed, in cents. */
 const CENTS_MAX = 999_999_999;
@@ -19,6 +18,6 @@ export function applyAmountKey(text: string, key: string): string | null {
 
 /** Parses a typed amount and returns it in cents, or null if it is invalid. Empty text and a lone separator count as 0. */
 export function parseTypedAmount(text: string, currency: string): number | null {
-  const cents = /^[.,]?$/.test(text) ? 0 : parseMoney(text, currency, usesDecimalComma());
+  const cents = /^[.,]?$/.test(text) ? 0 : parseMoney(text, currency);
   return cents !== null && cents <= CENTS_MAX ? cents : null;
 }

@@ -13,7 +13,7 @@ import {
   toKindFilter,
 } from './useLogFilter';
 
-const SITE = { currency: 'USD', timeZone: 'UTC', clerks: [{ id: 'zoe', name: 'Zoë Müller' }], events: [], messages };
+const SITE = { currency: 'USD', timeZone: 'UTC', region: 'US', clerks: [{ id: 'zoe', name: 'Zoë Müller' }], events: [], messages };
 
 const within = (scope: string | null, search = ''): LogFilter => ({ scope, search, guestSales: [] });
 

@@ -10,7 +10,7 @@ import { isOffline } from '../features/offline';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, getCheckingText, useAction } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
@@ -144,7 +144,7 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
         (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`)
       );
     case 'shift':
-      return response.closed ? describeCount(response.closed, { currency, messages }) : messages.actions.doneText;
+      return response.closed ? describeCount(response.closed, { currency, region, messages }) : messages.actions.doneText;
     default:
       return messages.actions.doneText;
   }

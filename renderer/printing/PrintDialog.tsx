@@ -19,7 +19,7 @@ import { call } from '../api/call';
 import { useQuery, useRoute } from '../api/queries';
 import { currentSettings } from '../api/useSettings';
 import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
-import { usePaperOptions } from '../features/paperOptions';
+import { listPaperOptions } from '../features/paperOptions';
 import {
   confirmsPages,
   countTickets,
@@ -58,7 +58,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   /** The printer and paper selected in this dialog. If there is no selection, or its printer is gone, the kiosk's default is used. */
   const [choice, setChoice] = useState<PrintChoice | null>(null);
   const { printer, paper } = choice !== null && queue.printers.some(({ name }) => name === choice.printer) ? choice : queue.choice;
-  const paperOptions = usePaperOptions();
+  const paperOptions = listPaperOptions();
   const printerView = queue.printers.find(({ name }) => name === printer);
   /** Whether the clerk has asked to change the printer or the paper. */
   const [isChoosing, setChoosing] = useState(false);

@@ -5,7 +5,7 @@ import { isPrinterUsable, needsAttention, type PrintChoice, type PrinterView, ty
 import { isUsbAddress, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
-import { usePaperOptions } from '../features/paperOptions';
+import { listPaperOptions } from '../features/paperOptions';
 import { confirmsPages, describeRemedy, formatPrinterName } from '../features/printStage';
 import { ReceiptPrinterDialog, TestPageDialog, TestProgress } from '../features/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
@@ -67,7 +67,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
   /** Whether the test that was last started is the one that this printer needs before it can be used. */
   const [isFirstTest, setFirstTest] = useState(false);
   const language = useLanguage();
-  const paperOptions = usePaperOptions();
+  const paperOptions = listPaperOptions();
   const texts = messages.receiptPrinter;
   const isSelected = name === choice.printer;
   const isUsable = isPrinterUsable(state);

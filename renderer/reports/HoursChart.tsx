@@ -3,7 +3,7 @@ import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
 import type { SalesReport } from '../../shared/api/reports';
 import { currentSettings } from '../api/useSettings';
-import { messages, useLanguage } from '../messages';
+import { messages, region, useLanguage } from '../messages';
 import { useEffect } from '../ui/effects';
 import { formatMoney, formatNumber } from '../ui/format';
 import { type Bars, formatTickLabels, toBars } from './bars';
@@ -34,7 +34,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   const language = useLanguage();
   const bars = useMemo(() => toBars(hours, timeZone), [hours, timeZone]);
   const plot = useRef<uPlot>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts depend on the language
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts depend on the language and the region
   useEffect(() => {
     const element = container.current;
     if (element === null) return undefined;
@@ -72,12 +72,12 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
       window.removeEventListener('afterprint', afterPrint);
       chart.destroy();
     };
-  }, [bars.unit, timeZone, currency, language]);
+  }, [bars.unit, timeZone, currency, language, region]);
   // When sales come in, update only the data, which is much cheaper than recreating the chart.
   // biome-ignore lint/correctness/useExhaustiveDependencies: these changes recreate the chart, which then needs its data again
   useEffect(() => {
     plot.current?.setData([bars.from, bars.tickets, bars.cents]);
-  }, [bars, currency, language]);
+  }, [bars, currency, language, region]);
   return (
     <figure className="card chart" aria-hidden="true">
       <figcaption>{messages.reports.chart[bars.unit]}</figcaption>
@@ -138,12 +138,13 @@ function createChartOptions(
         border: { show: true, stroke: colorGetter('--line-strong'), width: 1 },
         space: 64,
         incrs: TICK_STEPS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
-        values: (_chart, ticks) => formatTickLabels(ticks, unit, timeZone, messages.locale),
+        values: (_chart, ticks) => formatTickLabels(ticks, unit, timeZone),
       },
       {
         ...axis,
         scale: 'tickets',
         size: 52,
+        values: (_chart, ticks) => ticks.map((tick) => (tick === null ? null : formatNumber(tick))),
         filter: (_chart, ticks) => ticks.map((tick) => (Number.isInteger(tick) ? tick : null)),
       },
     ],

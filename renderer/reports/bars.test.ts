@@ -63,7 +63,7 @@ describe('bars of a season', () => {
 
 describe('the labels below the bars', () => {
   const labelsFor = (unit: 'hour' | 'day', ...ticks: string[]) =>
-    formatTickLabels(ticks.map(toSeconds), unit, ZONE, 'en-US').map((text) => text.replace(/\s/g, ' '));
+    formatTickLabels(ticks.map(toSeconds), unit, ZONE).map((text) => text.replace(/\s/g, ' '));
 
   it('are hours, with the date at the first hour of a day', () => {
     expect(labelsFor('hour', '2026-11-28T18:00:00-08:00', '2026-11-28T20:00:00-08:00')).toEqual(['6 PM', '8 PM']);

@@ -1,7 +1,7 @@
 import type { SalesFigures } from '../../shared/api/reports';
 import { HOUR_MS, SECOND_MS } from '../../shared/constants';
 import { getDayRange } from '../../shared/domain/day';
-import { getDateFormat } from '../../shared/i18n/formatters';
+import { formatDateTime } from '../ui/format';
 
 /** If the sales span more hours than this, the chart shows one bar per day instead of one per hour. */
 const HOURLY_BARS_MAX = 96;
@@ -55,15 +55,13 @@ function emptyBar(at: number): Bar {
  * Returns the axis labels for `ticks`, which are in seconds since 1970. If the ticks span several days, the first label of each day also
  * shows the date.
  */
-export function formatTickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string, locale: string): string[] {
-  const dayFormat = getDateFormat(locale, { timeZone, day: 'numeric', month: 'short' });
-  const hourFormat = getDateFormat(locale, { timeZone, hour: 'numeric' });
-  const dates = ticks.map((tick) => dayFormat.format(tick * SECOND_MS));
+export function formatTickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string): string[] {
+  const dates = ticks.map((tick) => formatDateTime(tick * SECOND_MS, 'dayAndMonth', timeZone));
   const spansSeveralDays = new Set(dates).size > 1;
   return ticks.map((tick, index) => {
     const date = dates[index]!;
     if (unit === 'day') return date === dates[index - 1] ? '' : date;
-    const text = hourFormat.format(tick * SECOND_MS);
+    const text = formatDateTime(tick * SECOND_MS, 'hour', timeZone);
     return spansSeveralDays && date !== dates[index - 1] ? `${text}\n${date}` : text;
   });
 }

@@ -8,7 +8,7 @@ import { isOffline, mightBeOffline } from '../features/offline';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { isRepeatedTap } from '../input/touch';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
@@ -50,7 +50,9 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
     onClose();
     if (!isTakeover || response.op !== 'shift' || response.closed === undefined) return;
     const isOff = response.closed.difference !== 0;
-    toast(<span className={isOff ? 'text-warn' : ''}>{describeCount(response.closed, { currency, messages })}</span>, { stays: isOff });
+    toast(<span className={isOff ? 'text-warn' : ''}>{describeCount(response.closed, { currency, region, messages })}</span>, {
+      stays: isOff,
+    });
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();

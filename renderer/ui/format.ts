@@ -1,35 +1,34 @@
+// The formats of `shared/i18n/formatters.ts`, for the site's region and the window's language.
+
 import { HOUR_MS } from '../../shared/constants';
 import type { EventTimes } from '../../shared/domain/eventTimes';
-import { formatPlainAmount, getCentsPerCurrencyUnit, getCurrencyFormatOptions } from '../../shared/domain/money';
-import { formatLongDate, getDateFormat, getNumberFormat } from '../../shared/i18n/formatters';
-import { messages } from '../messages';
-
-const numberFormat = (options: Intl.NumberFormatOptions) => getNumberFormat(messages.locale, options);
-const dateFormat = (options: Intl.DateTimeFormatOptions) => getDateFormat(messages.locale, options);
+import * as formatters from '../../shared/i18n/formatters';
+import { messages, region } from '../messages';
 
 /** Formats an amount in cents. `short` leaves out ".00", for buttons and chart axes. */
 export function formatMoney(cents: number, currency: string, short = false): string {
-  const centsInUnit = getCentsPerCurrencyUnit(currency);
-  const noDecimals = short && cents % centsInUnit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
-  return numberFormat({ ...getCurrencyFormatOptions(currency), ...noDecimals }).format(cents / centsInUnit);
+  return formatters.formatMoney(cents, { currency, region }, short);
 }
 
 /** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
 export function formatWrappableMoney(cents: number, currency: string, short = false): string {
-  return formatMoney(cents, currency, short).replaceAll('\u00a0', ' ');
+  // A space between two digits separates thousands.
+  return formatMoney(cents, currency, short).replace(/(?<!\d)\u00a0|\u00a0(?!\d)/g, ' ');
 }
 
 /** Like `formatMoney`, but returns the currency symbol, the digits and the separators as separate parts. */
-export function formatMoneyParts(cents: number, currency: string): Intl.NumberFormatPart[] {
-  return numberFormat(getCurrencyFormatOptions(currency)).formatToParts(cents / getCentsPerCurrencyUnit(currency));
+export function formatMoneyParts(cents: number, currency: string) {
+  return formatters.formatMoneyParts(cents, { currency, region });
 }
 
-/**
- * Formats an amount in cents the way a clerk would type it. For example, $12.50 becomes "12.50" in English and "12,50" in German, and ¥1250
- * becomes "1250".
- */
+/** Formats an amount in cents the way a clerk would type it: "12.50" in Canada, "12,50" in Germany, and "1250" for yen. */
 export function formatTypedAmount(cents: number, currency: string): string {
-  return formatPlainAmount(cents, currency).replace('.', decimalSeparator());
+  return formatters.formatTypedAmount(cents, { currency, region });
+}
+
+/** Parses a typed amount into cents, or returns null if it is invalid. */
+export function parseMoney(text: string, currency: string): number | null {
+  return formatters.parseMoney(text, { currency, region });
 }
 
 /** Returns a sample amount, such as "12.50", for hints that show how to type one. */
@@ -38,30 +37,28 @@ export function formatExampleAmount(currency: string): string {
 }
 
 export function decimalSeparator(): string {
-  return usesDecimalComma() ? ',' : '.';
-}
-
-/** Whether amounts are typed with a decimal comma in this language. */
-export function usesDecimalComma(): boolean {
-  return numberFormat({}).format(1.5).includes(',');
+  return formatters.getDecimalMark(region);
 }
 
 export function formatNumber(value: number): string {
-  return numberFormat({}).format(value);
+  return formatters.formatNumber(value, region);
+}
+
+/** Formats a moment in one of `DATE_STYLES`. */
+export function formatDateTime(at: formatters.Moment, style: formatters.DateStyle, timeZone: string): string {
+  return formatters.formatDateTime(at, style, { timeZone, region }, messages.languageCode);
 }
 
 /** Formats the date and hour of `from`. Adds the time zone if that hour occurs twice because daylight saving time ends. */
 export function formatHour(from: number, timeZone: string): string {
-  const options = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
-  const formatter = dateFormat(options);
-  const text = formatter.format(from);
-  const isAmbiguous = [from - HOUR_MS, from + HOUR_MS].some((other) => formatter.format(other) === text);
-  return isAmbiguous ? dateFormat({ ...options, timeZoneName: 'short' }).format(from) : text;
+  const text = formatDateTime(from, 'dayAndHour', timeZone);
+  const isAmbiguous = [from - HOUR_MS, from + HOUR_MS].some((other) => formatDateTime(other, 'dayAndHour', timeZone) === text);
+  return isAmbiguous ? formatDateTime(from, 'dayAndHourWithZone', timeZone) : text;
 }
 
 /** Formats a date with its year. `at` is in ms since 1970. */
 export function formatDate(at: number, timeZone: string): string {
-  return dateFormat({ timeZone, dateStyle: 'long' }).format(at);
+  return formatDateTime(at, 'longDate', timeZone);
 }
 
 /** An event's start in the site's time zone, split into the parts shown on the event's tile. */
@@ -74,32 +71,26 @@ export interface EventDate {
 }
 
 export function formatEventDate(starts: string, timeZone: string, now: Date, allDay?: true): EventDate {
-  const at = new Date(starts);
-  const formatYear = (date: Date) => dateFormat({ timeZone, year: 'numeric' }).format(date);
-  const formatShortMonth = (date: Date) => dateFormat({ timeZone, month: 'short' }).format(date);
-  const formatDay = (date: Date) => dateFormat({ timeZone, day: 'numeric' }).format(date);
-  const isToday = [formatDay, formatShortMonth, formatYear].every((part) => part(at) === part(now));
-  const weekdayAndTime = allDay
-    ? `${dateFormat({ timeZone, weekday: 'short' }).format(at)} · ${messages.events.tba}`
-    : dateFormat({ timeZone, ...(!isToday && { weekday: 'short' }), hour: 'numeric', minute: '2-digit' }).format(at);
+  const format = (style: formatters.DateStyle) => formatDateTime(starts, style, timeZone);
+  const isSame = (style: formatters.DateStyle) => format(style) === formatDateTime(now, style, timeZone);
+  const isToday = isSame('date');
+  const weekdayAndTime = allDay ? `${format('weekday')} · ${messages.events.tba}` : format(isToday ? 'time' : 'weekdayAndTime');
   return {
-    month: isToday ? messages.sales.periods.today : formatShortMonth(at),
-    day: formatDay(at),
-    weekdayAndTime: formatYear(at) === formatYear(now) ? weekdayAndTime : `${weekdayAndTime} ${formatYear(at)}`,
+    month: isToday ? messages.sales.periods.today : format('month'),
+    day: format('day'),
+    weekdayAndTime: isSame('year') ? weekdayAndTime : `${weekdayAndTime} ${format('year')}`,
   };
 }
 
 /** `formatLongDate` in the current language. */
 export function formatFullDate(isoTime: string, timeZone: string, allDay?: true): string {
-  return formatLongDate(isoTime, timeZone, messages, allDay);
+  return formatters.formatLongDate(isoTime, { timeZone, region }, messages, allDay);
 }
 
 /** Formats an event's start date and time in the short form used in lists. */
 export function formatEventStart({ starts, allDay }: EventTimes, timeZone: string): string {
   if (starts === undefined) return messages.sell.noDate;
-  const day = { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
-  const text = dateFormat(allDay ? day : { ...day, hour: 'numeric', minute: '2-digit' }).format(new Date(starts));
-  return allDay ? messages.events.withoutTime(text) : text;
+  return allDay ? messages.events.withoutTime(formatDateTime(starts, 'date', timeZone)) : formatDateTime(starts, 'dateAndTime', timeZone);
 }
 
 /** Says when an event takes place. A postponed event still has its old start, which must not pass for its date. */
@@ -109,34 +100,32 @@ export function describeEventDate(event: EventTimes, timeZone: string): string {
 
 /** Formats the day of an ISO 8601 time briefly, for example "Dec 28". */
 export function formatDayAndMonth(isoTime: string, timeZone: string): string {
-  return dateFormat({ timeZone, day: 'numeric', month: 'short' }).format(new Date(isoTime));
+  return formatDateTime(isoTime, 'dayAndMonth', timeZone);
 }
 
 /** Formats the month of an ISO 8601 time, with its year. */
 export function formatMonth(isoTime: string, timeZone: string): string {
-  return dateFormat({ timeZone, month: 'long', year: 'numeric' }).format(new Date(isoTime));
+  return formatDateTime(isoTime, 'monthAndYear', timeZone);
 }
 
 /** Returns the everyday name of a time zone, such as "Pacific Time". */
 export function formatTimeZone(timeZone: string): string {
-  const parts = dateFormat({ timeZone, timeZoneName: 'longGeneric' }).formatToParts();
-  return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone;
+  return formatters.nameTimeZone(timeZone, messages.languageCode);
 }
 
 export function formatTime(at: Date, timeZone: string): string {
-  return dateFormat({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
+  return formatDateTime(at, 'time', timeZone);
 }
 
 /** Formats `at` as a time of day, and adds the date if it is not on the same day as `now`. Both are in ms since 1970. */
 export function formatShortDateTime(at: number, timeZone: string, now: number): string {
-  const date = formatDate(at, timeZone) === formatDate(now, timeZone) ? {} : ({ day: 'numeric', month: 'short' } as const);
-  return dateFormat({ timeZone, ...date, hour: 'numeric', minute: '2-digit' }).format(at);
+  return formatDateTime(at, formatDate(at, timeZone) === formatDate(now, timeZone) ? 'time' : 'dayAndTime', timeZone);
 }
 
 /** Formats the range from `from` to `to` with dates and times, or only `from` if `to` is null. Both are in ms since 1970. */
 export function formatTimeRange(from: number, to: number | null, timeZone: string): string {
-  const format = dateFormat({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' });
-  return to === null ? format.format(from) : format.formatRange(from, to);
+  const start = formatDateTime(from, 'dayAndTime', timeZone);
+  return to === null ? start : `${start} – ${formatShortDateTime(to, timeZone, from)}`;
 }
 
 export function capitalize(text: string): string {
@@ -145,5 +134,5 @@ export function capitalize(text: string): string {
 
 /** Formats the day, month and time of `at`, including seconds. `at` is in ms since 1970. */
 export function formatTimestamp(at: number, timeZone: string): string {
-  return dateFormat({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit', second: '2-digit' }).format(at);
+  return formatDateTime(at, 'timestamp', timeZone);
 }

@@ -25,8 +25,8 @@ it("takes nothing from a site's folder but its name, locality and events: no uid
   const manager = { id: 'mia', name: 'Mia', pin: { cost: 14, salt: '1'.repeat(32), key: '2'.repeat(64) } };
   writeFileSync(resolve('site/site.json'), JSON.stringify({ ...site, manager }));
   const { template, output } = await prepareSite(resolve('site'), resolve('release'));
-  const { currency, timeZone, place, events } = site;
-  expect(JSON.parse(readFileSync(template, 'utf8'))).toEqual({ site: 'one', currency, timeZone, place, events, counter: {} });
+  const { currency, timeZone, region, place, events } = site;
+  expect(JSON.parse(readFileSync(template, 'utf8'))).toEqual({ site: 'one', currency, timeZone, region, place, events, counter: {} });
   expect(output).toBe(resolve('release/one'));
 });
 

@@ -46,6 +46,8 @@ export type NewSite = z.infer<typeof newSiteSchema>;
 export const siteTemplateSchema = z.object({
   site: siteIdSchema,
   ...venueSettingsSchema.shape,
+  /** Without it, the assistant guesses the region from the time zone. */
+  region: venueSettingsSchema.shape.region.optional(),
   place: venueSettingsSchema.shape.place.default(''),
   events: z.array(eventSchema).max(200).default([]),
   counter: counterSettingsSchema.partial().default({}),

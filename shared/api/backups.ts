@@ -33,6 +33,7 @@ export interface BackupSummary {
   readonly place: string;
   readonly uid: string;
   readonly timeZone: string;
+  readonly region: string;
   /** When the backup was written, in ms since 1970. For a data folder, this is the time of its last log entry. */
   readonly at: number;
   /**

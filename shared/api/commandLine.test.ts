@@ -2,17 +2,18 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changesState } from '../commands/index';
 import { LINE_WIDTH } from '../commands/typedText';
+import { VENUE_SETTINGS } from '../testing/venue';
 import { COMMAND_NAMES, COMMAND_OPTIONS, HELP_TEXT, parseLine, respondToHelp } from './commandLine';
 import { type Request, requestSchema } from './requests';
 
 function parseRequest(line: string): unknown {
-  const parsed = parseLine(line, 'USD');
+  const parsed = parseLine(line, VENUE_SETTINGS);
   if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message ?? 'empty'}`);
   return parsed.request;
 }
 
 function parseErrorMessage(line: string): string {
-  const parsed = parseLine(line, 'USD');
+  const parsed = parseLine(line, VENUE_SETTINGS);
   if (parsed === null || parsed.ok) throw new Error(`${line} is taken as ${JSON.stringify(parsed)}`);
   return parsed.message;
 }
@@ -250,7 +251,7 @@ describe('a correct line', () => {
   });
 
   it('an empty line has no request', () => {
-    for (const line of ['', ' ', '\t \r']) expect(parseLine(line, 'USD')).toBeNull();
+    for (const line of ['', ' ', '\t \r']) expect(parseLine(line, VENUE_SETTINGS)).toBeNull();
   });
 });
 
@@ -362,11 +363,11 @@ describe('a wrong line is refused, and the message says what would be right', ()
   });
 
   it('keeps the request id of a wrong line, if the id is valid', () => {
-    expect(parseLine('buy 0 --id mine', 'USD')).toMatchObject({ ok: false, op: 'buy', id: 'mine' });
-    expect(parseLine('add_kiosk x --id=mine', 'USD')).toMatchObject({ ok: false, op: 'add_kiosk', id: 'mine' });
-    expect(parseLine('cancel x/y --id mine', 'USD')).toMatchObject({ ok: false, op: 'cancel', id: 'mine' });
+    expect(parseLine('buy 0 --id mine', VENUE_SETTINGS)).toMatchObject({ ok: false, op: 'buy', id: 'mine' });
+    expect(parseLine('add_kiosk x --id=mine', VENUE_SETTINGS)).toMatchObject({ ok: false, op: 'add_kiosk', id: 'mine' });
+    expect(parseLine('cancel x/y --id mine', VENUE_SETTINGS)).toMatchObject({ ok: false, op: 'cancel', id: 'mine' });
     for (const line of ['buy 0', 'buy 0 --id', 'buy 0 --id a/b', 'show x y --id mine', 'verify x --id mine'])
-      expect(parseLine(line, 'USD')).not.toHaveProperty('id');
+      expect(parseLine(line, VENUE_SETTINGS)).not.toHaveProperty('id');
   });
 });
 
@@ -401,7 +402,7 @@ describe('any line', () => {
           fc.array(wordArbitrary, { maxLength: 8 }).map((words) => words.join(' ')),
         ),
         (line) => {
-          const parsed = parseLine(line, 'USD');
+          const parsed = parseLine(line, VENUE_SETTINGS);
           if (parsed === null) expect(line.trim()).toBe('');
           else if (parsed.ok) expect(requestSchema.parse(parsed.request)).toEqual(parsed.request);
           else {
@@ -418,7 +419,7 @@ describe('any line', () => {
 
 describe('help', () => {
   const explain = (line: string) => {
-    const parsed = parseLine(line, 'USD');
+    const parsed = parseLine(line, VENUE_SETTINGS);
     const response = respondToHelp(parsed?.ok && parsed.request.op === 'help' ? parsed.request.command : '');
     return response.ok ? (response as { text: string }).text : response.message;
   };
@@ -453,7 +454,7 @@ describe('help', () => {
     // Somebody who only wants to leave must not be told to kill the kiosk.
     ['quit', 'try help'],
   ])('%s: %s', (line, advice) => {
-    expect(parseLine(line, 'USD')).toMatchObject({ ok: false, message: expect.stringContaining(`; ${advice}`) });
+    expect(parseLine(line, VENUE_SETTINGS)).toMatchObject({ ok: false, message: expect.stringContaining(`; ${advice}`) });
   });
 
   it('suggests a command that is near the one asked about', () => {

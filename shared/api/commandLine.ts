@@ -3,6 +3,7 @@ import { COMMANDS, changesState } from '../commands/index';
 import { ParseError, REQUEST_OPTIONS, UnknownOptionError } from '../commands/parsing';
 import { breakLine, findClosestName, quote } from '../commands/typedText';
 import { requestIdSchema } from '../domain/ids';
+import type { MoneyFormat } from '../i18n/formatters';
 import type { Request } from './requests';
 import type { Response } from './responses';
 
@@ -62,10 +63,10 @@ export function respondToHelp(command: string | undefined): Response {
 
 /**
  * Parses one command as typed into the client or the console. Returns null if the line is blank.
- * @param currency the site's currency, in which amounts are given, or null if it is not known yet
- * @throws CurrencyRequiredError if the line has an amount and `currency` is null
+ * @param site the currency and region in which amounts are given, or null if they are not known yet
+ * @throws CurrencyRequiredError if the line has an amount and `site` is null
  */
-export function parseLine(line: string, currency: string | null): ParsedLine | null {
+export function parseLine(line: string, site: MoneyFormat | null): ParsedLine | null {
   const [op, ...words] = line.split(/\s+/).filter(Boolean);
   if (op === undefined) return null;
   if (words[0] === '--help') return { ok: true, request: { op: 'help', command: op } };
@@ -73,7 +74,7 @@ export function parseLine(line: string, currency: string | null): ParsedLine | n
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
     if (command?.parse === undefined) throw new ParseError(describeUnknownCommand(op));
     // Round-trip the request through JSON to remove undefined fields, so that omitted options leave no key behind.
-    return { ok: true, request: JSON.parse(JSON.stringify(command.parse(words, currency))) as Request };
+    return { ok: true, request: JSON.parse(JSON.stringify(command.parse(words, site))) as Request };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     const id = changesState(op) ? findRequestId(words) : undefined;

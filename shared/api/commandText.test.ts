@@ -3,7 +3,7 @@ import { CATALOGUES } from '../i18n';
 import { COMMAND_TEXTS, describeCommand, describePrintRun, describeResult } from './commandText';
 import type { CommandView, LoggedCommand, ResultView } from './log';
 
-const SITE = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [], messages: CATALOGUES.en };
+const SITE = { currency: 'EUR', timeZone: 'Europe/Berlin', region: 'IE', events: [], clerks: [], messages: CATALOGUES.en };
 const COMMON_FIELDS = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0 };
 type LoggedAction = Extract<CommandView, { action: unknown }>['action'];
 const CREATE_EVENT: LoggedAction = {
@@ -101,6 +101,7 @@ describe('the words for a command in the log', () => {
     // Intl puts a no-break space between the currency and the amount.
     const description = describeCommand({ ...COMMON_FIELDS, op: action.op, action } as CommandView, {
       ...SITE,
+      region: language === 'de' ? 'DE' : 'IE',
       messages: CATALOGUES[language],
     });
     expect(description.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(expected);

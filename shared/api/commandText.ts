@@ -5,7 +5,6 @@ import type { PackageAction } from '../commands/package';
 import type { OfflineSalesReport } from '../commands/settle';
 import type { ShiftAction } from '../commands/shift';
 import type { EventState } from '../domain/events';
-import { formatMoney } from '../domain/money';
 import { groupByPackage } from '../domain/packages';
 import type { TicketNumbers } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
@@ -13,7 +12,7 @@ import type { DrawerCount } from '../domain/shifts';
 import type { CategorySpec } from '../domain/site';
 import { computeTakings, type Takings } from '../domain/takings';
 import type { Catalogue } from '../i18n/catalogue';
-import { formatLongDate, getDateFormat } from '../i18n/formatters';
+import { formatDateTime, formatLongDate, formatMoney, type MoneyFormat, nameCode, type SiteFormat } from '../i18n/formatters';
 import { describeReconciliationNote } from '../i18n/reserveText';
 import { formatLineAmount } from '../i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges, formatZNumber } from '../i18n/ticketText';
@@ -21,9 +20,7 @@ import type { CommandView, LoggedCommand, ResultView } from './log';
 import { findLineNames, findName, formatSoldItems, groupByEvent, listPackageCounts, spansSeveralEvents } from './orderText';
 
 /** The site data and the texts that are needed to describe a command. */
-export interface SiteContext {
-  readonly currency: string;
-  readonly timeZone: string;
+export interface SiteContext extends SiteFormat {
   readonly messages: Catalogue;
   readonly clerks: readonly { readonly id: string; readonly name: string }[];
   readonly events: readonly EventState[];
@@ -39,8 +36,6 @@ interface CommandText<O extends Op> {
   readonly formatCommand: (command: CommandView<O>, texts: Texts, site: SiteContext) => string;
   readonly formatResult?: (result: ResultView<O>, texts: Texts, site: SiteContext, command: CommandView<O>) => string;
 }
-
-const money = (cents: number, site: Pick<SiteContext, 'currency' | 'messages'>) => formatMoney(cents, site.currency, site.messages.locale);
 
 /** The formatters for all commands. To add a command, add an entry here and add its texts to each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
@@ -110,8 +105,14 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   'reset-code': { formatCommand: (_command, texts) => texts.resetCode },
   update: { formatCommand: (command, texts) => joinParts(texts.update[command.step], command.package ?? false) },
   site: {
-    formatCommand: ({ place, timeZone }, texts) =>
-      texts.siteChanged(joinParts(place !== undefined && texts.name(place), timeZone ?? false)),
+    formatCommand: ({ place, timeZone, region }, texts, { messages }) =>
+      texts.siteChanged(
+        joinParts(
+          place !== undefined && texts.name(place),
+          timeZone ?? false,
+          region !== undefined && nameCode('region', region, messages.languageCode),
+        ),
+      ),
   },
   shift: {
     formatCommand: ({ action }, texts, site) => describeShiftAction(action.action, texts, site),
@@ -198,8 +199,8 @@ export function describePayment({ total, payment }: Pick<ResultView<'payment'>, 
 
 function describeTakings({ cash, card }: Takings, site: SiteContext): string {
   const { commands, payment } = site.messages;
-  const parts = [cash > 0 && commands.inCash(money(cash, site)), card > 0 && payment.charge(money(card, site))];
-  return parts.filter(Boolean).join(' + ') || money(0, site);
+  const parts = [cash > 0 && commands.inCash(formatMoney(cash, site)), card > 0 && payment.charge(formatMoney(card, site))];
+  return parts.filter(Boolean).join(' + ') || formatMoney(0, site);
 }
 
 /** Summarizes the first printing of a sale's tickets (its `print` and `confirm` commands) as one log row. `commands` must not be empty. */
@@ -220,9 +221,9 @@ export function describePrintRun(commands: readonly LoggedCommand[], site: SiteC
 }
 
 /** Describes the outcome of counting a drawer, for example "Z report 3 · Difference $5.00 short". */
-export function describeCount(count: DrawerCount, site: Pick<SiteContext, 'currency' | 'messages'>): string {
+export function describeCount(count: DrawerCount, site: MoneyFormat & Pick<SiteContext, 'messages'>): string {
   const { messages } = site;
-  const amount = formatLineAmount({ cents: count.difference, isDifference: true }, messages, (cents) => money(cents, site));
+  const amount = formatLineAmount({ cents: count.difference, isDifference: true }, messages, (cents) => formatMoney(cents, site));
   return `${messages.shift.z(formatZNumber(count))} · ${messages.shift.difference} ${amount}`;
 }
 
@@ -283,8 +284,8 @@ function describeOfflineSalesReport(
   const sold = events.map((items) => ({ event: items[0]!.event, tickets: items.flatMap(({ tickets }) => tickets) }));
   const numbers = sold.length === 1 ? formatItemNumbers(sold, texts) : formatReserve(sold, site);
   return joinParts(
-    sales.length === 0 ? reported : `${reported}, ${numbers}, ${money(total, site)}`,
-    ...notes.map((note) => site.messages.formatMessage(describeReconciliationNote(note, site.timeZone))),
+    sales.length === 0 ? reported : `${reported}, ${numbers}, ${formatMoney(total, site)}`,
+    ...notes.map((note) => site.messages.formatMessage(describeReconciliationNote(note, site))),
     describeUnsoldNumbers(freed, [], texts, site),
   );
 }
@@ -297,9 +298,8 @@ function describePrintResult(result: ResultView<'print'>, { receipt }: CommandVi
 
 function describeEventAction(action: EventAction, texts: Texts, site: SiteContext): string {
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, site);
-  const dateText = (time: string | null, allDay?: true) =>
-    time === null ? null : formatLongDate(time, site.timeZone, site.messages, allDay);
-  const priceText = (name: string, price: number) => `${name} ${price === 0 ? site.messages.sell.free : money(price, site)}`;
+  const dateText = (time: string | null, allDay?: true) => (time === null ? null : formatLongDate(time, site, site.messages, allDay));
+  const priceText = (name: string, price: number) => `${name} ${price === 0 ? site.messages.sell.free : formatMoney(price, site)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
     categories
       .map(({ name, price, quota, checkId, comp }) => {
@@ -356,7 +356,7 @@ function describePackageAction(action: PackageAction, texts: Texts, site: SiteCo
   const { packages, sell, openSales } = site.messages;
   const details = joinParts(
     name !== undefined && texts.name(name),
-    price !== undefined && money(price, site),
+    price !== undefined && formatMoney(price, site),
     tickets.length > 0 && openSales.what(tickets.map(({ category, n }) => sell.order(n, category))),
     events ? events.map((event) => eventName(event, site)).join(', ') : (kind === 'create' || events === null) && packages.forAnyEvent,
   );
@@ -381,15 +381,15 @@ function describeClerkAction(
 function describeShiftAction(action: ShiftAction, texts: Texts, site: SiteContext): string {
   switch (action.kind) {
     case 'open':
-      return texts.shiftOpened(money(action.float, site));
+      return texts.shiftOpened(formatMoney(action.float, site));
     case 'float':
-      return texts.floatCorrected(money(action.float, site));
+      return texts.floatCorrected(formatMoney(action.float, site));
     case 'close':
-      return texts.shiftClosed(action.shift, money(action.counted, site));
+      return texts.shiftClosed(action.shift, formatMoney(action.counted, site));
     case 'in':
-      return texts.paidIn(money(action.cents, site), action.reason);
+      return texts.paidIn(formatMoney(action.cents, site), action.reason);
     case 'out':
-      return texts.paidOut(money(action.cents, site), action.reason);
+      return texts.paidOut(formatMoney(action.cents, site), action.reason);
   }
 }
 
@@ -397,8 +397,7 @@ function describeHoldAction(action: HoldAction, texts: Texts, site: SiteContext)
   if (action.kind === 'release') return texts.release(action.hold);
   const subject = `${site.messages.common.tickets(action.n)}, ${eventName(action.event, site)}`;
   const describe = action.replaces === undefined ? texts.hold : texts.holdChanged;
-  const options = { timeZone: site.timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' } as const;
-  return describe(subject, action.for, getDateFormat(site.messages.locale, options).format(Date.parse(action.until)));
+  return describe(subject, action.for, formatDateTime(action.until, 'dayAndTime', site, site.messages.languageCode));
 }
 
 function joinParts(...parts: readonly (string | false)[]): string {

@@ -16,6 +16,7 @@ import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/rese
 import type { NamedSale, ReplacementView, SoldItem } from '../domain/sales';
 import type { PaymentCorrection } from '../domain/shifts';
 import type { UpdateView } from '../domain/updates';
+import type { SiteFormat } from '../i18n/formatters';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { KioskReport } from './kioskReport';
 import type { LogEntryView } from './log';
@@ -99,7 +100,7 @@ export interface PendingRequestView {
 export interface KioskView {
   readonly version: number;
   readonly kiosk: { readonly id: KioskId; readonly name: string };
-  readonly site: { readonly id: string; readonly place: string; readonly currency: string; readonly timeZone: string };
+  readonly site: { readonly id: string; readonly place: string } & SiteFormat;
   readonly connection: ConnectionState;
   /** A sentence that explains why the kiosk can't sell, or null if it can. */
   readonly reason: string | null;
@@ -258,8 +259,8 @@ export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; re
 
 /** The interface through which the command-line client's requests reach a running kiosk. `Requests` implements it. */
 export interface KioskService {
-  /** The currency of all amounts. */
-  readonly currency: string;
+  /** How the site writes amounts and times. */
+  readonly format: SiteFormat;
   /** How many times longer the kiosk's time limits last. It is 1, except in the demo's slow motion. */
   readonly slowdown: number;
   /** Returns the name of an event, or its id if there is no such event. */

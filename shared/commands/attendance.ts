@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Attendance, KindAttendance } from '../domain/attendance';
-import { formatClockTime } from '../domain/day';
 import { nameIdSchema } from '../domain/site';
+import { formatClockTime, type TimeFormat } from '../i18n/formatters';
 import type { CommandDefinition } from './definition';
 import { parseEventId, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 
@@ -29,15 +29,15 @@ export const attendance = {
     rejectExtraWords(extra, 'attendance takes one event');
     return { op: 'attendance', event: parseOptional(event, parseEventId) };
   },
-  formatResponse: (response: AttendanceResponse) =>
-    response.attendance.flatMap((day) => formatAttendance(day, response)).join('\n') || 'nobody has come yet',
+  formatResponse: (response: AttendanceResponse, site) =>
+    response.attendance.flatMap((day) => formatAttendance(day, response, site)).join('\n') || 'nobody has come yet',
 } as const satisfies CommandDefinition;
 
-function formatAttendance(day: Attendance, { attendance: days, timeZone }: AttendanceResponse): string[] {
+function formatAttendance(day: Attendance, { attendance: days }: AttendanceResponse, site: TimeFormat): string[] {
   const { name, earlierDay, admitted, inside, kinds, gates, quarters } = day;
   const details = [
     ...gates.map((gate) => `  kiosk ${gate.kiosk}, ${gate.name}: ${gate.admitted}`),
-    ...quarters.map((quarter) => `  from ${formatClockTime(quarter.from, timeZone)}: ${quarter.admitted}`),
+    ...quarters.map((quarter) => `  from ${formatClockTime(quarter.from, site)}: ${quarter.admitted}`),
   ];
   return [
     `${name}: ${admitted} admitted${earlierDay === undefined ? `, ${inside} inside` : ' before its tickets were made valid again'}`,

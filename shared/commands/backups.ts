@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { formatClockTime } from '../i18n/formatters';
 import { type LocalizedMessage, toEnglish } from '../i18n/messages';
 import type { CommandDefinition } from './definition';
 
@@ -24,9 +25,9 @@ export const backups = {
   requestSchema,
   help: [{ usage: 'backups [folder]', description: "this kiosk's automatic backups; a folder's full path makes it their target" }],
   parse: (words): z.infer<typeof requestSchema> => ({ op: 'backups', target: words.join(' ') || undefined }),
-  formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState): string {
+  formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState, site): string {
     if (target === null) return 'this kiosk makes no backups: give the full path of a folder or a stick';
-    const lastGood = lastGoodAt === null ? 'none' : new Date(lastGoodAt).toISOString();
+    const lastGood = lastGoodAt === null ? 'none' : formatClockTime(lastGoodAt, site);
     const failure = error === null ? '' : `\nthe last attempt failed: ${toEnglish(error)}`;
     return `backups go to ${target}; last good one: ${lastGood}${isRunning ? '; one is being made' : ''}${failure}`;
   },

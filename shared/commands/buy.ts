@@ -2,13 +2,13 @@ import { z } from 'zod';
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
 import { customerNameSchema } from '../domain/events';
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
-import { formatMoney } from '../domain/money';
 import type { SoldPackage } from '../domain/packageSpec';
 import { PACKAGE_PREFIX, toPackageId } from '../domain/packages';
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
 import type { TicketNumbers } from '../domain/reserves';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
+import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
@@ -138,7 +138,7 @@ export const buy = {
     },
     { usage: 'buy ... [--hold HOLD] [--guest NAME]', description: 'sell held tickets, or comps; NAME takes the rest of the line' },
   ],
-  parse(words, currency): BuyRequest {
+  parse(words, site): BuyRequest {
     const { before, text: guest } = splitFreeText(words, 'guest', CUSTOMER_NAME_LENGTH_MAX);
     const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'pay', 'given', 'expects', 'hold']);
     const lines: string[][] = [[]];
@@ -152,8 +152,8 @@ export const buy = {
     const packages = parsedLines.filter(isPackageOrder);
     const ticketCount = countTickets(items);
     if (ticketCount > MAX_TICKETS_PER_BUY) throw new ParseError(formatTooManyTickets(String(ticketCount)));
-    const payment = parsePayment(options, currency);
-    const expects = parseOptional(options.get('expects'), (text) => parseAmount(text, '--expects', currency));
+    const payment = parsePayment(options, site);
+    const expects = parseOptional(options.get('expects'), (text) => parseAmount(text, '--expects', site));
     return {
       op: 'buy',
       items,
@@ -165,12 +165,12 @@ export const buy = {
       ...parseRequestOptions(options),
     };
   },
-  formatResponse(response: BuyResponse, currency, nameEvent): string {
+  formatResponse(response: BuyResponse, site, nameEvent): string {
     const { items, packages = [], sale, total, payment, remaining, event, unreported, voided } = response;
     const packagesText = packages.length === 0 ? '' : `${packages.map(({ name }) => name).join(' + ')}: `;
     const groups = groupByEvent(items);
     const sold = groups.map((group) => `${formatTickets(group.tickets)} for ${nameEvent(group.event)}`).join(' + ');
-    const paid = `${formatMoney(total, currency)}${formatPayment(payment, total, currency)}`;
+    const paid = `${formatMoney(total, site)}${formatPayment(payment, total, site)}`;
     const left = `${remaining} left${groups.length > 1 ? ` for ${nameEvent(event)}` : ''}${unreported ? " in this kiosk's reserve" : ''}`;
     return `sold ${packagesText}${sold}, ${paid} (sale ${formatId(sale)}); ${voided ? 'it has been refunded since' : left}`;
   },
@@ -239,21 +239,19 @@ function parseEventCategory(text: string) {
   return { event: parseEventId(event), category: parseOptional(category, parseCategoryId) };
 }
 
-function parsePayment(options: Options, currency: string | null): Payment | undefined {
-  const payment = parseOptional(options.get('pay'), (text) => parsePaymentKind(text, currency));
+function parsePayment(options: Options, site: MoneyFormat | null): Payment | undefined {
+  const payment = parseOptional(options.get('pay'), (text) => parsePaymentKind(text, site));
   const given = options.get('given');
   if (given === undefined) return payment;
   if (payment !== undefined && payment.kind !== 'cash')
     throw new ParseError(`--given is for cash; leave it out, or --pay ${options.get('pay')}`);
-  return { kind: 'cash', given: parseAmount(given, '--given', currency) };
+  return { kind: 'cash', given: parseAmount(given, '--given', site) };
 }
 
 /** Describes a payment as a suffix for a line of text. Returns an empty string if the exact amount was paid in cash. */
-export function formatPayment({ kind, given, change, rounding }: PaymentDetails, total: number, currency: string): string {
+export function formatPayment({ kind, given, change, rounding }: PaymentDetails, total: number, site: MoneyFormat): string {
   if (kind === 'card') return ' by card';
-  if (kind === 'split') return ` (${formatMoney(given, currency)} in cash, ${formatMoney(total - given, currency)} by card)`;
-  const roundedCashText = rounding === 0 ? '' : `, in cash ${formatMoney(given - change, currency)}`;
-  return change === 0
-    ? roundedCashText
-    : `${roundedCashText} (${formatMoney(given, currency)} given, ${formatMoney(change, currency)} back)`;
+  if (kind === 'split') return ` (${formatMoney(given, site)} in cash, ${formatMoney(total - given, site)} by card)`;
+  const roundedCashText = rounding === 0 ? '' : `, in cash ${formatMoney(given - change, site)}`;
+  return change === 0 ? roundedCashText : `${roundedCashText} (${formatMoney(given, site)} given, ${formatMoney(change, site)} back)`;
 }

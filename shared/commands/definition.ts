@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import type { Slot } from '../ballot';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
+import type { MoneyFormat, SiteFormat } from '../i18n/formatters';
 import type { RefusalPhrase } from '../i18n/messages';
 
 /**
@@ -35,9 +36,9 @@ export interface CommandDefinition {
    * Parses the command's arguments into a request. Optional fields may be undefined; `parseLine` removes them.
    * @throws ParseError if the arguments are invalid
    */
-  readonly parse?: (words: readonly string[], currency: string | null) => object;
+  readonly parse?: (words: readonly string[], site: MoneyFormat | null) => object;
   /** Formats a successful response for people. Ids of sales, holds and reserves go through `formatId`, and request ids are left out. */
-  readonly formatResponse: (response: never, currency: string, nameEvent: NameEvent) => string;
+  readonly formatResponse: (response: never, site: SiteFormat, nameEvent: NameEvent) => string;
 }
 
 /** Returns the name of the event with this id, or the id if the name is not known. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT } from '../constants';
 import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
+import type { MoneyFormat } from '../i18n/formatters';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import {
@@ -110,7 +111,7 @@ export const event = {
       description: 'the home games of an .ics calendar; --moves: also new times; --all: also other games',
     },
   ],
-  parse([kind, ...words], currency): EventRequest {
+  parse([kind, ...words], site): EventRequest {
     // The command-line client handles `import` before calling this parser, because the client reads the file itself.
     if (kind === 'import') throw new ParseError('in the window, import a calendar under Events');
     const hasDetails = kind === 'create' || kind === 'change';
@@ -121,7 +122,7 @@ export const event = {
     const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
     const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...(hasDetails ? DETAIL_OPTIONS : [])]);
     const id = parseEventId(requireOneArgument(positional, `say which event: event ${kind} <id>`));
-    const action = hasDetails ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
+    const action = hasDetails ? parseEventDetails(kind, id, text, options, site) : { kind, event: id };
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
   formatResponse: ({ event: id }: ResponseTo<EventResult>) => `event ${id}: done`,
@@ -141,7 +142,7 @@ function parseEventDetails(
   id: string,
   name: string | undefined,
   options: Options,
-  currency: string | null,
+  site: MoneyFormat | null,
 ): EventAction {
   const quotas = options.get('quota')?.split(',').map(parseQuota);
   const idChecks = parseOptional(options.get('check-id'), (text) => (text === 'none' ? [] : text.split(',').map(parseCategoryId)));
@@ -155,11 +156,11 @@ function parseEventDetails(
       throw new ParseError(
         'say what is to be changed: --capacity, --price, --quota, --check-id, --starts, --ends, --sales-end, --reentry, --keep or --name',
       );
-    const prices = parseOptional(pricesText, (text) => parsePrices(text, currency));
+    const prices = parseOptional(pricesText, (text) => parsePrices(text, site));
     return { kind, event: id, name, capacity, prices, quotas, idChecks, ...timeChanges, reentry, keep };
   }
   if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
-  const prices = pricesText === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(pricesText, currency);
+  const prices = pricesText === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(pricesText, site);
   for (const [option, ids = []] of Object.entries({ quota: quotas?.map(({ category }) => category), 'check-id': idChecks })) {
     const unpriced = ids.find((category) => !prices.some((entry) => entry.category === category));
     if (unpriced !== undefined) throw new ParseError(`--${option} names the category ${unpriced}, but --price does not`);
@@ -185,13 +186,13 @@ function parseReentry(text: string): boolean {
   return text === 'yes';
 }
 
-function parsePrices(text: string, currency: string | null): { category: string; price: number }[] {
+function parsePrices(text: string, site: MoneyFormat | null): { category: string; price: number }[] {
   // Split only at commas that are followed by `category=`. Any other comma is a decimal comma, as in adult=12,50.
   return text.split(/,(?=[^,=]*=)/).map((pair) => {
     const [category = '', price, ...extra] = pair.split('=');
     if (price === undefined || extra.length > 0)
       throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12,child=5, not ${quote(pair)}`);
-    return { category: parseCategoryId(category), price: parseAmount(price, `the price of ${category}`, currency) };
+    return { category: parseCategoryId(category), price: parseAmount(price, `the price of ${category}`, site) };
   });
 }
 

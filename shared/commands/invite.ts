@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
-import { formatMoney } from '../domain/money';
+import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { requestFields } from './fields';
@@ -111,9 +111,9 @@ export const invite = {
     rejectExtraWords(before.slice(noVote ? 1 : 0), 'use invite [--no-vote] [--name NAME], or invite cancel, show, accept or decline');
     return { op: 'invite', name, ...(noVote && { noVote }) };
   },
-  formatResponse(response: InviteResponse, currency: string): string {
-    if ('invitation' in response) return formatInvitation(response.invitation, currency);
-    return formatInvitation('cancelled' in response ? { state: 'none' } : { state: 'open', ...response }, currency);
+  formatResponse(response: InviteResponse, site: MoneyFormat): string {
+    if ('invitation' in response) return formatInvitation(response.invitation, site);
+    return formatInvitation('cancelled' in response ? { state: 'none' } : { state: 'open', ...response }, site);
   },
 } as const satisfies CommandDefinition;
 
@@ -124,11 +124,11 @@ const HAND_IN_OUTCOMES: Record<StartedOver['handIn'], string> = {
   stolen: 'it was marked as stolen, and has handed in nothing',
 };
 
-function formatLost({ sales, cents, events }: HandInSummary['lost'], currency: string): string {
-  return `sales for events that this site lacks (${events.join(', ')}): ${sales}, for ${formatMoney(cents, currency)}`;
+function formatLost({ sales, cents, events }: HandInSummary['lost'], site: MoneyFormat): string {
+  return `sales for events that this site lacks (${events.join(', ')}): ${sales}, for ${formatMoney(cents, site)}`;
 }
 
-function formatInvitation(view: InvitationView, currency: string): string {
+function formatInvitation(view: InvitationView, site: MoneyFormat): string {
   switch (view.state) {
     case 'open':
       return `code ${view.code}, address ${view.addresses.join(' or ')}; it works once, within ten minutes`;
@@ -137,11 +137,11 @@ function formatInvitation(view: InvitationView, currency: string): string {
       if (asking === null) return `kiosk ${kiosk} is starting over`;
       return [
         `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
-        `sales: ${asking.sales}, for ${formatMoney(asking.cents, currency)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
+        `sales: ${asking.sales}, for ${formatMoney(asking.cents, site)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
         ...asking.stolen.map((other) => `that kiosk ${other} was stolen`),
         ...(asking.lost.sales === 0
           ? []
-          : [`${formatLost(asking.lost, currency)}; create these events before you accept, or their sales are not entered`]),
+          : [`${formatLost(asking.lost, site)}; create these events before you accept, or their sales are not entered`]),
         'invite accept enters them; invite decline lets it start over without them, and its tickets stay unknown here',
       ].join('\n');
     }
@@ -153,11 +153,11 @@ function formatInvitation(view: InvitationView, currency: string): string {
         `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${distrusted && handIn === 'none' ? 'nothing was entered' : HAND_IN_OUTCOMES[handIn]}`,
         ...(lost === undefined
           ? []
-          : [`not entered: ${formatLost(lost, currency)}; create these events, and import its old data before you sell for them`]),
+          : [`not entered: ${formatLost(lost, site)}; create these events, and import its old data before you sell for them`]),
         ...(distrusted === undefined
           ? []
           : [
-              `its log differs, and was not entered, because a revoked kiosk may have forged it${distrusted.sales === 0 ? '' : ` (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, currency)})`}; only if it was a clone that sold by itself, import its old data`,
+              `its log differs, and was not entered, because a revoked kiosk may have forged it${distrusted.sales === 0 ? '' : ` (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, site)})`}; only if it was a clone that sold by itself, import its old data`,
             ]),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...lastSold.map(({ reserve, event, upTo }) => `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}`),

@@ -71,7 +71,7 @@ export const ticketPackage = {
     },
     { usage: 'package withdraw <id>', description: 'stop selling it; its tickets stay valid' },
   ],
-  parse([kind, ...words], currency): PackageRequest {
+  parse([kind, ...words], site): PackageRequest {
     if (kind !== 'create' && kind !== 'change' && kind !== 'withdraw')
       throw new ParseError(`say create, change or withdraw${formatUnexpectedWord(kind)}`);
     const isWithdrawal = kind === 'withdraw';
@@ -80,7 +80,7 @@ export const ticketPackage = {
     const packageId = parseNameId(requireOneArgument(positional, `say which package: package ${kind} <id>`), 'package');
     const terms = {
       name: text,
-      price: parseOptional(options.get('price'), (amount) => parseAmount(amount, '--price', currency)),
+      price: parseOptional(options.get('price'), (amount) => parseAmount(amount, '--price', site)),
       tickets: options.get('tickets')?.split(',').map(parseTickets),
       events: parseOptional(options.get('events'), (ids) => (ids === 'any' ? null : ids.split(',').map(parseEventId))),
     };

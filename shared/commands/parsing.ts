@@ -1,9 +1,10 @@
 import { kioskIdSchema } from '../ballot';
 import { MAX_CAPACITY } from '../constants';
 import { CLERK_LENGTH_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
-import { formatPlainAmount, parseMoney } from '../domain/money';
+import { formatPlainAmount } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
+import { type MoneyFormat, parseMoney } from '../i18n/formatters';
 import { parseId } from '../i18n/ticketText';
 import { MAX_TIMEOUT_MS } from './fields';
 import { parseDigits, quote } from './typedText';
@@ -127,22 +128,22 @@ export class CurrencyRequiredError extends Error {}
 /**
  * Parses an amount of money into cents. `label` names the amount in the error message.
  * @throws ParseError if the amount is invalid
- * @throws CurrencyRequiredError if `currency` is null
+ * @throws CurrencyRequiredError if `site` is null
  */
-export function parseAmount(text: string, label: string, currency: string | null): number {
-  if (currency === null) throw new CurrencyRequiredError();
-  const amount = centsSchema.safeParse(parseMoney(text, currency));
+export function parseAmount(text: string, label: string, site: MoneyFormat | null): number {
+  if (site === null) throw new CurrencyRequiredError();
+  const amount = centsSchema.safeParse(parseMoney(text, site));
   if (amount.success) return amount.data;
-  const [max, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => formatPlainAmount(cents, currency));
+  const [max, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => formatPlainAmount(cents, site.currency));
   throw new ParseError(`${label} is an amount up to ${max}, for example ${example}, not ${quote(text)}`);
 }
 
 const SIMPLE_PAYMENT_KINDS = ['cash', 'card', 'free'] as const;
 
 /** Parses `cash`, `card`, `free`, or a split payment such as `cash=10,card`. @throws ParseError for any other text */
-export function parsePaymentKind(text: string, currency: string | null): Payment {
+export function parsePaymentKind(text: string, site: MoneyFormat | null): Payment {
   const [, cashPart] = /^cash=(.*),card$/.exec(text) ?? [];
-  if (cashPart !== undefined) return { kind: 'split', cash: parseAmount(cashPart, 'the part in cash', currency) };
+  if (cashPart !== undefined) return { kind: 'split', cash: parseAmount(cashPart, 'the part in cash', site) };
   const kind = SIMPLE_PAYMENT_KINDS.find((candidate) => candidate === text);
   if (kind === undefined) throw new ParseError(`a payment is ${SIMPLE_PAYMENT_KINDS.join(', ')} or cash=MONEY,card, not ${quote(text)}`);
   return { kind };

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { formatMoney } from '../domain/money';
 import { type PaymentDetails, paymentSchema } from '../domain/payment';
+import { formatMoney } from '../i18n/formatters';
 import { formatId } from '../i18n/ticketText';
 import { formatPayment } from './buy';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -28,15 +28,15 @@ export const payment = {
   requestSchema,
   commandSchema,
   help: [{ usage: 'payment <sale> cash|card|cash=MONEY,card', description: 'correct how a sale was paid, until its shift is closed' }],
-  parse(words, currency): PaymentRequest {
+  parse(words, site): PaymentRequest {
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     const [sale, kind, ...extra] = positional;
     if (sale === undefined || kind === undefined || extra.length > 0)
       throw new ParseError('say which sale, and how it was paid: payment <sale> cash|card, for example payment 12-1 card');
-    return { op: 'payment', sale: parseSaleId(sale), payment: parsePaymentKind(kind, currency), ...parseRequestOptions(options) };
+    return { op: 'payment', sale: parseSaleId(sale), payment: parsePaymentKind(kind, site), ...parseRequestOptions(options) };
   },
-  formatResponse: ({ sale, total, payment: paid }: ResponseTo<PaymentResult>, currency) =>
-    `sale ${formatId(sale)}: ${formatMoney(total, currency)}${formatPayment(paid, total, currency) || ' in cash'}`,
+  formatResponse: ({ sale, total, payment: paid }: ResponseTo<PaymentResult>, site) =>
+    `sale ${formatId(sale)}: ${formatMoney(total, site)}${formatPayment(paid, total, site) || ' in cash'}`,
   logView: defineLogView({
     command: ({ sale }: PaymentCommand) => ({ sale }),
     result: ({ sale, total, payment }: PaymentResult) => ({ sale, total, payment }),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { formatMoney, type PaymentKind } from '../domain/money';
+import type { PaymentKind } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
+import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { parseEventId, parseOptional, rejectExtraWords, splitOptions } from './parsing';
@@ -43,17 +44,17 @@ export const refunds = {
     rejectExtraWords(extra, 'refunds takes one event');
     return { op: 'refunds', event: parseOptional(event, parseEventId) };
   },
-  formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, currency: string): string {
+  formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, site: MoneyFormat): string {
     if (sales === 0) return 'nothing is left to refund';
     const lines = due.map(
       (refund) =>
-        `void ${formatId(refund.sale)} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${formatMoney(refund.total, currency)} ${refund.payment}`,
+        `void ${formatId(refund.sale)} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${formatMoney(refund.total, site)} ${refund.payment}`,
     );
     const omittedCount = sales - due.length;
     return [
       ...lines,
       ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
-      `left to refund: ${sales} sales, ${tickets} tickets, ${formatMoney(total, currency)}; ${formatMoney(cash, currency)} of it in cash`,
+      `left to refund: ${sales} sales, ${tickets} tickets, ${formatMoney(total, site)}; ${formatMoney(cash, site)} of it in cash`,
     ].join('\n');
   },
 } as const satisfies CommandDefinition;

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../constants';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
-import { formatMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { DrawerCount } from '../domain/shifts';
+import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatZNumber } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, offlineFields, requestFields } from './fields';
@@ -71,28 +71,28 @@ export const shift = {
     { usage: 'shift close <money> [--shift N]', description: 'the cash was counted: the Z report' },
     { usage: 'shift in|out <money> [--shift N] --reason TEXT', description: 'cash put into the drawer, or taken out' },
   ],
-  parse([kind, ...words], currency): ShiftRequest {
+  parse([kind, ...words], site): ShiftRequest {
     const { before, text: reason } = splitFreeText(words, 'reason', REASON_LENGTH_MAX);
     switch (kind) {
       case 'open': {
         const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-        const float = parseCash(positional, 'say how much cash is in the drawer: shift open <money>', currency);
+        const float = parseCash(positional, 'say how much cash is in the drawer: shift open <money>', site);
         return { op: 'shift', action: { kind, float }, ...parseRequestOptions(options) };
       }
       case 'float': {
         const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
-        const float = parseCash(positional, 'say how much cash was in the drawer at the start: shift float <money>', currency);
+        const float = parseCash(positional, 'say how much cash was in the drawer at the start: shift float <money>', site);
         return { op: 'shift', action: { kind, shift: parseShiftNumber(options), float }, ...parseRequestOptions(options) };
       }
       case 'close': {
         const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
-        const counted = parseCash(positional, 'say how much cash was counted: shift close <money>', currency);
+        const counted = parseCash(positional, 'say how much cash was counted: shift close <money>', site);
         return { op: 'shift', action: { kind, shift: parseShiftNumber(options), counted }, ...parseRequestOptions(options) };
       }
       case 'in':
       case 'out': {
         const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'shift']);
-        const cents = parseCash(positional, `say how much: shift ${kind} <money> --reason TEXT`, currency);
+        const cents = parseCash(positional, `say how much: shift ${kind} <money> --reason TEXT`, site);
         if (cents === 0) throw new ParseError('the amount must not be 0');
         if (reason === undefined) throw new ParseError('say why: --reason TEXT');
         return { op: 'shift', action: { kind, shift: parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
@@ -101,9 +101,9 @@ export const shift = {
         throw new ParseError(`say what to do with the drawer: shift open|float|close|in|out <money>${formatUnexpectedWord(kind)}`);
     }
   },
-  formatResponse({ shift: number, expected, closed }: ShiftResponse, currency) {
-    const openText = expected === undefined ? 'done' : `${formatMoney(expected, currency)} in the drawer`;
-    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : formatDrawerCount(closed, currency)}`;
+  formatResponse({ shift: number, expected, closed }: ShiftResponse, site) {
+    const openText = expected === undefined ? 'done' : `${formatMoney(expected, site)} in the drawer`;
+    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : formatDrawerCount(closed, site)}`;
   },
   logView: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
@@ -111,16 +111,16 @@ export const shift = {
   }),
 } as const satisfies LoggedDefinition;
 
-function parseCash(positional: readonly string[], usage: string, currency: string | null): number {
-  return parseAmount(requireOneArgument(positional, usage), 'that', currency);
+function parseCash(positional: readonly string[], usage: string, site: MoneyFormat | null): number {
+  return parseAmount(requireOneArgument(positional, usage), 'that', site);
 }
 
 function parseShiftNumber(options: Options): number | undefined {
   return parseIntegerOption(options, 'shift', 1, SHIFT_NUMBER_MAX);
 }
 
-function formatDrawerCount(count: DrawerCount, currency: string): string {
+function formatDrawerCount(count: DrawerCount, site: MoneyFormat): string {
   const { expected, counted, difference } = count;
-  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatMoney(cents, currency));
+  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatMoney(cents, site));
   return `closed, Z report ${formatZNumber(count)}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
 }

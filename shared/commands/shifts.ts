@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
-import { formatMoney } from '../domain/money';
 import type { CashMovement, Correction, ShiftReport } from '../domain/shifts';
+import { formatClockTime, formatMoney, type SiteFormat } from '../i18n/formatters';
 import { formatId, formatZNumber } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { parseInteger, parseOptional, rejectExtraWords, splitOptions } from './parsing';
@@ -30,14 +30,14 @@ export const shifts = {
     rejectExtraWords(extra, 'shifts takes one number');
     return { op: 'shifts', shift: parseOptional(shift, (text) => parseInteger(text, 'the shift', 1, SHIFT_NUMBER_MAX)) };
   },
-  formatResponse: (response: ShiftsResponse, currency: string) =>
-    response.shifts.flatMap((report) => formatReport(report, currency)).join('\n') || 'no shifts yet',
+  formatResponse: (response: ShiftsResponse, site: SiteFormat) =>
+    response.shifts.flatMap((report) => formatReport(report, site)).join('\n') || 'no shifts yet',
 } as const satisfies CommandDefinition;
 
-function formatReport(report: ShiftReport, currency: string): string[] {
+function formatReport(report: ShiftReport, site: SiteFormat): string[] {
   const { shift, kiosk, clerk, float, totals, expected, closed, corrections, movements, hasAllMovements } = report;
-  const formatAmount = (cents: number) => formatMoney(cents, currency);
-  const formatTime = (at: number) => `${new Date(at).toISOString().slice(0, 19)}Z`;
+  const formatAmount = (cents: number) => formatMoney(cents, site);
+  const formatTime = (at: number) => formatClockTime(at, site);
   const formatAuthor = (entry: CashMovement | Correction) =>
     `by ${entry.clerk}${entry.approver === null ? '' : `, approved by ${entry.approver}`}`;
   const formatCorrection = ({ sale, from, to }: Correction) =>

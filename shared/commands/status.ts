@@ -24,6 +24,7 @@ export interface StatusResponse {
   /** The currency of all amounts. */
   readonly currency: string;
   readonly timeZone: string;
+  readonly region: string;
   /** The name of the venue. */
   readonly place: string;
   readonly incarnation: Incarnation;
@@ -88,7 +89,10 @@ export const status = {
     if (response.problem !== null) lines.push(`problem: ${response.problem}`);
     else if (reserve?.alone) lines.push(`cut off: ${reserve.left.map(({ event, n }) => `${n} of ${event}`).join(', ')} left here`);
     else if (response.notSelling !== null) lines.push(`not selling: ${response.notSelling}`);
-    lines.push(...reserves.map(formatReserve), ...(response.heldBack ?? []).map(formatHeldBack));
+    lines.push(
+      ...reserves.map((reserve) => formatReserve(reserve, response)),
+      ...(response.heldBack ?? []).map((heldBack) => formatHeldBack(heldBack, response)),
+    );
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
     if (reserve?.scans) lines.push(`scans not yet reported: ${reserve.scans}`);
     for (const lostKiosk of response.lost)

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { KioskId, Slot } from '../ballot';
+import { toWallClock } from '../domain/day';
 import type { CommandDefinition } from './definition';
 import { rejectExtraWords } from './parsing';
 import type { Role } from './status';
@@ -159,9 +160,8 @@ export function formatTraceEvents(
   { kiosk, timeZone, events }: Pick<TraceResponse, 'kiosk' | 'timeZone' | 'events'>,
   after: number,
 ): string[] {
-  // Sweden writes dates and times as ISO 8601 does.
-  const clock = new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'medium' });
-  const times = events.map(({ at }) => `${clock.format(at)}.${String(at % 1_000).padStart(3, '0')}`.split(' '));
+  // A trace is compared with log files, so it has ISO 8601 times in every region.
+  const times = events.map(({ at }) => new Date(toWallClock(at, timeZone) + (at % 1_000)).toISOString().split(/[TZ]/));
   return events.flatMap((event, index) => {
     const [date, time] = times[index]!;
     const isNewDay = index === 0 ? after === 0 : date !== times[index - 1]![0];

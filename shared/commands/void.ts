@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
-import { formatMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import { type SoldItem, withTicketNumbers } from '../domain/sales';
 import type { Takings } from '../domain/takings';
+import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
@@ -83,8 +83,8 @@ export const voidSale = {
     const manager = before.includes('--manager') || undefined;
     return { op: 'void', sale: parseSaleId(sale), tickets: parseTicketOption(options), manager, reason, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ sale, tickets, used, refund }: VoidResponse, currency) =>
-    `sale ${formatId(sale)}: refunded ${formatRefund(refund, currency)} for ${formatTickets(tickets)}${formatUsedTickets(used)}`,
+  formatResponse: ({ sale, tickets, used, refund }: VoidResponse, site) =>
+    `sale ${formatId(sale)}: refunded ${formatRefund(refund, site)} for ${formatTickets(tickets)}${formatUsedTickets(used)}`,
   logView: defineLogView({
     command: ({ sale, tickets, reason }: VoidCommand) => ({
       sale,
@@ -95,8 +95,8 @@ export const voidSale = {
   }),
 } as const satisfies LoggedDefinition;
 
-function formatRefund({ cash, card }: Takings, currency: string): string {
-  const parts = [cash > 0 ? formatMoney(cash, currency) : '', card > 0 ? `${formatMoney(card, currency)} by card` : ''];
+function formatRefund({ cash, card }: Takings, site: MoneyFormat): string {
+  const parts = [cash > 0 ? formatMoney(cash, site) : '', card > 0 ? `${formatMoney(card, site)} by card` : ''];
   return parts.filter((part) => part !== '').join(' and ') || 'nothing';
 }
 

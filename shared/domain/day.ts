@@ -80,11 +80,6 @@ export function toDateTimeInput(iso: string, timeZone: string): string {
   return new Date(toWallClock(Date.parse(iso), timeZone)).toISOString().slice(0, 16);
 }
 
-/** Formats a time, in ms since 1970, as a clock in this time zone shows it, such as `2026-12-18 19:00`. */
-export function formatClockTime(at: number, timeZone: string): string {
-  return new Date(toWallClock(at, timeZone)).toISOString().replace(/T(\d\d:\d\d).*/, ' $1');
-}
-
 /** Returns the next occurrence of a local time of day, such as `18:30`, as ISO 8601 with offset. */
 export function findNextTimeOfDay(time: string, now: number, timeZone: string): string {
   const [today, tomorrow] = [0, -1].map((daysAgo) => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { chooseSheetSize } from './paper';
+import { guessRegion } from './region';
 
 it.each([
   ['America/Los_Angeles', 'USD', 'letter'],
@@ -15,5 +16,5 @@ it.each([
   ['Etc/GMT+5', 'CAD', 'letter'],
   ['UTC', 'EUR', 'a4'],
 ])('a site in %s that charges %s prints on %s', (timeZone, currency, sheet) => {
-  expect(chooseSheetSize({ timeZone, currency })).toBe(sheet);
+  expect(chooseSheetSize({ region: guessRegion({ timeZone, currency }) })).toBe(sheet);
 });

@@ -1,5 +1,3 @@
-import { getDateFormat } from '../i18n/formatters';
-
 /**
  * The kinds of printer paper. On a roll (80 or 58 mm), each ticket is a separate print job. A sheet (A4 or US Letter, depending on the
  * site) holds four tickets.
@@ -39,30 +37,8 @@ export const SHEET_SIZES: Readonly<Record<SheetFormat, PageSize>> = {
 
 /** The countries that use US Letter, according to Unicode's CLDR. */
 const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 'PH', 'PR', 'SV', 'US', 'VE'];
-/** Their time zones. They are listed only once, because that takes milliseconds. */
-let letterZones: readonly string[] | undefined;
 
-/**
- * Returns the usual sheet size in the site's country. The country is inferred from the time zone, or from the currency if the zone belongs
- * to no country (UTC, for example).
- */
-export function chooseSheetSize({
-  timeZone,
-  currency = '',
-}: {
-  readonly timeZone: string;
-  readonly currency?: string | undefined;
-}): SheetFormat {
-  // Resolve an alias such as US/Pacific to its canonical name, which is what `listCountryZones` returns.
-  const zone = getDateFormat('en', { timeZone }).resolvedOptions().timeZone;
-  if (!zone.includes('/') || zone.startsWith('Etc/')) return LETTER_COUNTRIES.includes(currency.slice(0, 2)) ? 'letter' : 'a4';
-  letterZones ??= LETTER_COUNTRIES.flatMap(listCountryZones);
-  return letterZones.includes(zone) ? 'letter' : 'a4';
-}
-
-/** Returns the time zones of a country. `region` is the two-letter country code. */
-export function listCountryZones(region: string): readonly string[] {
-  // Older runtimes have a `timeZones` property instead of the `getTimeZones` method.
-  const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', { region });
-  return locale.getTimeZones?.() ?? locale.timeZones ?? [];
+/** Returns the usual sheet size in the site's region. */
+export function chooseSheetSize({ region }: { readonly region: string }): SheetFormat {
+  return LETTER_COUNTRIES.includes(region) ? 'letter' : 'a4';
 }

@@ -82,13 +82,15 @@ export const PLACE_LENGTH_MAX = 120;
 export const venueSettingsSchema = z.strictObject({
   currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
   timeZone: z.string().refine(isTimeZone, 'is not a time zone that this machine knows'),
+  /** The country whose way of writing money, numbers and dates the site follows. */
+  region: z.string().regex(/^[A-Z]{2}$/, 'must be a two-letter country code'),
   /** The name of the venue. */
   place: z.string().max(PLACE_LENGTH_MAX),
 });
 export type VenueSettings = Readonly<z.infer<typeof venueSettingsSchema>>;
 
-export function pickVenueSettings({ currency, timeZone, place }: VenueSettings): VenueSettings {
-  return { currency, timeZone, place };
+export function pickVenueSettings({ currency, timeZone, region, place }: VenueSettings): VenueSettings {
+  return { currency, timeZone, region, place };
 }
 
 /** The first clerk of a site, who has all permissions. */
@@ -142,8 +144,8 @@ export const siteSchema = z
       if (!kioskIds.includes(member)) report(['members', index], `member ${member} is not among the kiosks`);
   });
 /**
- * The site file, which lists the kiosks that sell from one pool. The members, events, manager, currency, time zone and place are only
- * initial values: after bootstrap, they come from the log.
+ * The site file, which lists the kiosks that sell from one pool. The members, events, manager, currency, time zone, region and place are
+ * only initial values: after bootstrap, they come from the log.
  */
 export type SiteFile = z.infer<typeof siteSchema>;
 

@@ -104,10 +104,10 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   it('translate every message of the kiosk with all its values', () => {
     const { formatMessage } = CATALOGUES[language];
     const notSelling: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
-    const [evening, later] = [18, 19].map((hour) => ({ at: Date.UTC(2030, 0, 1, hour, 5), timeZone: 'Europe/Berlin' }));
+    const [evening, later] = ['19:05:00', '20:05:00'];
     for (const [message, fragments] of [
-      [localized('note_admitted_twice', 7, 'Gala', '4.1', 2, evening!, 3, later!), ['7', 'Gala', '4-1', '2 um 19:05:00', '3 um 20:05:00']],
-      [localized('note_admitted_invalid', 7, 'Gala', '4.1', 2, evening!), ['7', 'Gala', '4-1', 'Kiosk 2', '19:05:00']],
+      [localized('note_admitted_twice', 7, 'Gala', '4.1', 2, evening, 3, later), ['7', 'Gala', '4-1', '2 um 19:05:00', '3 um 20:05:00']],
+      [localized('note_admitted_invalid', 7, 'Gala', '4.1', 2, evening), ['7', 'Gala', '4-1', 'Kiosk 2', '19:05:00']],
       [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
       [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
       [localized('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
@@ -161,8 +161,8 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
     const untranslated = [...texts].filter(
       ([key, text]) => typeof text === 'string' && text === englishTexts.get(key) && /[a-z]{4,}/.test(text),
     );
-    // Skip the locale, the name of the system theme, and words that are the same in both languages.
-    const exemptKeyPattern = /^(locale|theme\.system|.*\.(kiosk|tickets?|status)$)/;
+    // Skip the language's code, the name of the system theme, and words that are the same in both languages.
+    const exemptKeyPattern = /^(languageCode|theme\.system|.*\.(kiosk|tickets?|status|region)$)/;
     expect(untranslated.map(([key]) => key).filter((key) => !exemptKeyPattern.test(key))).toEqual([]);
   });
 });

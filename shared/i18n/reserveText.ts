@@ -1,12 +1,13 @@
 // This file imports no schemas, because the page loads it at start-up.
 
 import type { HeldBackView, ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves';
+import { formatClockTime, formatDateTime, NO_SITE, type TimeFormat } from './formatters';
 import { type LocalizedMessage, localized } from './messages';
 import { formatId, formatTicketRanges } from './ticketText';
 
-/** Converts a note about an offline sale or scan to a message. Scan times are shown in `timeZone`. */
-export function describeReconciliationNote(note: ReconciliationNote, timeZone = 'UTC'): LocalizedMessage {
-  const zoned = ({ at }: { at: number }) => ({ at, timeZone });
+/** Converts a note about an offline sale or scan to a message. Without `site`, scan times are shown in UTC. */
+export function describeReconciliationNote(note: ReconciliationNote, site: TimeFormat = NO_SITE): LocalizedMessage {
+  const formatTime = ({ at }: { at: number }) => formatDateTime(at, 'timeWithSeconds', site);
   switch (note.kind) {
     case 'sold_twice':
       return localized('note_sold_twice', note.number, note.event, note.sale, note.other);
@@ -36,13 +37,13 @@ export function describeReconciliationNote(note: ReconciliationNote, timeZone = 
       return localized('note_clock_wrong', note.sale);
     case 'admitted_twice': {
       const [first, second] = note.scan.at < note.otherScan.at ? [note.scan, note.otherScan] : [note.otherScan, note.scan];
-      const scans = [first.kiosk, zoned(first), second.kiosk, zoned(second)] as const;
+      const scans = [first.kiosk, formatTime(first), second.kiosk, formatTime(second)] as const;
       if (note.sale === undefined) return localized('note_guest_twice', note.list!, note.event, ...scans);
       return localized('note_admitted_twice', note.number, note.event, note.sale, ...scans);
     }
     case 'admitted_invalid':
-      if (note.sale === undefined) return localized('note_guest_invalid', note.list!, note.event, note.scan.kiosk, zoned(note.scan));
-      return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, zoned(note.scan));
+      if (note.sale === undefined) return localized('note_guest_invalid', note.list!, note.event, note.scan.kiosk, formatTime(note.scan));
+      return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, formatTime(note.scan));
     case 'event_lost':
       return localized('note_event_lost', note.sale, note.event);
   }
@@ -61,16 +62,16 @@ const STATE_SUFFIXES: Readonly<Record<ReserveView['state'], string>> = {
 };
 
 /** Formats a reserve as a line of `show` or `status`. */
-export function formatReserve({ id, kiosk, since, state, items }: ReserveView): string {
-  return `reserve ${formatId(id)}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
+export function formatReserve({ id, kiosk, since, state, items }: ReserveView, site: TimeFormat): string {
+  return `reserve ${formatId(id)}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${formatClockTime(since, site)}${STATE_SUFFIXES[state]}`;
 }
 
 /** Formats what a recovery has held back as a line of `show` or `status`. */
-export function formatHeldBack({ id, since, state, items }: HeldBackView): string {
+export function formatHeldBack({ id, since, state, items }: HeldBackView, site: TimeFormat): string {
   const numbers = items
     .map((item) => `${item.n} of ${item.event} (${formatSpan(item)}${item.downward ? ', highest first' : ''})`)
     .join(', ');
-  return `reserve ${formatId(id)}: a recovery holds back ${numbers} since ${new Date(since).toISOString().slice(0, 19)}Z${STATE_SUFFIXES[state]}`;
+  return `reserve ${formatId(id)}: a recovery holds back ${numbers} since ${formatClockTime(since, site)}${STATE_SUFFIXES[state]}`;
 }
 
 /** Formats the span of held-back numbers, for example "6-30". */

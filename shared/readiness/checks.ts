@@ -7,17 +7,18 @@ import type { KioskReport } from '../api/kioskReport';
 import { isPrinterUsable, type PrinterSummary } from '../api/printing';
 import type { KioskSummary, KioskView } from '../api/service';
 import { SECOND_MS } from '../constants';
-import { formatClockTime } from '../domain/day';
 import { isFailure } from '../domain/faults';
 import type { Check, Finding } from '../domain/findings';
 import { formatAge } from '../i18n/age';
 import type { Catalogue } from '../i18n/catalogue';
+import { formatClockTime, formatNumber } from '../i18n/formatters';
 import { isCaughtUp, isKnown, isMember, isNonVoter, isOnline } from './members';
 
-export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'locale' | 'notSelling'>;
+export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'notSelling'>;
 
 /** The parts of a kiosk's view that the checks need. */
 export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending' | 'lists' | 'leftovers'> & {
+  readonly site: Pick<KioskView['site'], 'region'>;
   readonly session: Pick<KioskView['session'], 'clerks' | 'hasResetCode' | 'demo'>;
 };
 
@@ -46,8 +47,8 @@ export const KIOSK_CHECKS = {
     return site.kiosks.filter(isOnline).length > 1 || clockOffMs !== 0 ? checkClock(clockOffMs, texts) : goodFinding(clock.onlyKiosk);
   }),
   timeZone: withReport(checkTimeZoneRules),
-  disk: withReport(({ disk }, { kiosk }, texts) => {
-    const finding = disk === null ? null : checkDisk(disk, texts);
+  disk: withReport(({ disk }, { kiosk, site }, texts) => {
+    const finding = disk === null ? null : checkDisk(disk, site.site.region, texts);
     return kiosk.fault === 'disk' && finding?.state !== 'bad' ? { state: 'warning', ...texts.ready.slow.disk } : finding;
   }),
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
@@ -66,17 +67,21 @@ function checkClock(offsetMs: number, { ready: { clock } }: ReadinessTexts): Fin
 }
 
 /** Warns if a kiosk's program and its system disagree about the local time of a coming event. Returns null otherwise. */
-function checkTimeZoneRules({ timeZoneMismatch }: KioskReport, _: KioskFacts, { ready: { timeZone } }: ReadinessTexts): Finding | null {
+function checkTimeZoneRules(
+  { timeZoneMismatch }: KioskReport,
+  { site: { site } }: KioskFacts,
+  { ready: { timeZone } }: ReadinessTexts,
+): Finding | null {
   if (timeZoneMismatch === null) return null;
   const { event, program, system } = timeZoneMismatch;
-  const format = (wallClockMs: number) => formatClockTime(wallClockMs, 'UTC');
+  const format = (wallClockMs: number) => formatClockTime(wallClockMs, { ...site, timeZone: 'UTC' });
   return warningFinding(timeZone.differs(event, format(program), format(system)), timeZone.remedy);
 }
 
 /** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
-function checkDisk(freeMb: number | 'silent', { ready: { disk }, locale }: ReadinessTexts): Finding {
+function checkDisk(freeMb: number | 'silent', region: string, { ready: { disk } }: ReadinessTexts): Finding {
   if (freeMb === 'silent') return badFinding(disk.unresponsive, disk.unresponsiveRemedy);
-  const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${(freeMb / MB_PER_GB).toLocaleString(locale)} GB`);
+  const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${formatNumber(freeMb / MB_PER_GB, region)} GB`);
   if (freeMb >= FREE_SPACE_WARNING_MB) return goodFinding(what);
   return (freeMb < FREE_SPACE_CRITICAL_MB ? badFinding : warningFinding)(what, disk.fullRemedy);
 }

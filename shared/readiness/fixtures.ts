@@ -39,6 +39,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
   });
   const session = { clerks: [], hasResetCode: false, demo: false };
   return {
+    site: { region: 'US' },
     session,
     kiosk: { id: 1, name: 'Gate 1' },
     kiosks: summaries,

@@ -92,7 +92,7 @@ it.each<[string, Differences]>([
   ['clock, warning: 2 min behind the others', { report: { clockOffMs: -120_000 } }],
   ['clock, bad: 60 min ahead of the others', { report: { clockOffMs: HOUR_MS } }],
   [
-    'timeZone, warning: Final: 2027-01-09 18:00 in Quorum Kiosk, but 2027-01-09 19:00 by the computer’s rules',
+    'timeZone, warning: Final: 01/09/2027, 6:00 PM in Quorum Kiosk, but 01/09/2027, 7:00 PM by the computer’s rules',
     { report: { timeZoneMismatch: { event: 'Final', program: Date.UTC(2027, 0, 9, 18), system: Date.UTC(2027, 0, 9, 19) } } },
   ],
   ['disk, warning: 1.5 GB free', { report: { disk: 1_500 } }],

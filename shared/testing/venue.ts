@@ -1,3 +1,3 @@
 import type { VenueSettings } from '../domain/site';
 
-export const VENUE_SETTINGS: VenueSettings = { currency: 'USD', timeZone: 'America/Los_Angeles', place: 'Harder Stadium' };
+export const VENUE_SETTINGS: VenueSettings = { currency: 'USD', timeZone: 'America/Los_Angeles', region: 'US', place: 'Harder Stadium' };

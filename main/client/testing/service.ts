@@ -12,7 +12,7 @@ import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
 
 export class FakeService implements KioskService {
-  currency = 'USD';
+  format = { currency: 'USD', timeZone: 'UTC', region: 'US' };
   slowdown = 1;
   readonly requests: Request[] = [];
   private readonly arrivals = new EventEmitter<{ request: [] }>();

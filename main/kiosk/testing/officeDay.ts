@@ -7,6 +7,7 @@ import type { BuyResponse } from '../../../shared/commands/buy';
 import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
 import type { ShiftsResponse } from '../../../shared/commands/shifts';
+import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { encodeTicket, readSaleSecret } from './codes';
 
 type HoldResponse = ResponseTo<HoldResult>;
@@ -27,7 +28,7 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
     return site.askUntilOk<A>(kiosk, request as Request);
   }
   function run<A extends OkResponse>(line: string): Promise<A> {
-    const parsed = parseLine(line, 'USD');
+    const parsed = parseLine(line, VENUE_SETTINGS);
     if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message}`);
     return send(parsed.request);
   }

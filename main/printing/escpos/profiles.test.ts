@@ -14,7 +14,11 @@ import { layOutTicket } from '../ticket';
 // Prints real layouts on each model, and reads the paper. The emulator fails a test if an image is too wide or harms the model.
 
 const SALE = makeSale([1]);
-const CONTEXT = { site: { id: 'arena', place: 'Arena', currency: 'USD', timeZone: 'UTC' }, clerks: [], language: 'en' } as const;
+const CONTEXT = {
+  site: { id: 'arena', place: 'Arena', currency: 'USD', timeZone: 'UTC', region: 'US' },
+  clerks: [],
+  language: 'en',
+} as const;
 /** From a short code to one with the longest event id. */
 const CODES = [135, 165, 270].map((length) => 'QK'.padEnd(length, 'A7ZQ3M'));
 const TICKETS = CODES.map((code, copyNumber) => layOutTicket({ sale: SALE, item: SALE.items[0]!, number: 1, code, copyNumber }, CONTEXT));

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { requestSchema } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
 import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
+import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { formatResponse } from '../../client/format';
 import { buy, event } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
@@ -38,7 +39,7 @@ function openGate(mode: 'online' | 'offline') {
 describe.each(['online', 'offline'] as const)('an %s gate, given the numbers of a ticket', (mode) => {
   it('admits once, asks for the ID, and records that it was manual', async () => {
     const { office, enter } = openGate(mode);
-    expect(formatResponse(await enter({ number: 12 }), 'USD')).toMatch(
+    expect(formatResponse(await enter({ number: 12 }), VENUE_SETTINGS)).toMatch(
       /^let in \(manual\), Child: check ID: ticket 12 for match, sale 4-1/,
     );
     expect(await enter({ sale: '4.1', number: 12 })).toMatchObject({

@@ -1,13 +1,13 @@
 import type { Refusal } from '../../../shared/api/responses';
 import type { GateTicket } from '../../../shared/api/service';
 import type { AdmitCommand, AdmitRequest, GateQuery, ScannedTicketRef } from '../../../shared/commands/admit';
-import { formatStart } from '../../../shared/commands/event';
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import type { CodeCheckResult } from '../../../shared/domain/codes';
 import { getDayRange } from '../../../shared/domain/day';
 import type { GateScope } from '../../../shared/domain/eventTimes';
 import { joinId, splitId } from '../../../shared/domain/ids';
+import { formatClockTime, formatNumericDate } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { getVenueSettings } from '../../status/status';
 import { commandFingerprint, deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot, type Scan } from '../../tickets';
@@ -145,8 +145,8 @@ export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, nu
   const { tickets } = deps.engine;
   const listName = list && tickets.lists.get(list)?.name;
   const refusal = { ...plainRefusal, ticket: { ...(list === undefined ? { sale } : { list, listName }), event, number } };
-  const { timeZone } = getVenueSettings(deps);
-  const formatTime = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);
+  const site = getVenueSettings(deps);
+  const formatTime = (at: number) => formatClockTime(at, site);
   switch (refusal.reason) {
     case 'already_used': {
       const { kiosk, at, manual } = refusal.first!;
@@ -162,7 +162,7 @@ export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, nu
     case 'wrong_event': {
       const { starts, allDay } = tickets.events().find(({ id }) => id === event) ?? {};
       if (starts === undefined) return refusal;
-      const start = allDay ? formatStart({ starts, allDay }) : formatTime(Date.parse(starts));
+      const start = allDay ? `${formatNumericDate(starts, site)} (time TBA)` : formatTime(Date.parse(starts));
       return { ...refusal, message: `${refusal.message} (it begins on ${start})` };
     }
     case 'already_void':

@@ -5,7 +5,7 @@ import type { Refusal } from '../../../shared/api/responses';
 import type { AdmitRequest } from '../../../shared/commands/admit';
 import type { ClockRequest, ClockResponse } from '../../../shared/commands/clock';
 import type { VerifyRequest } from '../../../shared/commands/verify';
-import { formatClockTime } from '../../../shared/domain/day';
+import { formatClockTime } from '../../../shared/i18n/formatters';
 import { messageFields } from '../../../shared/i18n/messages';
 import { CUT_OFF_MS, NO_MAJORITY_MS, TICK_MS } from '../../engine';
 import { getVenueSettings } from '../../status/status';
@@ -46,7 +46,7 @@ export function handleClock({ right }: ClockRequest, deps: HandlerDeps): ClockRe
   const { engine, driver, feed, log } = deps;
   if (engine.clockJumpMs === null) return refusalFactory('clock')('not_allowed', messageFields('clock_not_in_doubt'));
   driver.dispatch({ type: 'clock-chosen', right });
-  const time = formatClockTime(engine.siteTime, getVenueSettings(deps).timeZone);
+  const time = formatClockTime(engine.siteTime, getVenueSettings(deps));
   log(`the clock has jumped, and a clerk says that it is ${time}`);
   feed.scheduleUrgentUpdate();
   return { ok: true, op: 'clock', time };
@@ -56,6 +56,6 @@ export function handleClock({ right }: ClockRequest, deps: HandlerDeps): ClockRe
 function formatClockJump(deps: HandlerDeps): [string, string] | null {
   const { clockJumpMs, siteTime } = deps.engine;
   if (clockJumpMs === null) return null;
-  const { timeZone } = getVenueSettings(deps);
-  return [formatClockTime(siteTime + clockJumpMs, timeZone), formatClockTime(siteTime, timeZone)];
+  const site = getVenueSettings(deps);
+  return [formatClockTime(siteTime + clockJumpMs, site), formatClockTime(siteTime, site)];
 }

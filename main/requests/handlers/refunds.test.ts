@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
+import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { formatResponse } from '../../client/format';
 import { Reports, type ReportsDeps } from '../../reports/reports';
 import { batch, bootstrapSite, buy, event } from '../../tickets/fixtures';
@@ -19,9 +20,9 @@ function openSite() {
 it('lists what is left to refund of cancelled events, with totals', async () => {
   const { run, list } = openSite();
   run(buy('a', '2 gala + 1 match'), { ...buy('b', '1 gala/child'), payment: { kind: 'card' } }, buy('c', '1 match'));
-  expect(formatResponse(await list(), 'USD')).toBe('nothing is left to refund');
+  expect(formatResponse(await list(), VENUE_SETTINGS)).toBe('nothing is left to refund');
   run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
-  expect(formatResponse(await list('gala'), 'USD').split('\n')).toEqual([
+  expect(formatResponse(await list('gala'), VENUE_SETTINGS).split('\n')).toEqual([
     'void 2-1 --ticket gala/1,gala/2  $24.00 cash',
     'void 2-2 --ticket gala/3  $5.00 card',
     'left to refund: 2 sales, 3 tickets, $29.00; $24.00 of it in cash',
@@ -58,7 +59,7 @@ it('counts the cash of a sale with two cancelled events once, and names used tic
   run({ ...buy('a', '1 gala + 1 match'), payment: { kind: 'split', cash: 1_000 } });
   run({ op: 'admit', ...base('in'), action: 'in', sale: '2.1', event: 'gala', number: 1, gate: 'gala' });
   for (const eventId of ['gala', 'match']) run({ op: 'event', ...base(eventId), action: { kind: 'cancel', event: eventId } });
-  const lines = formatResponse(await list(), 'USD').split('\n');
+  const lines = formatResponse(await list(), VENUE_SETTINGS).split('\n');
   expect(lines.sort()).toEqual([
     'left to refund: 2 sales, 2 tickets, $24.00; $10.00 of it in cash',
     'void 2-1 --ticket gala/1 --manager  $12.00 split',

@@ -118,6 +118,7 @@ export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase
         place: 'Arena',
         currency: 'EUR',
         timeZone: 'Europe/Berlin',
+        region: 'DE',
         kioskName: 'North gate',
         manager: { id: 'mia', name: 'Mia', pin: '471147114711' },
         events: [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],

@@ -8,6 +8,7 @@ import { splitPrice } from '../../../shared/domain/packages';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
 import type { Comp } from '../../../shared/domain/sales';
 import { computePaymentDetails } from '../../../shared/domain/takings';
+import { formatMoney, type MoneyFormat } from '../../../shared/i18n/formatters';
 import type { Pool } from '../pool';
 import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknownEvent, refuseUnknownHold } from '../refusals';
 import { type NewSale, type SaleItem, toBuyResult } from '../sales';
@@ -47,7 +48,7 @@ export const buy: CommandHandler<BuyCommand> = {
       if (n > quotaRemaining) return refuse('buy', 'not_enough', 'category_not_enough', name, pool.spec.name, quotaRemaining, n);
     }
     const { currency } = venueSettings!;
-    const payment = resolveBuyPayment(command, total, currency);
+    const payment = resolveBuyPayment(command, total, venueSettings!);
     if ('ok' in payment) return payment;
     const { requestId, kiosk, clerk, at, shift = null, secret = 0, own } = command;
     const refusal = shifts.checkOpen('buy', shift) ?? recallIfNeeded(state, command, demands);
@@ -155,23 +156,31 @@ function sharePrice(cents: number, lines: readonly OrderLine[]): OrderLine[] {
 }
 
 /** Computes the payment of a buy, and refuses it if the customer was quoted a different total. */
-export function resolveBuyPayment({ expects, payment }: BuyCommand, total: number, currency: string): PaymentDetails | Refused {
-  if (expects !== undefined && expects !== total) return refuse('buy', 'price_changed', 'price_changed', total, expects, currency);
-  return resolvePayment('buy', payment, total, currency);
+export function resolveBuyPayment({ expects, payment }: BuyCommand, total: number, site: MoneyFormat): PaymentDetails | Refused {
+  if (expects !== undefined && expects !== total)
+    return refuse('buy', 'price_changed', 'price_changed', formatMoney(total, site), formatMoney(expects, site));
+  return resolvePayment('buy', payment, total, site);
 }
 
 /** Computes the change and rounding for a total in cents, and refuses a payment that does not cover it. */
-export function resolvePayment(op: Command['op'], payment: Payment | undefined, total: number, currency: string): PaymentDetails | Refused {
+export function resolvePayment(
+  op: Command['op'],
+  payment: Payment | undefined,
+  total: number,
+  site: MoneyFormat,
+): PaymentDetails | Refused {
+  const { currency } = site;
+  const money = (cents: number) => formatMoney(cents, site);
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
-  if (kind === 'free' && total > 0) return refuse(op, 'not_paid', 'not_free', total, currency);
+  if (kind === 'free' && total > 0) return refuse(op, 'not_paid', 'not_free', money(total));
   if (payment?.kind === 'split') {
     const isValidSplit = payment.cash < total && roundToCoins(payment.cash, currency) === payment.cash;
     return isValidSplit
       ? computePaymentDetails(kind, payment.cash, total, currency)
-      : refuse(op, 'not_paid', 'part_unfit', total, payment.cash, currency);
+      : refuse(op, 'not_paid', 'part_unfit', money(total), money(payment.cash));
   }
   const due = roundToCoins(total, currency);
   const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
-  if (given < due) return refuse(op, 'not_paid', 'not_paid', due, given, currency);
+  if (given < due) return refuse(op, 'not_paid', 'not_paid', money(due), money(given), money(due - given));
   return computePaymentDetails(kind, given, total, currency);
 }

@@ -20,7 +20,7 @@ export const payment: CommandHandler<PaymentCommand> = {
     const { shift } = sale;
     const { currency } = venueSettings!;
     const total = computeTotal(sale);
-    const paid = shifts.checkOpen('payment', shift) ?? resolvePayment('payment', command.payment, total, currency);
+    const paid = shifts.checkOpen('payment', shift) ?? resolvePayment('payment', command.payment, total, venueSettings!);
     if ('ok' in paid) return paid;
     const [before, after] = [toTransaction(sale, currency), toTransaction({ ...sale, payment: paid }, currency)];
     const cents = after.takings.cash - before.takings.cash;

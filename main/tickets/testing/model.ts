@@ -980,7 +980,7 @@ export function fingerprint(command: Command): string {
   if (command.op === 'stolen') return canonicalJson(command.kiosks);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
-  return canonicalJson([...keys, 'list', 'secret', 'hash', 'place', 'timeZone'].map((key) => fields[key] ?? null));
+  return canonicalJson([...keys, 'list', 'secret', 'hash', 'place', 'timeZone', 'region'].map((key) => fields[key] ?? null));
 }
 
 /** Reports whether a command asks for what a sale has. */

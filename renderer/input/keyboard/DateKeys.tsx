@@ -1,34 +1,32 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { messages } from '../../messages';
+import { formatTypedDate, parseTypedDate } from '../../../shared/i18n/formatters';
+import { messages, region } from '../../messages';
 import { useLayoutEffect } from '../../ui/effects';
+import { formatDateTime } from '../../ui/format';
 import { writeField } from '../writeField';
 import { Key } from './Key';
 
 /** The time of day that is used until the user picks one. */
 export const DEFAULT_TIME = 'T19:00';
-const FORMATS = {
-  month: { month: 'short', year: 'numeric' },
-  day: { weekday: 'short', month: 'short', day: 'numeric' },
-  hour: { hour: 'numeric' },
-  minute: { timeStyle: 'short' },
-} as const;
+const STYLES = { month: 'shortMonthAndYear', day: 'weekdayAndDay', hour: 'hour', minute: 'time' } as const;
 
-/** Touch keys for a `DateField`, whose native picker is too small for a finger. `children` are appended to the bottom row. */
+/** Touch keys for a `DateField`. `children` are appended to the bottom row. */
 export function DateKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
-  const [value, setValue] = useState('');
+  const [text, setText] = useState('');
   useLayoutEffect(() => {
-    const syncValue = () => setValue(field.value);
-    syncValue();
-    field.addEventListener('input', syncValue);
-    return () => field.removeEventListener('input', syncValue);
+    const syncText = () => setText(field.value);
+    syncText();
+    field.addEventListener('input', syncText);
+    return () => field.removeEventListener('input', syncText);
   }, [field]);
-  const { today = '' } = field.dataset;
+  const { today = '', date: type } = field.dataset;
+  const hasTime = type !== 'date';
+  const value = parseTypedDate(text, hasTime, region) ?? '';
   const [day, time] = value.split(/(?=T)/);
   const localTime = (day || today) + (time ?? DEFAULT_TIME);
-  const hasTime = field.type !== 'date';
   const units = hasTime ? UNITS : UNITS.slice(0, 2);
-  const write = (next: string) => writeField(field, hasTime ? next : next.split('T')[0]!);
+  const write = (next: string) => writeField(field, formatTypedDate(hasTime ? next : next.split('T')[0]!, region));
   const texts = messages.keyboard;
   const renderRow = (sign: 1 | -1, name: string, icon: ReactNode) => (
     <div>
@@ -44,7 +42,7 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
         {units.map((unit) => (
           <strong key={unit}>
             <span className="label">{texts.units[unit]}</span>
-            {value !== '' && new Date(`${localTime}Z`).toLocaleString(messages.locale, { timeZone: 'UTC', ...FORMATS[unit] })}
+            {value !== '' && formatDateTime(`${localTime}Z`, STYLES[unit], 'UTC')}
           </strong>
         ))}
       </div>

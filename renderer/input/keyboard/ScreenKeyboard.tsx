@@ -31,7 +31,7 @@ export function ScreenKeyboard() {
     focusField(fields[fields.indexOf(field) + 1] ?? null);
   };
   const CharacterKeys = field.autocapitalize === 'characters' ? CodeKeys : TextKeys;
-  const Keys = field.type === 'text' ? CharacterKeys : DateKeys;
+  const Keys = field.dataset.date === undefined ? CharacterKeys : DateKeys;
   return createPortal(
     // biome-ignore lint/a11y/useKeyWithClickEvents: the handlers only keep the focus in the field and the keyboard open
     <section

@@ -10,7 +10,7 @@ const KEYBOARD_DETECTION_KEY_COUNT = 3;
 /** Returns the focused text or date field, or null. PIN fields are excluded, because they have their own keypad. */
 function getFocusedField(): HTMLInputElement | null {
   const { activeElement: field } = document;
-  return field instanceof HTMLInputElement && ['text', 'date', 'datetime-local'].includes(field.type) ? field : null;
+  return field instanceof HTMLInputElement && field.type === 'text' ? field : null;
 }
 
 /**

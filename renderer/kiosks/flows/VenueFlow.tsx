@@ -1,25 +1,26 @@
 import { useState } from 'react';
 import type { MutatingRequest } from '../../../shared/api/requests';
-import { SearchableSelect } from '../../features/SearchableSelect';
-import { keepLocalTimes, listTimeZones } from '../../features/timeZones';
+import type { TimeFormat } from '../../../shared/i18n/formatters';
+import { keepLocalTimes } from '../../features/timeZones';
+import { ZoneAndRegion } from '../../features/ZoneAndRegion';
 import { messages } from '../../messages';
 import { Checkbox, TextField } from '../../ui/fields';
 import { FlowDialog, MajorityWarning, Success, useFlow } from './FlowDialog';
 
-/** Corrects the venue's name and the time zone, and the times of the events that were typed in the wrong zone. */
+/** Corrects the venue's name, time zone and region, and the times of the events that were typed in the wrong zone. */
 export function VenueFlow() {
   const { view, approval, action } = useFlow();
   const texts = messages.flows.venue;
   // The events are moved from their times when the dialog opened, so that saving again after a failure moves none of them twice.
   const [{ site, events, clockOffMs }] = useState(view);
   const [place, setPlace] = useState(site.place || site.id);
-  const [timeZone, setTimeZone] = useState(site.timeZone);
+  const [{ timeZone, region }, setZoneAndRegion] = useState<TimeFormat>(site);
   const [keepsTimes, setKeepsTimes] = useState(true);
   const [isDone, setIsDone] = useState(false);
   const moves = keepLocalTimes(events, site.timeZone, timeZone, Date.now() - clockOffMs);
   const run = async () => {
     const requests: MutatingRequest[] = [
-      { op: 'site', place: place.trim(), timeZone },
+      { op: 'site', place: place.trim(), timeZone, region },
       ...(keepsTimes ? moves : []).map((move) => ({ op: 'event', action: move }) as const),
     ];
     for (const request of requests) if (!(await action.run(request, approval))?.ok) return;
@@ -35,7 +36,7 @@ export function VenueFlow() {
     <>
       <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy || place.trim() === '' }} error={action.error}>
         <TextField label={messages.assistant.siteName} autoCapitalize="words" maxLength={120} value={place} onValue={setPlace} />
-        <SearchableSelect label={messages.assistant.timeZone} value={timeZone} options={listTimeZones(timeZone)} onChange={setTimeZone} />
+        <ZoneAndRegion site={{ ...site, timeZone, region }} onChange={setZoneAndRegion} />
         {moves.length > 0 && <Checkbox label={texts.keepTimes(moves.length)} checked={keepsTimes} onChecked={setKeepsTimes} />}
         <MajorityWarning />
       </FlowDialog>

@@ -1,15 +1,11 @@
 // The messages that a kiosk sends to people: refusals, errors and warnings.
 
 import type { FaultKind } from '../../domain/faults';
-import { formatPlainAmount } from '../../domain/money';
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
-import type { ZonedTime } from '../en/errors';
 import { formatWait } from '../formatters';
 import type { FileOperation, LocalizedMessage, NotSelling, RefusalPhrase } from '../messages';
 import { formatId } from '../ticketText';
-
-const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('de-DE', { timeZone });
 
 function describeHolders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1
@@ -60,10 +56,6 @@ const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_per
   kiosks: 'zum Verwalten von Kiosken',
   clerks: 'zum Verwalten von Mitarbeitern, Schließen von Schichten anderer Kioske und Erstatten entwerteter Tickets',
 };
-
-function amount(cents: number, currency: string): string {
-  return `${formatPlainAmount(cents, currency).replace('.', ',')} ${currency}`;
-}
 
 export function systemMessage(text: string): string {
   return `Meldung des Systems: „${text}“`;
@@ -198,13 +190,13 @@ export const errors: Catalogue['errors'] = {
   note_clock_wrong: (sale) =>
     `bei Verkauf ${sale} ging die Uhr des Kiosks falsch, deshalb ist seine Zeit geschätzt; der Verkauf ist gültig`,
   note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
-    `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
+    `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
-    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet, ersetzt oder ungültig, aber Kiosk ${kiosk} hat es um ${formatTime(at)} eingelassen, während er getrennt war`,
+    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet, ersetzt oder ungültig, aber Kiosk ${kiosk} hat es um ${at} eingelassen, während er getrennt war`,
   note_guest_twice: (list, event, first, firstAt, second, secondAt) =>
-    `ein Code der Liste ${list} wurde für ${event} zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${formatTime(firstAt)} und an Kiosk ${second} um ${formatTime(secondAt)}`,
+    `ein Code der Liste ${list} wurde für ${event} zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
   note_guest_invalid: (list, event, kiosk, at) =>
-    `ein Code der Liste ${list} ist entfernt oder gilt nicht für ${event}, aber Kiosk ${kiosk} hat ihn um ${formatTime(at)} eingelassen, während er getrennt war; der Gast ist gezählt`,
+    `ein Code der Liste ${list} ist entfernt oder gilt nicht für ${event}, aber Kiosk ${kiosk} hat ihn um ${at} eingelassen, während er getrennt war; der Gast ist gezählt`,
   note_event_lost: (sale, event) =>
     `Verkauf ${sale} gehört zu ${event}, das der Standort verloren hat oder nie hatte; legen Sie die Veranstaltung an, und starten Sie dann den Kiosk neu, der verkauft hat, oder importieren Sie seine alten Daten`,
 
@@ -312,16 +304,14 @@ export const errors: Catalogue['errors'] = {
     'das ist nicht der Rücksetzcode des Standorts: auf Tippfehler prüfen. Ein Code gilt einmal, und nur der neueste gilt',
   reset_needs_manager: () => 'der Rücksetzcode setzt nur die PIN einer Person, die Mitarbeiter verwalten darf: einen anderen Namen wählen',
   last_manager: (clerk) => `nur ${clerk} gehört noch zur Leitung; zuerst einen weiteren Mitarbeiter dazu ernennen`,
-  price_changed: (total, expected, currency) =>
-    `die Preise haben sich geändert: die Summe beträgt jetzt ${amount(total, currency)}, nicht ${amount(expected, currency)}; den neuen Betrag nennen und erneut verkaufen`,
+  price_changed: (total, expected) =>
+    `die Preise haben sich geändert: die Summe beträgt jetzt ${total}, nicht ${expected}; den neuen Betrag nennen und erneut verkaufen`,
   refund_changed: (sale) =>
     `Verkauf ${sale} wurde inzwischen geändert und damit auch die Erstattung; bitte den Betrag prüfen und erneut erstatten`,
-  not_paid: (total, given, currency) =>
-    `die Summe beträgt ${amount(total, currency)}, gegeben wurden ${amount(given, currency)}: es fehlen ${amount(total - given, currency)}`,
-  not_free: (total, currency) =>
-    `die Summe beträgt ${amount(total, currency)}, der Verkauf ist also nicht gratis; bar oder mit Karte kassieren`,
-  part_unfit: (total, cash, currency) =>
-    `die Summe beträgt ${amount(total, currency)}, also geht ${amount(cash, currency)} nicht als Baranteil; einen kleineren, bar zahlbaren Betrag wählen`,
+  not_paid: (total, given, missing) => `die Summe beträgt ${total}, gegeben wurden ${given}: es fehlen ${missing}`,
+  not_free: (total) => `die Summe beträgt ${total}, der Verkauf ist also nicht gratis; bar oder mit Karte kassieren`,
+  part_unfit: (total, cash) =>
+    `die Summe beträgt ${total}, also geht ${cash} nicht als Baranteil; einen kleineren, bar zahlbaren Betrag wählen`,
   drawer_short: () => 'so viel Bargeld ist nicht in der Kasse; nachzählen oder weniger entnehmen',
   refund_short: () => 'für diese Erstattung ist nicht genug Bargeld in der Kasse; Geld einlegen oder an einer anderen Kasse erstatten',
   float_spent: () => 'mit so wenig Anfangsbestand hätte die Kasse nicht auszahlen können, was sie ausgezahlt hat; den Betrag prüfen',
@@ -679,7 +669,7 @@ export const errors: Catalogue['errors'] = {
   founder_with_other_events: (kiosk) =>
     `Kiosk ${kiosk} hat andere Veranstaltungen signiert: beiden dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
   founder_with_other_locality: (kiosk) =>
-    `Kiosk ${kiosk} hat eine andere Währung, eine andere Zeitzone oder einen anderen Ort signiert: beiden dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
+    `Kiosk ${kiosk} hat eine andere Währung, Zeitzone oder Region oder einen anderen Ort signiert: beiden dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
   founder_with_other_list: (kiosk) =>
     `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
 

@@ -43,9 +43,9 @@ export const flows: Catalogue['flows'] = {
   },
 
   venue: {
-    title: 'Name und Zeitzone',
+    title: 'Name, Zeitzone, Region',
     keepTimes: (n) =>
-      `Uhrzeit ${n === 1 ? 'der kommenden Veranstaltung' : `von ${n} kommenden Veranstaltungen`} behalten: 19:00 bleibt 19:00`,
+      `Uhrzeit ${n === 1 ? 'der kommenden Veranstaltung' : `von ${n} kommenden Veranstaltungen`} in der neuen Zeitzone beibehalten`,
     done: 'Für alle Kioske gespeichert. Schon gedruckte Tickets bleiben gültig.',
   },
 

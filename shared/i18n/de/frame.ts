@@ -168,6 +168,13 @@ export const theme: Catalogue['theme'] = {
 
 export const language: Catalogue['language'] = { label: 'Sprache', name: 'Deutsch' };
 
+export const dateField: Catalogue['dateField'] = {
+  day: 'TT',
+  month: 'MM',
+  year: 'JJJJ',
+  invalid: (sample) => `Bitte so eingeben: ${sample}`,
+};
+
 export const keyboard: Catalogue['keyboard'] = {
   title: 'Bildschirmtastatur',
   letters: 'qwertzuiopü asdfghjklöä yxcvbnmß-.',

@@ -16,5 +16,5 @@ export * from './reports';
 export * from './sales';
 export * from './sell';
 
-/** The locale in which money, dates and numbers are formatted. */
-export const locale = 'de-DE';
+/** The language of these texts, for the words in dates and for sorting. */
+export const languageCode = 'de';

@@ -35,6 +35,8 @@ export const assistant: Catalogue['assistant'] = {
   siteName: 'Name des Veranstaltungsorts',
   currency: 'Währung',
   timeZone: 'Zeitzone',
+  region: 'Region',
+  formatSample: (money, time) => `Auf Bildschirmen und Tickets steht dann: ${money} · ${time}`,
   siteHint: 'Der Name steht auf den Tickets. Die Währung lässt sich später nicht ändern.',
   managerTitle: 'Die Leitung',
   managerHint: 'Mit dieser PIN melden Sie sich an.',

@@ -164,7 +164,6 @@ export const receiptPrinter: Catalogue['receiptPrinter'] = {
 };
 
 export const paper: Catalogue['paper'] = {
-  locale: 'de-DE',
   admit: 'Eine Person',
   replacement: (n) => `Ersatz ${n}`,
   copy: (n) => `Kopie ${n}`,

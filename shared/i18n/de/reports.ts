@@ -153,7 +153,6 @@ export const attendance: Catalogue['attendance'] = {
 };
 
 export const csv: Catalogue['csv'] = {
-  decimalComma: true,
   columns: {
     sale: 'Verkauf',
     time: 'Zeit',

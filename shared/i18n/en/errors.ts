@@ -2,7 +2,6 @@
 // declared here because they are recursive: a message's code is a key of `errors`, and some entries of `errors` take a message.
 
 import type { Fault, FaultKind } from '../../domain/faults';
-import { formatPlainAmount } from '../../domain/money';
 import { formatAge } from '../age';
 import { formatWait } from '../formatters';
 import { formatId } from '../ticketText';
@@ -39,13 +38,6 @@ export type NotSelling =
   | { readonly kind: 'electing'; readonly reached: number; readonly members: number }
   /** The kiosk reaches enough members, but they don't vote in time. */
   | { readonly kind: 'stalled'; readonly faults: readonly Fault[] };
-
-/** A time in ms since 1970, and the time zone in which to show it. */
-export type ZonedTime = { readonly at: number; readonly timeZone: string };
-
-const formatTime = ({ at, timeZone }: ZonedTime) => new Date(at).toLocaleTimeString('en-US', { timeZone });
-
-const formatAmount = (cents: number, currency: string) => `${formatPlainAmount(cents, currency)} ${currency}`;
 
 /** Joins names with commas. `more` is the number of names that are left out. */
 function joinNames(names: readonly string[], more: number): string {
@@ -214,22 +206,14 @@ export const errors = {
     `${event} is overbooked: its holds and guest lists exceed the unsold tickets by ${missing}; release a hold, refund tickets or raise the capacity`,
   note_clerk_disabled: (sale: string) => `the clerk of sale ${formatId(sale)} was disabled meanwhile; the sale is valid`,
   note_clock_wrong: (sale: string) => `the kiosk's clock was wrong at sale ${formatId(sale)}, so its time was estimated; the sale is valid`,
-  note_admitted_twice: (
-    number: number,
-    event: string,
-    sale: string,
-    first: number,
-    firstAt: ZonedTime,
-    second: number,
-    secondAt: ZonedTime,
-  ) =>
-    `ticket ${number} of ${event} (sale ${formatId(sale)}) was admitted twice while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
-  note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: ZonedTime) =>
-    `ticket ${number} of ${event} (sale ${formatId(sale)}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline`,
-  note_guest_twice: (list: string, event: string, first: number, firstAt: ZonedTime, second: number, secondAt: ZonedTime) =>
-    `a code of the list ${list} was admitted twice to ${event} while a gate was offline: at kiosk ${first} at ${formatTime(firstAt)}, and at kiosk ${second} at ${formatTime(secondAt)}`,
-  note_guest_invalid: (list: string, event: string, kiosk: number, at: ZonedTime) =>
-    `a code of the list ${list} is removed or not valid for ${event}, but kiosk ${kiosk} admitted it at ${formatTime(at)} while it was offline; the guest is counted`,
+  note_admitted_twice: (number: number, event: string, sale: string, first: number, firstAt: string, second: number, secondAt: string) =>
+    `ticket ${number} of ${event} (sale ${formatId(sale)}) was admitted twice while a gate was offline: at kiosk ${first} at ${firstAt}, and at kiosk ${second} at ${secondAt}`,
+  note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: string) =>
+    `ticket ${number} of ${event} (sale ${formatId(sale)}) is refunded, replaced or not valid, but kiosk ${kiosk} admitted it at ${at} while it was offline`,
+  note_guest_twice: (list: string, event: string, first: number, firstAt: string, second: number, secondAt: string) =>
+    `a code of the list ${list} was admitted twice to ${event} while a gate was offline: at kiosk ${first} at ${firstAt}, and at kiosk ${second} at ${secondAt}`,
+  note_guest_invalid: (list: string, event: string, kiosk: number, at: string) =>
+    `a code of the list ${list} is removed or not valid for ${event}, but kiosk ${kiosk} admitted it at ${at} while it was offline; the guest is counted`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${formatId(sale)} is for ${event}, which the site has lost or never had; create the event, then restart the kiosk that sold it or import its old data`,
 
@@ -321,15 +305,14 @@ export const errors = {
   reset_code_wrong: () => "this is not the site's reset code: check it for typos. A code works once, and only the newest one works",
   reset_needs_manager: () => 'the reset code only sets the PIN of somebody who may manage clerks: choose another name',
   last_manager: (clerk: string) => `${clerk} is the last manager; add another one first`,
-  price_changed: (total: number, expected: number, currency: string) =>
-    `prices have changed: the total is ${formatAmount(total, currency)} now, not ${formatAmount(expected, currency)}; tell the customer and sell again`,
+  price_changed: (total: string, expected: string) =>
+    `prices have changed: the total is ${total} now, not ${expected}; tell the customer and sell again`,
   refund_changed: (sale: string) =>
     `sale ${formatId(sale)} was changed meanwhile, and so was its refund; check the amount and refund it again`,
-  not_paid: (total: number, given: number, currency: string) =>
-    `the total is ${formatAmount(total, currency)}, but only ${formatAmount(given, currency)} was given: ${formatAmount(total - given, currency)} is missing`,
-  not_free: (total: number, currency: string) => `the total is ${formatAmount(total, currency)}, so it is not free; choose cash or card`,
-  part_unfit: (total: number, cash: number, currency: string) =>
-    `the total is ${formatAmount(total, currency)}, so ${formatAmount(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
+  not_paid: (total: string, given: string, missing: string) => `the total is ${total}, but only ${given} was given: ${missing} is missing`,
+  not_free: (total: string) => `the total is ${total}, so it is not free; choose cash or card`,
+  part_unfit: (total: string, cash: string) =>
+    `the total is ${total}, so ${cash} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
   drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
   refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
   float_spent: () => 'with so little starting cash, the drawer could not have paid what it has paid; check the amount',
@@ -672,7 +655,7 @@ export const errors = {
   founder_with_other_events: (kiosk: number) =>
     `kiosk ${kiosk} has signed other events: give both the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
   founder_with_other_locality: (kiosk: number) =>
-    `kiosk ${kiosk} has signed another currency, time zone or place: give both the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
+    `kiosk ${kiosk} has signed another currency, time zone, region or place: give both the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
   founder_with_other_list: (kiosk: number) =>
     `kiosk ${kiosk} has signed another list of founders: give all the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
 

@@ -43,8 +43,8 @@ export const flows = {
   },
 
   venue: {
-    title: 'Name and time zone',
-    keepTimes: (n: number) => `Keep the time of day of ${n === 1 ? 'the coming event' : `${n} coming events`}: 19:00 stays 19:00`,
+    title: 'Name, time zone, region',
+    keepTimes: (n: number) => `Keep the time of day of ${n === 1 ? 'the coming event' : `${n} coming events`}, in the new time zone`,
     done: 'Saved for all kiosks. Tickets that are already printed stay valid.',
   },
 

@@ -156,6 +156,9 @@ export const theme = { label: 'Theme', system: 'System', light: 'Light', dark: '
 
 export const language = { label: 'Language', name: 'English' };
 
+/** `day`, `month` and `year` stand for the digits in an empty date field. */
+export const dateField = { day: 'dd', month: 'mm', year: 'yyyy', invalid: (sample: string) => `Type it like this: ${sample}` };
+
 export const keyboard = {
   title: 'On-screen keyboard',
   letters: 'qwertyuiop asdfghjkl- zxcvbnm,.',

@@ -16,5 +16,5 @@ export * from './sales';
 export * from './sell';
 export * from './windowErrors';
 
-/** The locale in which money, dates and numbers are formatted. */
-export const locale = 'en-US';
+/** The language of these texts, for the words in dates and for sorting. */
+export const languageCode = 'en';

@@ -27,6 +27,8 @@ export const assistant = {
   siteName: 'Name of the venue',
   currency: 'Currency',
   timeZone: 'Time zone',
+  region: 'Region',
+  formatSample: (money: string, time: string) => `Screens and tickets will say: ${money} · ${time}`,
   siteHint: 'The name goes on the tickets. The currency can’t be changed later.',
   managerTitle: 'The first manager',
   managerHint: 'You sign in with this PIN.',

@@ -161,7 +161,6 @@ export const receiptPrinter = {
 
 /** The fixed texts on tickets and receipts. */
 export const paper = {
-  locale: 'en-US',
   admit: 'Admit one',
   replacement: (n: number) => `Replacement ${n}`,
   copy: (n: number) => `Copy ${n}`,

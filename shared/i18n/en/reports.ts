@@ -153,7 +153,6 @@ export const attendance = {
 
 /** The headings and values in CSV files. */
 export const csv = {
-  decimalComma: false,
   columns: {
     sale: 'sale',
     time: 'time',
