@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
+import { describeLoggedCommand, listNewSales } from '../../shared/api/commandText';
 import type { ReportQuery, SalesFigures } from '../../shared/api/reports';
 import { HOUR_MS, QUARTER_HOUR_MS } from '../../shared/constants';
 import type { Attendance, GuestKind } from '../../shared/domain/attendance';
 import { toDateInput } from '../../shared/domain/day';
 import { SHIFT_PAYMENT_KINDS, type TotalsByPaymentKind } from '../../shared/domain/shifts';
+import { CATALOGUES } from '../../shared/i18n';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
+import { formatId } from '../../shared/i18n/ticketText';
 import { sample } from '../../shared/testing/depth';
 import { slowIt } from '../../shared/testing/slow';
 import { toLogEntryView } from '../history/logEntryView';
@@ -19,19 +22,19 @@ const DAY_MS = 24 * HOUR_MS;
 const QUERIES: readonly ReportQuery[] = [{ from: FIRST_DAY, to: FIRST_DAY + DAY_MS }, { from: FIRST_DAY + DAY_MS }, { event: 'women' }, {}];
 
 /** A line of the tally: a ticket that was sold or refunded, or money that changed hands. */
-type Line = Deed & { event?: string; category?: string; tickets: number; free: number; revenue: number; cash: number; card: number };
+type Line = Deed & { event?: string; name?: string; tickets: number; free: number; revenue: number; cash: number; card: number };
 
 function listLines({ sales }: Evening): Line[] {
   const none = { tickets: 0, free: 0, revenue: 0, cash: 0, card: 0 };
   return sales.flatMap(({ at, kiosk, clerk, drawer, tickets, paid, refunds }) => {
     const deed = { at, kiosk, clerk, drawer };
     return [
-      ...tickets.flatMap(({ event, category, price, refund }) => {
+      ...tickets.flatMap(({ event, name, price, refund }) => {
         const line = (by: Deed, n: number) => ({
           ...none,
           ...by,
           event,
-          category,
+          name,
           tickets: n,
           free: price === 0 ? n : 0,
           revenue: n * price,
@@ -128,8 +131,8 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   compare('clerk', report.clerks, (line, row) => line.clerk === row.clerk);
   compare('event', report.events, (line, row) => line.event === row.event, false);
   const categories = report.events.flatMap((row) => row.categories.map((category) => ({ ...category, event: row.event })));
-  compare('event and price', categories, (line, row) => line.event === row.event && line.category === row.category, false);
-  compare('price', report.categories, (line, row) => line.category === categories.find(({ name }) => name === row.name)!.category, false);
+  compare('event and price', categories, (line, row) => line.event === row.event && line.name === row.name, false);
+  compare('price', report.categories, (line, row) => line.name === row.name, false);
 
   const packages = tallyPackages(evening, isInPeriod, event);
   expect(Object.fromEntries(report.packages.map(({ package: _, name, ...figures }) => [name, figures]))).toEqual(packages);
@@ -140,9 +143,7 @@ async function checkReport(evening: Evening, reports: Reports, query: ReportQuer
   const comps = evening.sales
     .filter((sale) => sale.guest !== undefined && isInPeriod(sale))
     .flatMap(({ guest, tickets }) =>
-      tickets
-        .filter((ticket) => isValid(ticket) && ticket.category === 'guest' && ticket.event === (event ?? ticket.event))
-        .map(() => `${guest} mia`),
+      tickets.filter((ticket) => isValid(ticket) && ticket.isComp && ticket.event === (event ?? ticket.event)).map(() => `${guest} mia`),
     );
   expect(report.comps.flatMap(({ guest, approver, tickets }) => Array(tickets).fill(`${guest} ${approver}`))).toEqual(comps);
   expect(csv.flatMap((row) => (row.table === 'comp' ? Array(Number(row.tickets)).fill(`${row.name} ${row['approved by']}`) : []))).toEqual(
@@ -326,6 +327,18 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   }
   for (const row of (await reports.report({})).events)
     expect(addUp(parseCsv(await reports.exportCsv({ what: 'sales', query: { event: row.event } }, 'en')))).toEqual(toNet(row).slice(2));
+  const sold = evening.sales.flatMap(({ id, tickets }) => tickets.map((ticket) => ({ ...ticket, sale: formatId(id) })));
+  expect(rows.flatMap((row) => Array(Number(row.tickets)).fill([row.sale, row['price name'], toCents(row.price)].join())).sort()).toEqual(
+    sold
+      .filter(isValid)
+      .map(({ sale, name, price }) => [sale, name, price].join())
+      .sort(),
+  );
+  const site = { ...evening.tickets.venueSettings!, messages: CATALOGUES.en, clerks: [], events: evening.tickets.events() };
+  for (const command of evening.entries.flatMap((entry) => toLogEntryView(entry).commands))
+    for (const { tickets } of evening.sales.filter(({ id }) => listNewSales(command).includes(id)))
+      for (const { name } of tickets.filter((ticket) => ticket.package === undefined))
+        expect(describeLoggedCommand(command, site)).toContain(name);
   const verifier = new HistoryVerifier();
   for (const entry of evening.entries) expect(verifier.verify(JSON.parse(JSON.stringify(entry)))).toBeNull();
   expect(verifier.totals.taken - verifier.totals.givenBack).toBe(revenue);
@@ -371,6 +384,7 @@ slowIt('the evenings have everything that moves money or tickets', () => {
   const expected = `split, payment corrected, cancellation, refund, refund in another shift, refund on another day, hold, shift in, shift out,
     shift float, handover, offline opening, offline comp, count during an outage, guests sent home, import, import again, erase,
     entry, exit, undo, offline entry, offline exit, offline undo, copy, invalid entry, unreported guest, late report of an earlier day,
-    package renamed, package refunded, package refunded in part, package cancelled`;
+    package renamed, package refunded, package refunded in part, package cancelled,
+    prices edited, prices edited during an outage, price added again`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);
 });

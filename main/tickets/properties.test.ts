@@ -88,6 +88,15 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { capacity: 40 },
     { prices: [{ category, price: pick(0, 703) }] },
     { quotas: [{ category, quota: pick(null, 1, 4) }], idChecks: category === 'adult' ? [category] : [] },
+    // The prices are renamed and repriced, and one is removed or added again.
+    {
+      categories: ['adult', 'child'].slice(0, pick(1, 2, 2, 2)).map((id) => ({
+        id,
+        name: pick('Student', 'Senior', 'Ermäßigt'),
+        price: pick(1_200, 1_200, 500),
+        checkId: random.chance(0.5),
+      })),
+    },
     { salesEnd: pick(null, pickTime()) },
     { reentry: random.chance(0.5) },
   );
@@ -241,8 +250,14 @@ it('a log gives the results, the sales and the ticket counts that the model pred
     }
     for (const [id, { status, payment, receipt, tickets: sold }] of model.sales) {
       expect(tickets.sale(id), `seed ${seed}`).toMatchObject({ status, payment, receipts: receipt.claims });
-      const prices = tickets.sale(id)!.items.flatMap((item) => item.tickets.map(() => item.price));
-      expect(prices, `seed ${seed}`).toEqual(sold.map(({ price }) => price));
+      const prices = tickets.sale(id)!.items.flatMap((item) => item.tickets.map(() => [item.categoryName, item.price]));
+      expect(prices, `seed ${seed}`).toEqual(sold.map(({ categoryName, price }) => [categoryName, price]));
+    }
+    const paid = [...model.sales.values()].flatMap((sale) => sale.tickets).filter(({ price, returned }) => price > 0 && !returned);
+    for (const [id, { status }] of model.events) {
+      const due = paid.filter((ticket) => ticket.event === id && status === 'cancelled');
+      const expected = due.length === 0 ? null : { tickets: due.length, cents: due.reduce((sum, { price }) => sum + price, 0) };
+      expect(tickets.inventory.get(id)!.refundsDue, `seed ${seed}`).toEqual(expected);
     }
     expect(tickets.packages, `seed ${seed}`).toEqual(model.packages.all);
     const counts = [...model.events].map(([id, pool]) => ({

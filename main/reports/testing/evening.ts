@@ -2,7 +2,7 @@ import { commandSchema } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import type { ShiftCommand } from '../../../shared/commands/shift';
 import { HOUR_MS, MINUTE_MS } from '../../../shared/constants';
-import type { EventSpec } from '../../../shared/domain/site';
+import type { CategorySpec, EventSpec } from '../../../shared/domain/site';
 import type { AppliedEntry } from '../../log/appliedEntry';
 import type { Value } from '../../log/values';
 import { ballot } from '../../paxos/fixtures';
@@ -14,12 +14,14 @@ import { Crowd, type Dice, type Pass } from './crowd';
 export const TIME_ZONE = 'America/Los_Angeles';
 export const FIRST_DAY = Date.parse('2026-12-04T00:00:00-08:00');
 
-const CATEGORIES = [
+const CATEGORIES: CategorySpec[] = [
   { id: 'adult', name: 'Adult', price: 1_503 },
   { id: 'youth', name: 'Youth (12 and under)', price: 701 },
   { id: 'student', name: 'UCSB Student', price: 0 },
   { id: 'guest', name: 'Player guest', price: 0, comp: true },
 ];
+/** The names that prices get. Two prices may have the same one, in turn or at once. */
+const NAMES = ['Adult', 'Senior', 'Ermäßigt', 'Player guest'];
 const GAME = { capacity: 5_000, categories: CATEGORIES, keep: 100, reentry: true, salesEnd: '2027-06-01T00:00:00Z' };
 /** The first game ends during the evening. */
 export const EVENTS = [
@@ -80,7 +82,10 @@ export interface Deed {
 export interface Ticket extends Pass {
   readonly category: string;
   readonly number: number;
+  /** The name, the price and the comp flag that it was sold with. */
+  readonly name: string;
   readonly price: number;
+  readonly isComp: boolean;
   /** The package that it is part of. The tickets of one package share this object. */
   readonly package?: { readonly name: string };
   refund: Deed | null;
@@ -121,6 +126,8 @@ export class Evening {
   now = FIRST_DAY + 19 * HOUR_MS;
   private requestCount = 0;
   private readonly packageNames = new Map(PACKAGES.map(({ terms }) => [terms.id, terms.id]));
+  /** The prices that are on sale for each event. */
+  private readonly categories = new Map<string, CategorySpec[]>(EVENTS.map(({ id }) => [id, CATEGORIES]));
   private lastReserve: string | null = null;
   private readonly ledger = new Ledger(() => this.tickets, []);
 
@@ -152,6 +159,7 @@ export class Evening {
     this.now += dice.int(0, 15) * MINUTE_MS;
     if (dice.chance(0.05)) this.tickets = new Tickets(this.tickets.snapshot());
     this.crowd.step();
+    if (dice.chance(0.15)) this.editPrices('prices edited');
     const kiosk = dice.int(1, 2);
     if (kiosk === 1 && dice.chance(0.15)) {
       this.workOffline();
@@ -165,6 +173,26 @@ export class Evening {
     };
     const actions = [this.sell, this.sell, this.sell, this.refund, this.correctPayment, this.cancel, this.moveCash, this.count];
     (dice.chance(0.04) ? this.rain : dice.pick(actions)).call(this, deed);
+  }
+
+  /** Renames a price. That of the guests, which is in no package, is also repriced, made a comp or not, removed and added again. */
+  private editPrices(happening: string): void {
+    const { dice } = this;
+    const event = dice.pick(EVENTS).id;
+    const [before, renamed] = [this.categories.get(event)!, dice.pick(CATEGORIES).id];
+    const categories = before
+      .filter(({ id }) => id !== 'guest')
+      .map((category) => (category.id === renamed ? { ...category, name: dice.pick(NAMES) } : category));
+    if (dice.chance(0.75)) {
+      if (before.length === categories.length) this.happenings.add('price added again');
+      categories.push({ id: 'guest', name: dice.pick(NAMES), price: dice.pick([0, 0, 300]), comp: dice.chance(0.7) });
+    }
+    this.run(happening, { op: 'event', action: { kind: 'change', event, categories } }, { kiosk: 2, clerk: 'mia' });
+    this.categories.set(event, categories);
+  }
+
+  private findCategory({ event, category }: Pick<Ticket, 'event' | 'category'>): CategorySpec {
+    return this.categories.get(event)!.find(({ id }) => id === category)!;
   }
 
   private rain(deed: Deed): void {
@@ -199,13 +227,13 @@ export class Evening {
       }
       return { package: terms.id, n, event };
     });
-    const items = Array.from({ length: packages.length === 0 ? dice.int(1, 3) : dice.int(0, 1) }, () => ({
-      event: dice.pick(EVENTS).id,
-      category: dice.pick([...CATEGORIES, CATEGORIES[0]!]).id,
-      n: dice.int(1, 3),
-    }));
-    for (const { event, category, n } of items) ordered.push(...Array(n).fill({ event, category, price: findPrice(category) }));
-    const guest = items.some(({ category }) => category === 'guest') ? `Guest ${this.requestCount}` : undefined;
+    const items = Array.from({ length: packages.length === 0 ? dice.int(1, 3) : dice.int(0, 1) }, () => {
+      const event = dice.pick(EVENTS).id;
+      return { event, category: dice.pick([...this.categories.get(event)!, CATEGORIES[0]!]).id, n: dice.int(1, 3) };
+    });
+    for (const { event, category, n } of items)
+      ordered.push(...Array(n).fill({ event, category, price: this.findCategory({ event, category }).price }));
+    const guest = items.some((item) => this.findCategory(item).comp) ? `Guest ${this.requestCount}` : undefined;
     const fields = { ...(packages.length > 0 && { packages }), ...(guest && { guest, approver: 'mia' }) };
     return { order: { op: 'buy', items, secret: SECRET, ...this.drawPayment(sumPrices(ordered)), ...fields } as const, ordered };
   }
@@ -241,7 +269,9 @@ export class Evening {
         ...ticket,
         number: numbers[index]!,
         refund: null,
-        kind: `price ${CATEGORIES.find(({ id }) => id === ticket.category)!.name}`,
+        name: this.findCategory(ticket).name,
+        isComp: this.findCategory(ticket).comp === true,
+        kind: `price ${this.findCategory(ticket).name}`,
         code: { sale: sold.sale, number: numbers[index]!, secret: SECRET },
         isValid: true,
         isReported,
@@ -360,6 +390,7 @@ export class Evening {
       this.happenings.add('count during an outage');
       this.close({ at: this.now, kiosk: 2, clerk: 'mia', drawer });
     }
+    if (dice.chance(0.5)) this.editPrices('prices edited during an outage');
     const unreported = this.sales.flatMap(({ tickets }) => tickets).filter(({ isReported }) => !isReported);
     for (const ticket of unreported) if (dice.chance(0.3)) this.crowd.move(ticket);
     this.pendingReport = () => {
@@ -419,10 +450,6 @@ export class Evening {
 function unlessRefused<Plan extends object>(plan: Plan) {
   if ('message' in plan) throw new Error(String(plan.message));
   return plan as Exclude<Plan, { readonly ok: false }>;
-}
-
-function findPrice(category: string): number {
-  return CATEGORIES.find(({ id }) => id === category)!.price;
 }
 
 function sumPrices(tickets: readonly OrderedTicket[]): number {

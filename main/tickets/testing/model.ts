@@ -951,7 +951,7 @@ export class Model {
   }
 
   private category(item: { readonly event: string; readonly category: string }) {
-    return this.event(item).categories.get(item.category)!;
+    return this.event(item).allCategories.get(item.category)!;
   }
 
   /** Sales and holds are named after the position of their command, and after the log if it has a tag. */

@@ -25,7 +25,10 @@ export class ModelEvent {
   reentry: boolean;
   /** After a recovery, an event sells from the other end of its range of numbers. */
   sellsDownward = false;
-  readonly categories: ReadonlyMap<string, ModelCategory>;
+  /** The categories on sale. */
+  categories: ReadonlyMap<string, ModelCategory> = new Map();
+  /** All categories that it has ever had. One that is added again keeps its count of sold tickets. */
+  readonly allCategories = new Map<string, ModelCategory>();
   readonly holds = new Map<string, { n: number; readonly until: number }>();
   /** The places that each guest list has taken. */
   readonly listPlaces = new Map<string, number>();
@@ -48,9 +51,13 @@ export class ModelEvent {
     this.capacity = capacity;
     this.reentry = reentry;
     this.salesEnd = salesEnd === undefined ? Infinity : Date.parse(salesEnd);
-    this.categories = new Map(
-      categories.map(({ id, name, price, quota = Infinity, checkId = false }) => [id, { name, price, quota, sold: 0, checkId }]),
-    );
+    this.setCategories(categories);
+  }
+
+  private setCategories(categories: EventSpec['categories']): void {
+    for (const { id, name, price, quota = Infinity, checkId = false } of categories)
+      this.allCategories.set(id, { name, price, quota, sold: this.allCategories.get(id)?.sold ?? 0, checkId });
+    this.categories = new Map(categories.map(({ id }) => [id, this.allCategories.get(id)!]));
   }
 
   /** The number of tickets that can be sold without recalling a reserve, to a customer who has `ownHold` tickets on hold. */
@@ -168,9 +175,11 @@ export class ModelEvent {
   }
 
   private change(action: Extract<EventAction, { kind: 'change' }>): AppliedRefusalReason | null {
-    const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], idChecks, salesEnd } = action;
-    if ([...prices, ...quotas].some(({ category }) => !this.categories.has(category))) return 'unknown_category';
-    if (idChecks?.some((id) => !this.categories.has(id))) return 'unknown_category';
+    const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], idChecks, salesEnd, categories } = action;
+    const ids = categories?.map(({ id }) => id) ?? [...this.categories.keys()];
+    if ([...prices, ...quotas].some(({ category }) => !ids.includes(category))) return 'unknown_category';
+    if (idChecks?.some((id) => !ids.includes(id))) return 'unknown_category';
+    if (categories !== undefined) this.setCategories(categories);
     for (const [id, category] of this.categories) category.checkId = idChecks?.includes(id) ?? category.checkId;
     this.resize(capacity);
     this.reentry = reentry;
