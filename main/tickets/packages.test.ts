@@ -32,6 +32,19 @@ function listShares(tickets: Tickets, requestId: string): string[] {
 
 const refused = (code: string) => ({ ok: false, said: { code } });
 
+it('the largest package, with the longest names, is refunded after it was used', () => {
+  const category = { id: 'c'.repeat(64), name: '券'.repeat(80), price: 1 };
+  const games = Array.from({ length: 100 }, (_, index) => ({ ...event(String(index).padStart(64, 'g'), 1), categories: [category] }));
+  const events = games.map(({ id }) => id);
+  const tickets = bootstrapSite(...games);
+  const action = { kind: 'create', id: 'all', name: 'All', price: 100, events } as const;
+  applyOne(tickets, { op: 'package', action: { ...action, tickets: [{ category: category.id, n: 1 }] } });
+  applyOne(tickets, { op: 'buy', items: [], packages: [{ package: 'all', n: 1 }] });
+  for (const id of events) applyOne(tickets, { op: 'admit', action: 'in', sale: '3.1', event: id, number: 1, gate: id });
+  const refund = applyOne(tickets, { op: 'void', sale: '3.1', tickets: events.map((id) => ({ event: id, number: 1 })), manager: true });
+  expect(refund).toMatchObject({ total: 100, used: { length: 100 } });
+});
+
 it('a family ticket is made once, takes four places at any game, and is refunded by shares', () => {
   const tickets = bootstrapSite(...GAMES);
   type(tickets, FAMILY);

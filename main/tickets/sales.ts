@@ -7,7 +7,7 @@ import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { groupByPackage } from '../../shared/domain/packages';
 import type { PaymentDetails } from '../../shared/domain/payment';
 import type { ReserveSale } from '../../shared/domain/reserves';
-import type { Admission, NamedSale, SoldItem } from '../../shared/domain/sales';
+import type { Admission, ItemTickets, NamedSale, SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
@@ -496,6 +496,11 @@ export function toSoldItems({ items }: Items): SoldItem[] {
     n: item.tickets.length,
     tickets: item.tickets,
   }));
+}
+
+/** Leaves out the names. A refund's result is stored in one row, which has no room for those of a large package. */
+export function toItemTickets(sale: Items): ItemTickets[] {
+  return toSoldItems(sale).map(({ categoryName: _, ...item }) => item);
 }
 
 /** Returns an item in the form in which it travels outside the log: in a ledger, a report of offline sales or a hand-in. */

@@ -1,7 +1,7 @@
 import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ActionView } from '../../shared/api/actions';
-import { describeCommand, describeCount } from '../../shared/api/commandText';
+import { describeCommand, describeCount, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
@@ -75,12 +75,15 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const sale = useSaleView(response?.ok && response.op === 'buy' ? response.sale : null);
   const state = getActionState(action);
   const { clerks } = view.session;
+  const site = { ...view.site, events: view.events, packages: view.packages, clerks, messages };
   return (
     <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
       <div className="open-text">
         <strong>
           {messages.actions.states[state]} ·{' '}
-          {describeCommand(command, { ...view.site, events: view.events, packages: view.packages, clerks, messages })}
+          {command.op === 'buy' && response?.ok && response.op === 'buy'
+            ? describeSale(response, command.guest, site)
+            : describeCommand(command, site)}
         </strong>
         <span>
           {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : describeOutcome(action, view.site.currency)}

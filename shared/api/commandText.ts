@@ -166,8 +166,7 @@ export function listSupersededSales({ result }: LoggedCommand): readonly string[
 
 /** Like `describeCommand`, but describes the sales that were made, also those in a report of offline sales. */
 export function describeLoggedCommand(command: LoggedCommand, site: SiteContext): string {
-  if (command.op === 'buy' && command.result.ok)
-    return describeBuy(listPackageCounts(command.result), groupByPackage(command.result).singles, command.guest, site);
+  if (command.op === 'buy' && command.result.ok) return describeSale(command.result, command.guest, site);
   const sales = listNewSales(command);
   if (sales.length === 0) return describeCommand(command, site);
   return joinParts(
@@ -229,6 +228,11 @@ export function describeCount(count: DrawerCount, site: MoneyFormat & Pick<SiteC
 
 export function eventName(id: string, { events }: SiteContext): string {
   return findName(events, id);
+}
+
+/** Describes a `buy` that has succeeded, by the names that it was sold with. */
+export function describeSale(sale: Pick<ResultView<'buy'>, 'items' | 'packages'>, guest: string | undefined, site: SiteContext): string {
+  return describeBuy(listPackageCounts(sale), groupByPackage(sale).singles, guest, site);
 }
 
 type NamedLine = Pick<SoldItem, 'event' | 'categoryName' | 'n'>;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type RequestId, requestIdSchema } from '../domain/ids';
-import { type SoldItem, withTicketNumbers } from '../domain/sales';
+import { type ItemTickets, withTicketNumbers } from '../domain/sales';
 import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type RequiredPermission, type ResponseTo } from './definition';
 import { commandFields, ownerFields, requestFields } from './fields';
@@ -19,7 +19,7 @@ export interface CancelResult extends AppliedResult<'cancel'> {
    * The id of the cancelled sale, or null if the target request had not sold anything. Either way, a retry of that request sells nothing.
    */
   readonly sale: string | null;
-  readonly items: readonly SoldItem[];
+  readonly items: readonly ItemTickets[];
 }
 export interface CancelResponse extends ResponseTo<CancelResult> {
   readonly tickets: readonly number[];

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
-import { type SoldItem, withTicketNumbers } from '../domain/sales';
+import { type ItemTickets, withTicketNumbers } from '../domain/sales';
 import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
@@ -21,7 +21,7 @@ export type ReplaceRequest = z.infer<typeof requestSchema>;
 export type ReplaceCommand = z.infer<typeof commandSchema>;
 export interface ReplaceResult extends AppliedResult<'replace'> {
   readonly sale: string;
-  readonly items: readonly SoldItem[];
+  readonly items: readonly ItemTickets[];
 }
 export interface ReplaceResponse extends ResponseTo<ReplaceResult> {
   readonly tickets: readonly number[];

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
 import { centsSchema } from '../domain/payment';
-import { type SoldItem, withTicketNumbers } from '../domain/sales';
+import { type ItemTickets, withTicketNumbers } from '../domain/sales';
 import type { Takings } from '../domain/takings';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId, formatTickets } from '../i18n/ticketText';
@@ -48,9 +48,9 @@ export type VoidRequest = z.infer<typeof requestSchema>;
 export type VoidCommand = z.infer<typeof commandSchema>;
 export interface VoidResult extends AppliedResult<'void'> {
   readonly sale: string;
-  readonly items: readonly SoldItem[];
+  readonly items: readonly ItemTickets[];
   /** The refunded tickets that had already been used at the gate. Unlike the other refunded tickets, these do not return to the pool. */
-  readonly used: readonly SoldItem[];
+  readonly used: readonly ItemTickets[];
   /** The original price of the refunded tickets, in cents. */
   readonly total: number;
   /** What the customer gets back. */
@@ -100,7 +100,7 @@ function formatRefund({ cash, card }: Takings, site: MoneyFormat): string {
   return parts.filter((part) => part !== '').join(' and ') || 'nothing';
 }
 
-function formatUsedTickets(used: readonly SoldItem[]): string {
+function formatUsedTickets(used: readonly ItemTickets[]): string {
   const numbers = used.flatMap(({ tickets }) => tickets);
   return numbers.length === 0 ? '' : `; ${numbers.length} of them were used, and their places stay taken`;
 }

@@ -2,14 +2,19 @@ import type { KioskId, Slot } from '../ballot';
 import type { SoldPackage } from './packageSpec';
 import { matchesSearch } from './search';
 
-export interface SoldItem {
+/** Some tickets of one line of a sale. */
+export interface ItemTickets {
   readonly event: string;
   readonly category: string;
-  /** The category's name at the time of the sale. */
-  readonly categoryName: string;
   /** The number of tickets. */
   readonly n: number;
   readonly tickets: readonly number[];
+}
+
+/** One line of a sale. */
+export interface SoldItem extends ItemTickets {
+  /** The category's name at the time of the sale. */
+  readonly categoryName: string;
 }
 
 /** Says whom the complimentary tickets of a sale were given to. */
@@ -72,6 +77,6 @@ export function isReplacementPrint(
 }
 
 /** Returns the items together with a flat list of their ticket numbers. */
-export function withTicketNumbers(items: readonly SoldItem[]) {
+export function withTicketNumbers<Item extends ItemTickets>(items: readonly Item[]) {
   return { tickets: items.flatMap(({ tickets }) => tickets), items };
 }

@@ -1,7 +1,7 @@
 import type { ReplaceCommand } from '../../../shared/commands/replace';
 import { sha256 } from '../../hash';
 import { refuse } from '../refusals';
-import { selectTickets, toSoldItems } from '../sales';
+import { selectTickets, toItemTickets } from '../sales';
 import { findVisit } from './admit';
 import type { CommandHandler } from './handler';
 import { findLiveSale, findValidTickets } from './reversal';
@@ -29,7 +29,7 @@ export const replace: CommandHandler<ReplaceCommand> = {
     }
     for (const { ticketIndex, pool, number } of tickets)
       state.sales.replace(sale, { ticketIndex, secret: deriveSecret(seed, pool.spec.id, number), slot, at, kiosk, clerk });
-    return { ok: true, op: 'replace', sale: command.sale, items: toSoldItems(selectTickets(sale, ticketIndexes)), slot };
+    return { ok: true, op: 'replace', sale: command.sale, items: toItemTickets(selectTickets(sale, ticketIndexes)), slot };
   },
 };
 

@@ -8,7 +8,7 @@ import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund } from '../../../shared/domain/takings';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId } from '../reserves';
-import { computeTotal, findTicketIndex, formatSaleId, listValidIndexes, type Sale, selectTickets, toSoldItems } from '../sales';
+import { computeTotal, findTicketIndex, formatSaleId, listValidIndexes, type Sale, selectTickets, toItemTickets } from '../sales';
 import { toTransaction } from '../shifts';
 import type { CommandHandler, State } from './handler';
 
@@ -44,7 +44,7 @@ export const cancel: CommandHandler<CancelCommand> = {
     if (!shifts.hasCash(sale.shift, transaction.takings.cash)) return refuse('cancel', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
     shifts.subtractSale(sale.shift, transaction);
-    return { ok: true, op: 'cancel', target, sale: formatSaleId(sale), items: toSoldItems(sale), slot };
+    return { ok: true, op: 'cancel', target, sale: formatSaleId(sale), items: toItemTickets(sale), slot };
   },
 };
 
@@ -82,8 +82,8 @@ export const voidSale: CommandHandler<VoidCommand> = {
       ...toTransaction({ ...part, payment: sale.payment, clerk: command.clerk }, venueSettings!.currency),
       takings: refund,
     });
-    const used = toSoldItems(selectTickets(sale, usedIndexes));
-    return { ok: true, op: 'void', sale: formatSaleId(sale), items: toSoldItems(part), used, total, refund, slot };
+    const used = toItemTickets(selectTickets(sale, usedIndexes));
+    return { ok: true, op: 'void', sale: formatSaleId(sale), items: toItemTickets(part), used, total, refund, slot };
   },
 };
 

@@ -450,7 +450,7 @@ export class Model {
     this.returnTickets(sale, tickets);
     sale.status = 'cancelled';
     sale.results.push({ ...this.position, result: refuse('cancelled') });
-    return this.succeed({ target, sale: id, items: toItems(tickets) });
+    return this.succeed({ target, sale: id, items: toUnnamedItems(tickets) });
   }
 
   private refund({ sale: id, tickets: requestedTickets, manager, shift }: CommandOf<'void'>): ExpectedResult {
@@ -473,7 +473,7 @@ export class Model {
       sale.status = 'void';
       this.updateResult(sale, { voided: true });
     }
-    return this.succeed({ sale: id, items: toItems(tickets), used: toItems(usedTickets), total, refund: { cash } });
+    return this.succeed({ sale: id, items: toUnnamedItems(tickets), used: toUnnamedItems(usedTickets), total, refund: { cash } });
   }
 
   private replace({ sale: id, tickets: requestedTickets, seed }: CommandOf<'replace'>): ExpectedResult {
@@ -494,7 +494,7 @@ export class Model {
       const secret = createHash('sha256').update(`${seed} ${ticket.event} ${ticket.number}`).digest().readUInt32BE() || 1;
       ticket.replaced = { secret, claims: ticket.claims };
     }
-    return this.succeed({ sale: id, items: toItems(sale.tickets.filter((ticket) => tickets.includes(ticket))) });
+    return this.succeed({ sale: id, items: toUnnamedItems(sale.tickets.filter((ticket) => tickets.includes(ticket))) });
   }
 
   /** Invalidates tickets and frees their numbers. The number of a used ticket is not sold again. */
@@ -1006,6 +1006,10 @@ function toItems(tickets: readonly Ticket[]): SoldItem[] {
     const { event, category, categoryName } = group[0]!;
     return { event, category, categoryName, n: group.length, tickets: group.map(({ number }) => number) };
   });
+}
+
+function toUnnamedItems(tickets: readonly Ticket[]) {
+  return toItems(tickets).map(({ categoryName: _, ...item }) => item);
 }
 
 function findTicket({ tickets }: ModelSale, { event, number }: Pick<Ticket, 'event' | 'number'>): Ticket | undefined {
