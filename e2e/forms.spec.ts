@@ -79,18 +79,14 @@ const FORMS: readonly Form[] = [
     screen: 'Events',
     open: withFile(['Guest lists', 'New guest list'], 'a.csv', Buffer.from('Code\nA-1000001\n')),
   },
-  { name: 'guest list', screen: 'Events', open: (page) => openOnLists(page, 'Edit Staff'), enter: tick },
-  { name: 'card', screen: 'Events', open: (page) => openOnLists(page, 'Teach a card: Staff') },
+  { name: 'guest list', screen: 'Events', open: ['Guest lists', 'Edit Staff'], enter: tick },
+  { name: 'card', screen: 'Events', open: ['Guest lists', 'Teach a card: Staff'] },
   { name: 'new clerk', screen: 'Clerks', open: ['New clerk'] },
   { name: 'venue', screen: 'Kiosks', open: ['Name, time zone, region'], isGuarded: true },
   { name: 'address', screen: 'Kiosks', open: ['More for kiosk 2', /^Change address/], isGuarded: true },
   { name: 'search of the log', screen: 'Log' },
   { name: 'command', screen: 'Console' },
 ];
-
-function openOnLists(page: Page, name: string): Promise<void> {
-  return press(page, 'Guest lists', name);
-}
 
 /** Returns the entries in the topmost dialog, or else on the screen, and the number of open dialogs. */
 function readEntries(page: Page) {
@@ -145,6 +141,7 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
     { op: 'list', action: { kind: 'import', name: 'Staff', events: ['derby'], codes: ['B-1000001'] } },
   ] as const)
     await cluster.askUntilOk(1, request as Parameters<typeof cluster.ask>[1]);
+  await cluster.runClient(1, ['event', 'change', 'derby', '--keep', '5']);
 
   const signIn = async (clerk: string) => {
     await call(page, 'signIn', { clerk, pin: PIN });
@@ -216,8 +213,9 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
 
   await test.step('every form is there during an outage, even if its queries fail', async () => {
     await cluster.makeLeader(2);
+    await expect.poll(async () => (await call(page, 'view')).reserve?.left).toHaveLength(1);
     for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGSTOP');
-    await expect.poll(async () => (await call(page, 'view')).connection).not.toBe('selling');
+    await expect.poll(async () => (await call(page, 'view')).reserve?.alone).toBe(true);
     await failRoutes(app, ['shiftReport', 'sale', 'search', 'refunds', 'printQueue']);
     for (const [index, form] of FORMS.entries())
       await test.step(form.name, async () => {
