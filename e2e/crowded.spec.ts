@@ -55,7 +55,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
     capacity: 1_000_000,
     categories: index === 0 ? categories : categories.slice(0, 2),
   }));
-  await soloSite.editSite((site) => ({ ...site, currency: 'BHD', events }));
+  await soloSite.editSite((site) => ({ ...site, currency: 'BHD', region: 'DE', events }));
   const { app, page } = await openSoloKiosk(soloSite);
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
   await page.reload();

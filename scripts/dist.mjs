@@ -12,7 +12,7 @@ import { setup } from './setup.mjs';
 
 const HELP = `npm run dist -- [package] ...                          make packages for this system, in release/
 npm run dist -- --site <folder or file> [package] ...  make them for one site, in release/<site>/. They fill in its name, currency,
-                                                       time zone, events and counter settings, and contain no secret
+                                                       time zone, region, events and counter settings, and contain no secret
 
   Linux     dir (the unpacked app)  tar.gz  deb  AppImage
   Windows   dir  nsis

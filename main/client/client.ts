@@ -99,11 +99,11 @@ export class Client {
   private async importFile(line: number, op: string, text: string): Promise<void> {
     const run = async <R extends { readonly ok: true } | Refusal>(
       importer: (text: string, execute: Execute) => Promise<R>,
-      format: (response: R) => string,
+      format: (response: R, site: SiteFormat) => string,
     ) => {
       const response = await importer(text, (request) => this.execute(this.withRequestId(request)));
       if (!response.ok) this.status = Math.max(this.status, getExitStatus(response));
-      await this.print(this.options.json ? formatJson(line, response) : format(response));
+      await this.print(this.options.json ? formatJson(line, response) : format(response, await this.fetchFormat()));
     };
     if (op === 'list') await import('./listImport').then(({ importList, formatListImport }) => run(importList, formatListImport));
     else await import('./eventImport').then(({ importEvents, formatImport }) => run(importEvents, formatImport));

@@ -11,7 +11,7 @@ import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../shared/testing/
 import { tempPath } from '../../shared/testing/folder';
 import type { Tickets } from '../tickets';
 import { applyOne, bootstrapSite, buy, event } from '../tickets/fixtures';
-import { formatImport, importEvents, readCalendarWithTimeout } from './eventImport';
+import { formatImport as formatForSite, importEvents, readCalendarWithTimeout } from './eventImport';
 import { STATUS, showResponse } from './testing/service';
 
 const EXAMPLE = path.resolve(import.meta.dirname, '../../docs/examples/ucsb-soccer/season.ics');
@@ -57,10 +57,12 @@ const listIds = () =>
     .map(({ id }) => id);
 const findEvent = (uid: string) => tickets.events().find((other) => other.uid === uid)!;
 
+const formatImport = (response: Parameters<typeof formatForSite>[0]) => formatForSite(response, STATUS);
+
 describe('a first import', () => {
   it('takes only the upcoming games at the site’s place, and nothing in a dry run', async () => {
     const dryRun = formatImport(await importEvents(`${EXAMPLE} --dry-run`, execute));
-    expect(dryRun).toContain('2027-11-07 (time TBA)');
+    expect(dryRun).toContain('11/07/2027 (time TBA)');
     expect(dryRun).toContain('nothing was changed: 5 new, 0 moved, 0 linked, 0 unchanged, 3 skipped, 1 past');
     expect(await importEvents(EXAMPLE, execute)).toMatchObject({ reason: 'bad_request' });
     expect(listIds()).toEqual([]);

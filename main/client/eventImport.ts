@@ -14,10 +14,9 @@ import {
   toImportAction,
 } from '../../shared/calendar/plan';
 import { readCalendar } from '../../shared/calendar/read';
-import { formatStart } from '../../shared/commands/event';
 import { ParseError, parseRequestOptions } from '../../shared/commands/parsing';
 import type { EventState } from '../../shared/domain/events';
-import { type MoneyFormat, NO_SITE } from '../../shared/i18n/formatters';
+import { formatClockTime, formatNumericDate, type MoneyFormat, type SiteFormat } from '../../shared/i18n/formatters';
 import { appError, toMessageFields } from '../../shared/i18n/messages';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
@@ -132,15 +131,15 @@ function toGameReport(game: Game, isChosen: boolean): GameReport {
 }
 
 /** Formats the result of an import as text: one line per game (past games are omitted), then a summary and any error. */
-export function formatImport(response: ImportResponse): string {
+export function formatImport(response: ImportResponse, site: SiteFormat): string {
   const { games, missing = [], unreadable = [], dryRun } = response;
-  const error = response.ok ? [] : [formatResponse(response, NO_SITE)];
+  const error = response.ok ? [] : [formatResponse(response, site)];
   if (games === undefined) return error.join('');
   const lines = games
     .filter(({ status }) => status !== 'past')
     .map((game) => {
-      const note = `${describeGameStatus(game)}${game.notHere ? '; check its place: the calendar does not list it as a home game' : ''}`;
-      const columns = [game.outcome.padEnd(8), game.status.padEnd(9), formatStart(game).padEnd(25), game.name];
+      const note = `${describeGameStatus(game, site)}${game.notHere ? '; check its place: the calendar does not list it as a home game' : ''}`;
+      const columns = [game.outcome.padEnd(8), game.status.padEnd(9), formatStart(game, site).padEnd(25), game.name];
       return `${columns.join('  ')}${game.place && ` (${game.place})`}${note && `: ${note}`}`;
     });
   const count = (isCounted: (game: GameReport) => boolean) => games.filter(isCounted).length;
@@ -157,9 +156,15 @@ export function formatImport(response: ImportResponse): string {
   ].join('\n');
 }
 
-function describeGameStatus({ status, venue, place, event, from, sold, similar, outcome }: GameReport): string {
+function formatStart({ starts, allDay }: NonNullable<GameReport['from']>, site: SiteFormat): string {
+  if (starts === undefined) return 'no date';
+  return allDay ? `${formatNumericDate(starts, site)} (time TBA)` : formatClockTime(starts, site);
+}
+
+function describeGameStatus({ status, venue, place, event, from, sold, similar, outcome }: GameReport, site: SiteFormat): string {
   const soldText = sold ? `, with ${sold} sold` : '';
-  if (from !== undefined) return `${event} from ${formatStart(from)}${soldText}${outcome === 'skipped' ? '; --moves applies this' : ''}`;
+  if (from !== undefined)
+    return `${event} from ${formatStart(from, site)}${soldText}${outcome === 'skipped' ? '; --moves applies this' : ''}`;
   if (status === 'cancelled') return event === undefined ? '' : `${event} was left as it is${soldText}; see event cancel`;
   if (status === 'cancelled_here') return `${event} is cancelled for good; see event create`;
   if (status === 'postponed_here') return `${event} is postponed, but the calendar has no new date; see event open`;

@@ -6,7 +6,7 @@ import { listEventIds } from '../../shared/domain/listEvents';
 import { listNameSchema } from '../../shared/domain/lists';
 import { type GuestFile, type Selection, type Shop, selectCodes } from '../../shared/guestFiles/guestFile';
 import { readGuestFile } from '../../shared/guestFiles/read';
-import { NO_SITE } from '../../shared/i18n/formatters';
+import { NO_SITE, type TimeFormat } from '../../shared/i18n/formatters';
 import { appError } from '../../shared/i18n/messages';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
@@ -43,8 +43,11 @@ async function runImport({ file: path, options }: ImportArguments, execute: Exec
     throw new ParseError(`say which file, and which list in at most ${LIST_NAME_LENGTH_MAX} characters: list import <file> --name NAME`);
   const requestOptions = parseRequestOptions(options);
   const settings = parseListSettings(options);
-  const file = await readGuestFile(await readImportFile('guests', resolveUserPath(path)), options.get('column'));
-  const selection = file.choice.date === null ? selectCodes(file, [], 'UTC') : await selectDate(file, name, settings.events, execute);
+  const bytes = await readImportFile('guests', resolveUserPath(path));
+  const site = await execute({ op: 'status' });
+  if (!site.ok || site.op !== 'status') return { ...(site as Refusal), op: 'list' };
+  const file = await readGuestFile(bytes, site.region, options.get('column'));
+  const selection = file.choice.date === null ? selectCodes(file, [], site) : await selectDate(file, name, settings.events, site, execute);
   if ('ok' in selection) return { ...selection, op: 'list' };
   const { codes, leftOut } = selection;
   const fields = { name, ...settings, codes, isPresale: file.shop !== null };
@@ -62,10 +65,10 @@ async function selectDate(
   file: GuestFile,
   name: string,
   given: readonly string[] | undefined,
+  site: TimeFormat,
   execute: Execute,
 ): Promise<Selection | Refusal> {
-  const [site, shown, all] = await Promise.all([execute({ op: 'status' }), execute({ op: 'show', last: 1 }), execute({ op: 'lists' })]);
-  if (!site.ok || site.op !== 'status') return site as Refusal;
+  const [shown, all] = await Promise.all([execute({ op: 'show', last: 1 }), execute({ op: 'lists' })]);
   if (!shown.ok || shown.op !== 'show') return shown as Refusal;
   if (!all.ok || all.op !== 'lists') return all as Refusal;
   const list = all.lists.find((other) => other.name.toLowerCase() === name.toLowerCase());
@@ -76,7 +79,7 @@ async function selectDate(
     if (event === undefined) throw new ParseError(`there is no event ${id}; show --all has their ids`);
     return event;
   });
-  return selectCodes(file, events, site.timeZone);
+  return selectCodes(file, events, site);
 }
 
 /** Formats the result of an import as text: what was read, what it changes, and the outcome. */

@@ -14,7 +14,7 @@ import { listEventOptions } from '../features/filters';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { runInWorker } from '../features/workers';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError, messageError, refusalError, toDisplayError } from '../ui/errors';
@@ -69,7 +69,7 @@ export function ListImportDialog(props: ImportProps) {
 
 function readInWorker(bytes: Uint8Array, choice?: ColumnChoice): Promise<GuestFile> {
   const worker = new Worker(new URL('./guestFileWorker.ts', import.meta.url));
-  return runInWorker<typeof readGuestFile>(worker, [bytes, choice], READ_TIMEOUT_MS, localized('guests_too_slow'));
+  return runInWorker<typeof readGuestFile>(worker, [bytes, region, choice], READ_TIMEOUT_MS, localized('guests_too_slow'));
 }
 
 function ImportSteps({ list, view, source, onClose }: ImportProps & { readonly source: Source }) {
@@ -99,7 +99,7 @@ function ImportSteps({ list, view, source, onClose }: ImportProps & { readonly s
       setError(mistake);
       if (mistake !== null) return;
       const events = view.events.filter(({ id }) => settings.events.includes(id));
-      const { codes, leftOut } = selectCodes(file, events, view.site.timeZone);
+      const { codes, leftOut } = selectCodes(file, events, view.site);
       const fields = { name: name.trim(), ...settings, codes, isPresale: file.shop !== null };
       const preview = await send({ op: 'list-preview', ...fields });
       if (!preview.ok) setError(refusalError(preview));

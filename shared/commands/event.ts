@@ -207,8 +207,3 @@ function parseEventTime(text: string, option: string): string {
     throw new ParseError(`--${option} is a time with its offset, for example 2026-11-28T19:00:00-08:00, not ${quote(text)}`);
   return text;
 }
-
-/** Formats the start of an event for the command line. */
-export function formatStart({ starts, allDay }: Pick<Extract<EventAction, { kind: 'change' }>, 'starts' | 'allDay'>): string {
-  return allDay ? `${starts?.split('T')[0]} (time TBA)` : (starts ?? 'no date');
-}

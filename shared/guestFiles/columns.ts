@@ -1,6 +1,7 @@
 // Finds out what the columns of a table hold, from their headers and their cells.
 
 import { LIST_CODE_PATTERN } from '../domain/listCodes';
+import { formatTypedDate } from '../i18n/formatters';
 import { appError } from '../i18n/messages';
 import { createDateReader } from './dates';
 import type { Column, ColumnChoice, Shop } from './guestFile';
@@ -41,7 +42,7 @@ export interface Layout {
 }
 
 /** @throws AppError if it is Eventbrite's export without barcodes */
-export function findLayout(table: Table): Layout {
+export function findLayout(table: Table, region: string): Layout {
   const top = Math.max(0, table.findIndex(hasCells));
   const firstRow = isHeader(table[top] ?? [], table.slice(top + 1).find(hasCells) ?? []) ? top + 1 : top;
   const headers = firstRow > top ? (table[top] ?? []) : [];
@@ -51,7 +52,7 @@ export function findLayout(table: Table): Layout {
     const header = headers[position] ?? '';
     const cells = rows.flatMap((row) => row[position] || []);
     const isMostly = (test: (cell: string) => boolean) => 2 * cells.filter(test).length > cells.length;
-    const readDate = createColumnDateReader(header, cells);
+    const readDate = createColumnDateReader(header, cells, region);
     const hasDates = isMostly((cell) => readDate(cell) !== null);
     const mayHaveCodes = !hasDates && !NO_CODE_HEADER.test(header) && isMostly(isCode);
     const shop = mayHaveCodes
@@ -90,8 +91,9 @@ export function findLayout(table: Table): Layout {
   };
 }
 
-export function createColumnDateReader(header: string, cells: readonly string[]): ReturnType<typeof createDateReader> {
-  return createDateReader(cells, ENGLISH_HEADER.test(header));
+/** An English file is taken to be American, unless the site's region also writes slashes and puts the day first, as Britain does. */
+export function createColumnDateReader(header: string, cells: readonly string[], region: string): ReturnType<typeof createDateReader> {
+  return createDateReader(cells, ENGLISH_HEADER.test(header) && !formatTypedDate('2027-10-03', region).startsWith('03/'));
 }
 
 export function hasCells(row: readonly string[]): boolean {

@@ -13,11 +13,11 @@ const NOON = 12;
 
 /**
  * Returns a function that reads a cell of this column as `2027-10-03` or `2027-10-03T19:00`, or returns null if it has no date.
- * @param isEnglish decides whether `10/03/2027` begins with the month, if no cell of the column tells
+ * @param isAmerican decides whether `10/03/2027` begins with the month, if no cell of the column tells
  */
-export function createDateReader(cells: readonly string[], isEnglish: boolean): (cell: string) => string | null {
+export function createDateReader(cells: readonly string[], isAmerican: boolean): (cell: string) => string | null {
   const cannotBeMonth = (position: number) => cells.some((cell) => Number(NUMERIC_PATTERN.exec(cell)?.[position]) > MONTH_COUNT);
-  const isMonthFirst = cannotBeMonth(3) || (isEnglish && !cannotBeMonth(1));
+  const isMonthFirst = cannotBeMonth(3) || (isAmerican && !cannotBeMonth(1));
   return (cell) => {
     const [match, year = 0, month = 0, day = 0] = findDay(cell, isMonthFirst) ?? [];
     if (match === undefined || month < 1 || month > MONTH_COUNT || day < 1 || day > 31) return null;

@@ -3,6 +3,7 @@
 import { LIST_CODES_MAX } from '../constants';
 import { toDateTimeInput } from '../domain/day';
 import type { EventState } from '../domain/events';
+import { formatTypedDate, type TimeFormat } from '../i18n/formatters';
 import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
 
 export type Shop = 'pretix' | 'Hi.Events' | 'alf.io' | 'Eventbrite';
@@ -66,10 +67,10 @@ const NAMED_DATES_MAX = 5;
 export function selectCodes(
   { dates, choice, problem }: GuestFile,
   events: readonly Pick<EventState, 'name' | 'starts'>[],
-  timeZone: string,
+  site: TimeFormat,
 ): Selection {
   if (problem !== null) throw new AppError(problem);
-  const matches = new Set(choice.date === null ? dates : events.map((event) => findDate(dates, event, timeZone)));
+  const matches = new Set(choice.date === null ? dates : events.map((event) => findDate(dates, event, site)));
   if (matches.size > 1) throw appError('guests_several_dates');
   const [rows] = matches;
   if (rows === undefined || rows.codes.length === 0) throw appError('guests_none_valid');
@@ -79,15 +80,18 @@ export function selectCodes(
 }
 
 /** The time counts only on a day with several games, because a shop may give the time at which the doors open. */
-function findDate(dates: readonly DateRows[], { name, starts }: Pick<EventState, 'name' | 'starts'>, timeZone: string): DateRows {
-  const start = starts === undefined ? '' : toDateTimeInput(starts, timeZone);
+function findDate(dates: readonly DateRows[], { name, starts }: Pick<EventState, 'name' | 'starts'>, site: TimeFormat): DateRows {
+  const start = starts === undefined ? '' : toDateTimeInput(starts, site.timeZone);
   const sameDay = dates.filter(({ date }) => date.slice(0, DAY_LENGTH) === start.slice(0, DAY_LENGTH));
   const rows = sameDay.length === 1 ? sameDay[0] : sameDay.find(({ date }) => date === start);
   if (rows !== undefined) return rows;
-  const named = (sameDay.length > 0 ? sameDay : dates).map(({ date }) => date.replace('T', ' ')).sort();
+  const named = (sameDay.length > 0 ? sameDay : dates)
+    .map(({ date }) => date)
+    .sort()
+    .map((date) => formatTypedDate(date, site.region));
   throw appError(
     'guests_other_date',
     name,
-    [...named.slice(0, NAMED_DATES_MAX), ...(named.length > NAMED_DATES_MAX ? ['…'] : [])].join(', '),
+    [...named.slice(0, NAMED_DATES_MAX), ...(named.length > NAMED_DATES_MAX ? ['…'] : [])].join('; '),
   );
 }

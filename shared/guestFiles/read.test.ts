@@ -17,9 +17,9 @@ const UUIDS = [1, 2, 3].map((n) => `${n}b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed`);
 const SIGNED = `==${'Qk3+/aZ9'.repeat(14)}`;
 
 const csv = (...lines: string[]) => Buffer.from(lines.join('\r\n'));
-async function read(bytes: Uint8Array, column?: string, events = [DERBY]) {
-  const file = await readGuestFile(bytes, column);
-  return { shop: file.shop, ...selectCodes(file, events, TIME_ZONE) };
+async function read(bytes: Uint8Array, column?: string, events = [DERBY], region = 'US') {
+  const file = await readGuestFile(bytes, region, column);
+  return { shop: file.shop, ...selectCodes(file, events, { timeZone: TIME_ZONE, region }) };
 }
 /** Returns the error's code and values. */
 const readError = (...args: Parameters<typeof read>) =>
@@ -124,7 +124,7 @@ describe('a series', () => {
 
   it('is refused for another date, for several, and with a row that has none', async () => {
     const bytes = series('Start date', '2027-10-10', '2027-10-17');
-    expect(await readError(bytes)).toEqual(['guests_other_date', 'Derby', '2027-10-10, 2027-10-17']);
+    expect(await readError(bytes)).toEqual(['guests_other_date', 'Derby', '10/10/2027; 10/17/2027']);
     expect(await readError(bytes, undefined, [game('2027-10-10T19:00'), game('2027-10-17T19:00')])).toEqual(['guests_several_dates']);
     expect(await readError(series('Start date', '2027-10-03', '2027-10-03', 'soon'))).toEqual(['guests_bad_date', 4]);
   });
@@ -143,7 +143,7 @@ describe('a list of student numbers', () => {
     ['as numbers in a workbook', buildWorkbook([[numberCell('912345678')], [numberCell('9.12345679E8')]])],
   ])('is read %s', async (_, bytes) => {
     expect(await read(bytes)).toMatchObject({ shop: null, codes: ['912345678', '912345679'] });
-    expect(JSON.stringify(await readGuestFile(bytes))).not.toMatch(/Lopez|Chen|example|ller|805555|100001/);
+    expect(JSON.stringify(await readGuestFile(bytes, 'US'))).not.toMatch(/Lopez|Chen|example|ller|805555|100001/);
   });
 
   it('needs a choice between two columns that may be codes, and never takes names or e-mail addresses', async () => {
@@ -192,12 +192,22 @@ it.each([
 
 it('reads the public ids of a short Hi.Events export, even if they have no digit', async () => {
   const csv = 'ID,Short ID,Public ID\n1,a_k3j4h5g6,A-QWERTZU\n2,a_z7u8i9o0,A-ASDFGHJ';
-  expect((await readGuestFile(new TextEncoder().encode(csv))).dates[0]!.codes).toEqual(['A-QWERTZU', 'A-ASDFGHJ']);
+  expect((await readGuestFile(new TextEncoder().encode(csv), 'US')).dates[0]!.codes).toEqual(['A-QWERTZU', 'A-ASDFGHJ']);
 });
 
 it.each(['912340000.0\n912340001.0', '"912,340,000"\n"912,340,001"', '7523271234567890000\n7523271234567910000\n7523271234567921234'])(
   'refuses the codes that a spreadsheet has made of %j',
   async (rows) => {
-    expect((await readGuestFile(new TextEncoder().encode(`Code\n${rows}`))).problem).toMatchObject({ code: 'guests_ruined' });
+    expect((await readGuestFile(new TextEncoder().encode(`Code\n${rows}`), 'US')).problem).toMatchObject({ code: 'guests_ruined' });
   },
 );
+
+it.each([
+  ['US', A],
+  ['DE', A],
+  ['GB', B],
+  ['AU', B],
+])('in %s, an English file’s unclear date is read as is usual there', async (region, code) => {
+  const bytes = csv('Secret,Start date', `${A},10/03/2027`, `${B},03/10/2027`);
+  expect((await read(bytes, undefined, [DERBY], region)).codes).toEqual([code]);
+});

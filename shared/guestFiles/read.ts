@@ -18,11 +18,12 @@ const RUINED_ZEROS_MIN = 4;
 
 /**
  * Returns the codes in a CSV or xlsx file.
+ * @param region the site's region, which decides what a date such as 03/10/2027 means if the file does not
  * @param chosen replaces the columns that would be read. A column of codes may also be given by its name.
  * @throws AppError if no choice of columns can help
  */
-export async function readGuestFile(bytes: Uint8Array, chosen?: ColumnChoice | string): Promise<GuestFile> {
-  const sheets = (await readTables(bytes)).map((table) => ({ table, ...findLayout(table) }));
+export async function readGuestFile(bytes: Uint8Array, region: string, chosen?: ColumnChoice | string): Promise<GuestFile> {
+  const sheets = (await readTables(bytes)).map((table) => ({ table, ...findLayout(table, region) }));
   // pretix has the tickets on its second sheet, after the orders.
   const sheet = sheets.find(({ shop }) => shop !== null) ?? sheets.find(({ columns }) => columns.some(({ hasCodes }) => hasCodes));
   if (sheet === undefined) throw appError('guests_no_codes');
@@ -30,14 +31,14 @@ export async function readGuestFile(bytes: Uint8Array, chosen?: ColumnChoice | s
   const findColumn = (name: string) => columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
   const choice = typeof chosen === 'string' ? { ...sheet.choice, code: findColumn(chosen) } : (chosen ?? sheet.choice);
   try {
-    return { shop, columns, choice, dates: readRows(table, { ...sheet, choice }), problem: null };
+    return { shop, columns, choice, dates: readRows(table, { ...sheet, choice }, region), problem: null };
   } catch (error) {
     if (!(error instanceof AppError)) throw error;
     return { shop, columns, choice, dates: [], problem: error.said };
   }
 }
 
-function readRows(table: Table, { columns, choice: { code, status, date }, firstRow }: Layout): DateRows[] {
+function readRows(table: Table, { columns, choice: { code, status, date }, firstRow }: Layout, region: string): DateRows[] {
   if (code === null || !columns[code]?.hasCodes)
     throw appError('guests_choose_column', columns.flatMap(({ name, hasCodes }) => (hasCodes ? name : [])).join(', '));
   const rows = table.flatMap((cells, position) => {
@@ -48,7 +49,7 @@ function readRows(table: Table, { columns, choice: { code, status, date }, first
   });
   checkForRuin(rows);
   const dateCells = [...new Set(rows.map((row) => row.date))];
-  const readDate = date === null ? () => '' : createColumnDateReader(columns[date]?.name ?? '', dateCells);
+  const readDate = date === null ? () => '' : createColumnDateReader(columns[date]?.name ?? '', dateCells, region);
   const dateOfCell = new Map(dateCells.map((cell) => [cell, readDate(cell)]));
   const areNumbers = 2 * rows.filter((row) => /^\d+$/.test(row.code)).length > rows.length;
   const dates = new Map<string, ReturnType<typeof createRows>>();

@@ -18,7 +18,7 @@ function getFocusedField(): HTMLInputElement | null {
  * function hides the keyboard.
  *
  * Touching a field always opens the keyboard. A mouse click opens it too, because some touchscreens report themselves as a mouse. Once a
- * physical keyboard has been detected, mouse clicks no longer open it.
+ * physical keyboard has been detected, mouse clicks no longer open it, except in a date field, whose picker it is.
  */
 export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);
@@ -34,7 +34,8 @@ export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: H
       const isTouch = pointerType !== 'mouse';
       const activeField = getFocusedField();
       const didOpenDialog = activeField?.closest('dialog')?.contains(target) === false && target.isConnected;
-      const needsKeyboard = target === activeField ? isTouch || !hasPhysicalKeyboard : isTouch && didOpenDialog;
+      const needsKeyboard =
+        target === activeField ? isTouch || !hasPhysicalKeyboard || 'date' in activeField.dataset : isTouch && didOpenDialog;
       setField(needsKeyboard ? activeField : null);
     };
     const onKey = ({ key, timeStamp }: KeyboardEvent) => {
