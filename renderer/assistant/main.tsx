@@ -17,7 +17,8 @@ import './assistant.css';
 
 applySettings();
 // There is no site yet, so the machine's time zone has to say where we are.
-setRegion(findZoneRegion(getMachineTimeZone()) ?? guessLanguageRegion(navigator.language));
+const languageRegion = guessLanguageRegion(navigator.language);
+setRegion(findZoneRegion(getMachineTimeZone(), languageRegion) ?? languageRegion);
 interceptScans();
 createRoot(document.getElementById('root')!).render(
   <StrictMode>

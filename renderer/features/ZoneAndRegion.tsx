@@ -1,4 +1,4 @@
-import { findZoneRegion, listRegions } from '../../shared/domain/region';
+import { findZoneRegion, REGIONS } from '../../shared/domain/region';
 import { formatDateTime, formatMoney, nameCode, type SiteFormat, type TimeFormat } from '../../shared/i18n/formatters';
 import { messages } from '../messages';
 import { SearchableSelect } from './SearchableSelect';
@@ -11,11 +11,10 @@ const SAMPLE_TIME = '2027-02-03T19:45Z';
 export function ZoneAndRegion({ site, onChange }: { site: SiteFormat; onChange: (change: TimeFormat) => void }) {
   const { timeZone, region } = site;
   const { assistant: texts, languageCode: language } = messages;
-  const regions = listRegions()
-    .filter((code) => code !== region)
+  const regions = REGIONS.filter((code) => code !== region)
     .map((value) => ({ value, label: nameCode('region', value, language) }))
     .sort((a, b) => a.label.localeCompare(b.label, language));
-  const follows = (findZoneRegion(timeZone) ?? region) === region;
+  const follows = (findZoneRegion(timeZone, region) ?? region) === region;
   const sampleTime = formatDateTime(SAMPLE_TIME, 'dateAndTime', { timeZone: 'UTC', region }, language);
   return (
     <>

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { formatTypedDate } from '../i18n/formatters';
 import type { CommandDefinition } from './definition';
 import { ParseError } from './parsing';
 
@@ -26,5 +27,6 @@ export const clock = {
     if ((right !== 'machine' && right !== 'site') || rest.length > 0) throw new ParseError('say which time is right: clock machine|site');
     return { op: 'clock', right };
   },
-  formatResponse: ({ time }: ClockResponse) => `it is ${time} here, until the other kiosks tell the time again`,
+  formatResponse: ({ time }: ClockResponse, { region }) =>
+    `it is ${formatTypedDate(time.replace(' ', 'T'), region)} here, until the other kiosks tell the time again`,
 } as const satisfies CommandDefinition;

@@ -1,37 +1,32 @@
 // A site's region is its country, as an ISO 3166 code such as `CA`. It decides how money, numbers and dates are written.
-// The answers in this file depend on the runtime's data, so they only serve to offer a choice. The log accepts any two capital letters.
+// What this file says about time zones depends on the runtime's data, so it only serves to offer a choice.
 
-const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
+/** The codes of all inhabited regions. Intl has no such list. */
+export const REGIONS =
+  `AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR BS BT BW BY BZ CA CC CD CF CG
+CH CI CK CL CM CN CO CR CU CV CW CX CY CZ DE DJ DK DM DO DZ EC EE EG EH ER ES ET FI FJ FK FM FO FR GA GB GD GE GF GG GH GI GL GM GN GP GQ GR
+GS GT GU GW GY HK HN HR HT HU ID IE IL IM IN IO IQ IR IS IT JE JM JO JP KE KG KH KI KM KN KP KR KW KY KZ LA LB LC LI LK LR LS LT LU LV LY MA
+MC MD ME MF MG MH MK ML MM MN MO MP MQ MR MS MT MU MV MW MX MY MZ NA NC NE NF NG NI NL NO NP NR NU NZ OM PA PE PF PG PH PK PL PM PN PR PS PT
+PW PY QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV SX SY SZ TC TD TF TG TH TJ TK TL TM TN TO TR TT TV TW TZ UA UG
+UM US UY UZ VA VC VE VG VI VN VU WF WS XK YE YT ZA ZM ZW`.split(/\s/);
 
 /** The region of a site that has given no sign of where it is. */
 export const DEFAULT_REGION = 'US';
 
-/** Each region's time zones. They are listed only once, because that takes milliseconds. */
-let zonesByRegion: ReadonlyMap<string, readonly string[]> | undefined;
-
-function getZonesByRegion(): ReadonlyMap<string, readonly string[]> {
-  zonesByRegion ??= new Map(
-    LETTERS.flatMap((first) => LETTERS.map((second) => first + second))
-      .map((region) => [region, listZones(region)] as const)
-      .filter(([, zones]) => zones.length > 0),
-  );
-  return zonesByRegion;
-}
-
-/** Returns no zones for a code that is unassigned, or that stands for another, as `UK` does for `GB`. */
-function listZones(region: string): readonly string[] {
-  // Older runtimes have a `timeZones` property instead of the `getTimeZones` method.
-  const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', { region });
-  return locale.region === region ? (locale.getTimeZones?.() ?? locale.timeZones ?? []) : [];
-}
-
-/** Lists the codes of all regions. */
-export function listRegions(): readonly string[] {
-  return [...getZonesByRegion().keys()];
-}
-
 export function isRegion(code: string): boolean {
-  return /^[A-Z]{2}$/.test(code) && listZones(code).length > 0;
+  return REGIONS.includes(code);
+}
+
+/** The time zones of the regions that were asked for. Listing those of all regions takes a noticeable time. */
+const zonesByRegion = new Map<string, readonly string[]>();
+
+function listZones(region: string): readonly string[] {
+  if (!zonesByRegion.has(region)) {
+    // Older runtimes have a `timeZones` property instead of the `getTimeZones` method.
+    const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', { region });
+    zonesByRegion.set(region, locale.getTimeZones?.() ?? locale.timeZones ?? []);
+  }
+  return zonesByRegion.get(region)!;
 }
 
 /** Returns this runtime's name for a time zone that may be given by an alias. @throws RangeError if the zone is unknown */
@@ -39,18 +34,23 @@ export function getStandardName(timeZone: string): string {
   return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
 }
 
-/** Returns the region that a time zone lies in, or null for a zone such as UTC. @throws RangeError if the zone is unknown */
-export function findZoneRegion(timeZone: string): string | null {
-  const findRegion = (matches: (zone: string) => boolean) => [...getZonesByRegion()].find(([, zones]) => zones.some(matches))?.[0];
+/**
+ * Returns the region that a time zone lies in, or null for a zone such as UTC.
+ * @param likely a region to try first, which saves time
+ * @throws RangeError if the zone is unknown
+ */
+export function findZoneRegion(timeZone: string, likely = DEFAULT_REGION): string | null {
   // The lists have only one name for each zone: Asia/Calcutta, but not Asia/Kolkata.
-  const resolved = getStandardName(timeZone);
-  return findRegion((zone) => zone === timeZone) ?? findRegion((zone) => zone === resolved) ?? null;
+  const name = getStandardName(timeZone);
+  if (!name.includes('/') || name.startsWith('Etc/')) return null;
+  return [likely, ...REGIONS].find((region) => listZones(region).some((zone) => zone === name || zone === timeZone)) ?? null;
 }
 
 /** Guesses a site's region from its time zone or, if that lies in no region, from its currency, whose code begins with its country's. */
 export function guessRegion({ timeZone, currency }: { readonly timeZone: string; readonly currency: string }): string {
   const issuer = currency === 'EUR' ? 'DE' : currency.slice(0, 2);
-  return findZoneRegion(timeZone) ?? (isRegion(issuer) ? issuer : DEFAULT_REGION);
+  const likely = isRegion(issuer) ? issuer : DEFAULT_REGION;
+  return findZoneRegion(timeZone, likely) ?? likely;
 }
 
 /** Returns the region in which a language, such as `de` or `en-GB`, is most likely spoken. */

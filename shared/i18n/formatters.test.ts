@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toDateTimeInput } from '../domain/day';
-import { listRegions } from '../domain/region';
+import { REGIONS } from '../domain/region';
 import { sample } from '../testing/depth';
 import {
   DATE_STYLES,
@@ -53,7 +53,7 @@ it('separates the cells of a CSV file as the region’s spreadsheets expect', ()
 });
 
 describe('in every region', () => {
-  const regions = sample(listRegions(), { quick: 8 });
+  const regions = sample(REGIONS, { quick: 8 });
   const WORDS = { en: /^(wed(nesday)?|mar(ch)?|at|[ap]\.?m|utc)$/i, de: /^(Mi(ttwoch)?|Mär(z)?|um|Uhr|[AP]M|UTC)$/ };
 
   it('each style has the words of the language, and the order and the clock of the date field', () => {
@@ -75,7 +75,7 @@ describe('in every region', () => {
 
   it('an amount is in Latin script, has the decimal mark of the keypad, and is read back', () => {
     const currencies = fc.constantFrom('USD', 'EUR', 'JPY', 'KWD', 'CHF', 'DKK', 'INR', 'RSD', 'AED', 'CVE');
-    const property = fc.property(fc.constantFrom(...listRegions()), currencies, fc.nat(999_999_999), (region, currency, cents) => {
+    const property = fc.property(fc.constantFrom(...REGIONS), currencies, fc.nat(999_999_999), (region, currency, cents) => {
       const site = { region, currency };
       const text = formatMoney(cents, site);
       expect(text).toMatch(/^[\p{Script=Latin}\p{Sc}\d.,'’/\u00a0]+$/u);
@@ -90,7 +90,7 @@ describe('in every region', () => {
 
   it('a date field reads back what it shows, and ISO 8601', () => {
     const times = fc.integer({ min: 0, max: Date.UTC(2200, 0) }).map((at) => toDateTimeInput(new Date(at).toISOString(), 'UTC'));
-    const property = fc.property(fc.constantFrom(...listRegions()), times, fc.boolean(), (region, time, hasTime) => {
+    const property = fc.property(fc.constantFrom(...REGIONS), times, fc.boolean(), (region, time, hasTime) => {
       const value = hasTime ? time : time.slice(0, 10);
       for (const text of [value, formatTypedDate(value, region)]) expect(parseTypedDate(text, hasTime, region), text).toBe(value);
     });

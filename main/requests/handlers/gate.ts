@@ -5,6 +5,7 @@ import type { Refusal } from '../../../shared/api/responses';
 import type { AdmitRequest } from '../../../shared/commands/admit';
 import type { ClockRequest, ClockResponse } from '../../../shared/commands/clock';
 import type { VerifyRequest } from '../../../shared/commands/verify';
+import { toDateTimeInput } from '../../../shared/domain/day';
 import { formatClockTime } from '../../../shared/i18n/formatters';
 import { messageFields } from '../../../shared/i18n/messages';
 import { CUT_OFF_MS, NO_MAJORITY_MS, TICK_MS } from '../../engine';
@@ -46,7 +47,7 @@ export function handleClock({ right }: ClockRequest, deps: HandlerDeps): ClockRe
   const { engine, driver, feed, log } = deps;
   if (engine.clockJumpMs === null) return refusalFactory('clock')('not_allowed', messageFields('clock_not_in_doubt'));
   driver.dispatch({ type: 'clock-chosen', right });
-  const time = formatClockTime(engine.siteTime, getVenueSettings(deps));
+  const time = toDateTimeInput(new Date(engine.siteTime).toISOString(), getVenueSettings(deps).timeZone).replace('T', ' ');
   log(`the clock has jumped, and a clerk says that it is ${time}`);
   feed.scheduleUrgentUpdate();
   return { ok: true, op: 'clock', time };
