@@ -66,6 +66,7 @@ const FORMS: readonly Form[] = [
   },
   { name: 'receipt printer', screen: 'Printing', open: [/^Add a receipt printer/] },
   { name: 'ticket number', screen: 'Gate', open: ['By number'], enter: (page) => press(page, '7') },
+  { name: 'new package', screen: 'Events', open: ['Packages', 'New package'] },
   { name: 'new event', screen: 'Events', open: ['New event'] },
   {
     name: 'games to import',

@@ -250,6 +250,15 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Edit final').click();
   await button(page, 'Call off this event').click();
   await tapDuringStall(cluster, button(page, 'Call off this event'), text('final is cancelled.'));
+  await button(page, 'Packages').click();
+  await button(page, 'New package').click();
+  await dialog(page).getByLabel('Name').fill('Pair');
+  await dialog(page).getByLabel('Total in').fill('20');
+  await dialog(page).getByLabel('Number of tickets').first().fill('2');
+  await tapDuringStall(cluster, button(page, 'Save'), text('Pair was saved.'));
+  await button(page, 'Withdraw Pair').click();
+  await tapDuringStall(cluster, button(page, 'Withdraw'), text('Pair is withdrawn.'));
+  await button(page.getByRole('main'), 'Events').click();
   // An import is several commands, and is refused without a majority. lists.spec.ts taps its button twice.
   await execute(page, { op: 'list', action: { kind: 'import', name: 'Staff', events: ['match'], codes: ['912345678'] } });
   await button(page, 'Guest lists').click();

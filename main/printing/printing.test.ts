@@ -297,6 +297,18 @@ describe('a receipt', () => {
     expect(readSlip(layOutReceipt(sale, 0, DEPS))).toMatch(/Sat, Nov 28, 2026(?!\W+12:00)/);
   });
 
+  it('names a package, like its tickets, and gives no date for an event of it that is postponed', () => {
+    const items = [{ ...ITEM, postponed: true as const }, SALE.items[1]!];
+    const sale = { ...SALE, items, packages: [{ id: 'season', name: 'Season ticket', lines: 1 }] };
+    const slips = [layOutReceipt(sale, 0, DEPS), ...items.map((item) => makeTicket({ sale, item }))];
+    const [receipt, packed, single] = slips.map(readSlip);
+    expect(receipt).toContain('Season ticket: $24.00');
+    expect(packed).toMatch(/Postponed.*\$12\.00 Season ticket/);
+    expect(`${receipt} ${packed}`).not.toContain('Nov 28');
+    expect(single).not.toContain('Season ticket');
+    expect(slips.flatMap(findFaults)).toEqual([]);
+  });
+
   it('says that an event is cancelled', () => {
     expect(readSlip(layOutReceipt({ ...SALE, items: [{ ...ITEM, cancelled: true }] }, 0, DEPS))).toContain('This event is cancelled.');
   });

@@ -22,7 +22,8 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
     return stack([
       paragraph(item.eventName, { ...BOLD, size: 30 }),
       ...(item.cancelled ? [paragraph(texts.eventCancelled, BOLD)] : []),
-      ...(item.starts === null ? [] : [paragraph((item.allDay ? formatDate : formatDateAndTime)(item.starts, context))]),
+      ...(item.postponed ? [paragraph(texts.postponed)] : []),
+      ...(item.starts === null || item.postponed ? [] : [paragraph((item.allDay ? formatDate : formatDateAndTime)(item.starts, context))]),
       row(`${item.tickets.length} × ${money(item.price)} ${item.categoryName}`, money(item.tickets.length * item.price)),
       paragraph(texts.tickets(formatTicketRanges(item.tickets), item.tickets.length)),
       ...(refunded.length === 0 ? [] : [paragraph(texts.refunded(formatTicketRanges(refunded)), BOLD)]),

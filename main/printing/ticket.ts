@@ -51,8 +51,8 @@ export function layOutTicket({ sale, item, number, code, copyNumber }: TicketCon
     body: [
       paragraph(item.eventName, { ...BOLD, size: 54, maxHeight: 150 }),
       gap(6),
-      item.starts === null
-        ? paragraph(texts.open, details)
+      item.starts === null || item.postponed
+        ? paragraph(item.postponed ? texts.postponed : texts.open, details)
         : row(formatDate(item.starts, context), item.allDay ? texts.timeTba : formatTime(item.starts, context), details),
       row(item.categoryName, formatPrice(item.price, context), details),
       ...(packageName === undefined ? [] : [paragraph(packageName, { maxHeight: 60 })]),

@@ -77,6 +77,7 @@ it('a late season ticket has the games that are left, including a postponed one,
   expect(type(tickets, 'buy 1 package:s', { expectsTickets: 4 })).toMatchObject(refused('package_changed'));
   type(tickets, 'buy 1 package:s --id a', { expectsTickets: 3 });
   expect(listShares(tickets, 'a')).toEqual(['g1 adult 334', 'g3 adult 333', 'g5 adult 333']);
+  expect(tickets.findSaleByRequest('a')!.items.map(({ postponed }) => postponed)).toEqual([true, undefined, undefined]);
   setTime(tickets, 30 * DAY_MS);
   expect(type(tickets, 'buy 1 package:s')).toMatchObject(refused('event_postponed'));
   type(tickets, 'event cancel g1');

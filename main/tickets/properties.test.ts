@@ -116,10 +116,14 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   );
   const toRequestId = (index: number) => `r${index}`;
   const nearbyId = toRequestId(Math.max(0, earlierCommands.length + random.int(-4, 2)));
-  // A sale whose cash has left its drawer is rare, so it is cancelled more often than others.
+  // A sale whose cash has left its drawer is rare, so it is cancelled or corrected more often than others.
   const uncovered = recentSales.filter((other) => other.shift !== null && !tickets.shifts.hasCash(other.shift, other.total));
+  // So is a change of members whose request was cancelled before it arrived.
+  const isCancelled = tickets.sales.findByRequest(toRequestId(earlierCommands.length))?.status === 'never';
   const contents = pick(
     ...uncovered.map(({ requestId }) => ({ op: 'cancel', target: requestId })),
+    ...uncovered.map((other) => ({ op: 'payment', sale: other.sale, payment: { kind: 'card' } })),
+    ...(isCancelled ? Array(3).fill({ op: 'change', change: { kind: 'add', kiosk: 4 }, outcome: 'already' }) : []),
     ...[buy, buy, buy, buy, admit, admit, admit],
     {
       op: 'hold',

@@ -579,6 +579,7 @@ export function toSaleView(
       event: pool.spec.id,
       eventName: pool.spec.name,
       ...(pool.isCancelled ? { cancelled: true as const } : {}),
+      ...(pool.isPostponed ? { postponed: true as const } : {}),
       starts: pool.spec.starts ?? null,
       ...(pool.spec.allDay ? { allDay: true as const } : {}),
       category: category.id,

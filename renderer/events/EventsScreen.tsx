@@ -1,4 +1,4 @@
-import { CalendarArrowDown, CalendarClock, CalendarDays, CalendarPlus, CircleSlash, ListChecks, Pencil, Play } from 'lucide-react';
+import { CalendarArrowDown, CalendarClock, CalendarDays, CalendarPlus, CircleSlash, ListChecks, Package, Pencil, Play } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { matchesWords } from '../../shared/calendar/games';
@@ -26,7 +26,7 @@ import { ImportDialog } from './ImportDialog';
 /** The search field is shown only if there are more events than this. */
 const SEARCH_BOX_THRESHOLD = 6;
 
-export function EventsScreen({ view, onLists }: { view: KioskView; onLists: () => void }) {
+export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate: (page: 'lists' | 'packages') => void }) {
   const [edited, setEdited] = useState<{ event: EventState | null; model?: EventState; isNewDate: boolean } | null>(null);
   const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
   const [isImporting, setIsImporting] = useState(false);
@@ -74,7 +74,10 @@ export function EventsScreen({ view, onLists }: { view: KioskView; onLists: () =
             onValue={setQuery}
           />
         )}
-        <Button icon={ListChecks} onClick={onLists}>
+        <Button icon={Package} onClick={() => onNavigate('packages')}>
+          {messages.packages.title}
+        </Button>
+        <Button icon={ListChecks} onClick={() => onNavigate('lists')}>
           {messages.lists.title}
         </Button>
         <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>

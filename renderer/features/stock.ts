@@ -27,6 +27,6 @@ export function addHoldToStock(events: readonly EventState[], holdId: string | u
 }
 
 /** Returns the events to offer at `now`, soonest first. Past events are omitted unless a manager has reopened them. */
-export function listEventsOnSale(events: readonly EventState[], now: number): readonly EventState[] {
+export function listEventsOnSale<E extends EventState>(events: readonly E[], now: number): readonly E[] {
   return sortByDate(events, now).filter((event) => event.open || !isOver(event, now));
 }

@@ -11,6 +11,7 @@ import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
 import { getFirstDemoScreen } from '../features/demoScreens';
 import { getEventsWithLocalStock } from '../features/offline';
+import { withPackages } from '../features/packages';
 import { countTickets, findPrintProgress } from '../features/printStage';
 import { playSound } from '../features/sound';
 import { Toast, toast } from '../features/Toast';
@@ -174,7 +175,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
     toast(inputError(() => (isBlockedByDialog ? messages.gate.dialogOpen : messages.gate.otherScreen)));
   });
   const [{ printsAtOnce }] = useSettings();
-  const order = useOrder(getEventsWithLocalStock(view));
+  const order = useOrder(withPackages(getEventsWithLocalStock(view), view.packages));
   useResumedChoice(view, 'event', { value: order.event?.id ?? '', options: order.events.map(({ id }) => id), restore: order.selectEvent });
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
   const sale = useSale(view, order.cart.length > 0);

@@ -5,6 +5,7 @@ import type { TraceTopic } from '../../shared/commands/trace';
 import { ClerksScreen } from '../clerks/ClerksScreen';
 import type { ConsoleState } from '../console/useConsole';
 import { EventsScreen } from '../events/EventsScreen';
+import { PackagesScreen } from '../events/PackagesScreen';
 import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
 import type { Flow } from '../kiosks/flows/flow';
@@ -71,7 +72,9 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'reports':
       return <ReportsScreen view={view} />;
     case 'events':
-      return <EventsScreen view={view} onLists={() => onNavigate('lists')} />;
+      return <EventsScreen view={view} onNavigate={onNavigate} />;
+    case 'packages':
+      return <PackagesScreen view={view} onBack={() => onNavigate('events')} />;
     case 'lists':
       return <ListsScreen view={view} onBack={() => onNavigate('events')} />;
     case 'clerks':

@@ -23,7 +23,7 @@ const ACCESS = {
 
 export type Screen = keyof typeof ACCESS;
 /** The pages that have no tab, each with the screen of which the navigation treats it as a part. */
-const PARENTS = { ready: 'kiosks', lists: 'events' } as const satisfies Record<string, Screen>;
+const PARENTS = { ready: 'kiosks', lists: 'events', packages: 'events' } as const satisfies Record<string, Screen>;
 export type Page = Screen | keyof typeof PARENTS;
 export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 

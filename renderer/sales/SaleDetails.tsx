@@ -4,6 +4,7 @@ import { findName, formatCount, groupByEvent } from '../../shared/api/orderText'
 import { isInProgress } from '../../shared/api/printing';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import { findPackageName, groupByPackage } from '../../shared/domain/packages';
 import type { Payment } from '../../shared/domain/payment';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
@@ -95,6 +96,13 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         </div>
         <div className="stack">
           <ul className="details-sums">
+            {groupByPackage(sale).packages.map(({ name, items }) => (
+              <SummaryRow
+                key={`${items[0]!.event} ${items[0]!.tickets[0]}`}
+                label={name}
+                amount={money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}
+              />
+            ))}
             <SummaryRow label={messages.common.total} amount={money(sale.total)} />
             {sale.comp && (
               <SummaryRow label={messages.comps.for(sale.comp.guest)}>
@@ -209,6 +217,7 @@ interface ItemRowProps extends Pick<SaleDetailsProps, 'sale' | 'scans'> {
 /** Shows a sale's tickets in one category, and labels any that have been scanned, used, refunded or replaced. */
 function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   const { event, tickets, states } = item;
+  const packageName = findPackageName(sale, item);
   const isReplaced = (number: number) => findReplacements(sale, { event, number }).length > 0;
   const isScanned = (number: number) =>
     scans.some((scan) => scan.event === event && scan.number === number && !findSupersedingReplacement(sale, scan));
@@ -227,7 +236,10 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   ] as const;
   return (
     <li>
-      <strong>{formatCount([item], item.categoryName)}</strong>
+      <strong>
+        {formatCount([item], item.categoryName)}
+        {packageName && <span className="note"> · {packageName}</span>}
+      </strong>
       <strong className="numeric">{formatMoney(item.price * tickets.length, currency)}</strong>
       <span className="cluster">
         {kept.length > 0 && <span className="hint">{formatNumbers(kept) + printText}</span>}

@@ -1,10 +1,11 @@
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { formatSoldCategories, formatSoldEvents, groupByEvent, spansSeveralEvents } from '../../shared/api/orderText';
+import { formatSoldCategories, formatSoldEvents, groupByEvent, listPackageCounts, spansSeveralEvents } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import { groupByPackage } from '../../shared/domain/packages';
 import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
@@ -243,10 +244,16 @@ interface SaleRowProps {
   readonly onChoose: () => void;
 }
 
+/** A row names no more events than this. A season ticket has many. */
+const NAMED_EVENTS_MAX = 4;
+
 function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const { items, status } = sale;
   // Omit the numbers of refunded tickets, because they may have been resold. A fully refunded sale shows all its numbers, struck through.
   const numbers = items.flatMap(({ tickets, states }) => tickets.filter((_, index) => status !== 'live' || states[index] !== 'void'));
+  const { singles } = groupByPackage(sale);
+  const lines = [...listPackageCounts(sale), ...(singles.length === 0 ? [] : [formatSoldCategories(singles, messages)])];
+  const events = groupByEvent(items);
   const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   return (
     <li>
@@ -254,15 +261,19 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
         <span className="sale-line strip semibold">
           <span className="sale-key">{formatShortDateTime(sale.at, view.site.timeZone, getSiteTime())}</span>
           <span className="sale-what fill clamp">
-            {[sale.heldFor ?? sale.comp?.guest, formatSoldCategories(items, messages)].filter(Boolean).join(': ')}
+            {[sale.heldFor ?? sale.comp?.guest, messages.openSales.what(lines)].filter(Boolean).join(': ')}
           </span>
           <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
         </span>
-        {groupByEvent(items).map((group) => (
-          <span key={group[0]!.event} className="sale-event clamp">
-            {spansSeveralEvents(items) ? formatSoldEvents(group, messages) : group[0]!.eventName}
-          </span>
-        ))}
+        {events.length > NAMED_EVENTS_MAX ? (
+          <span className="sale-event">{messages.commands.forEvents(items.flatMap(({ tickets }) => tickets).length, events.length)}</span>
+        ) : (
+          events.map((group) => (
+            <span key={group[0]!.event} className="sale-event clamp">
+              {spansSeveralEvents(items) ? formatSoldEvents(group, messages) : group[0]!.eventName}
+            </span>
+          ))
+        )}
         <span className="sale-line strip note">
           <span className="sale-key">{messages.result.sale(sale.sale)}</span>
           <span className="sale-numbers fill truncate">

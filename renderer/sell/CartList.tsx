@@ -1,17 +1,19 @@
 import { X } from 'lucide-react';
 import { Fragment, useRef, useState } from 'react';
-import { findLineNames, findName, formatOrderLine, groupByEvent, spansSeveralEvents } from '../../shared/api/orderText';
+import { findLineNames, findName, formatOrderLine, spansSeveralEvents } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
-import type { EventState } from '../../shared/domain/events';
+import { groupBy } from '../../shared/domain/groupBy';
 import { getSiteTime } from '../api/clock';
+import { isOffline } from '../features/offline';
+import { describeContents, describeLateness, type EventWithOffers } from '../features/packages';
 import { canBeSold } from '../features/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatDayAndMonth, formatMoney } from '../ui/format';
-import { type Cart, countTickets, findCategory } from './cart';
+import { type Cart, countTicketsByEvent, findCategory } from './cart';
 import { EventName } from './EventName';
 import type { OrderEditor } from './useOrder';
 
@@ -20,20 +22,24 @@ const PADDING_PX = 8;
 /** A low window makes room for this many lines and their headings. */
 const LINES_IN_SIGHT = 4;
 
+const isForSeveralEvents = (line: Cart[number]) => (line.package?.events.length ?? 1) > 1;
+const findHeading = (line: Cart[number]) => (isForSeveralEvents(line) ? '' : line.event);
+
 interface CartListProps {
   readonly order: OrderEditor;
-  readonly events: readonly EventState[];
+  readonly events: readonly EventWithOffers[];
   readonly school: string;
-  readonly site: KioskView['site'];
+  readonly view: KioskView;
   readonly onRemove: (line: Cart[number]) => void;
   readonly onClear: () => void;
 }
 
 /** Lists the cart's lines under the names of their events. If a small window has several events, each line names its own instead. */
-export function CartList({ order, events, school, site: { currency, timeZone }, onRemove, onClear }: CartListProps) {
+export function CartList({ order, events, school, view, onRemove, onClear }: CartListProps) {
   const { cart, hold } = order;
+  const { currency, timeZone } = view.site;
   const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
-  const heldCount = countTickets(cart.filter(({ event }) => event === heldEvent?.id));
+  const heldCount = countTicketsByEvent(cart).get(heldEvent?.id ?? '') ?? 0;
   const panel = useRef<HTMLElement>(null);
   const lines = useRef<HTMLDivElement>(null);
   const [isTooLong, setTooLong] = useState(false);
@@ -60,17 +66,30 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
   const renderLine = (line: Cart[number]) => {
     const { event, category, n, price: quotedPrice } = line;
     const { eventName, categoryName } = findLineNames(line, events);
-    const price = findCategory(line, events.filter(canBeSold))?.price ?? null;
+    const { price = null, package: offer } = findCategory(line, events.filter(canBeSold)) ?? {};
+    const warning = offer && ((!isOffline(view) && offer.obstacle) || describeLateness(offer));
     const isSelected = order.event?.id === event && order.category?.id === category;
     return (
       <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
         <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
           <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
-          {spansSeveralEvents(cart) && <span className="cart-line-event note">{renderEventName(event, String)}</span>}
+          {spansSeveralEvents(cart) && !isForSeveralEvents(line) && (
+            <span className="cart-line-event note">{renderEventName(event, String)}</span>
+          )}
           <span className="cart-price bold numeric">
             {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
             {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
           </span>
+          {offer && (
+            <span className={`cart-note ${warning ? 'text-warn semibold' : 'note'}`}>
+              {warning ||
+                describeContents(
+                  offer.spec,
+                  events.filter(({ id }) => id === event),
+                )}
+              {!warning && isForSeveralEvents(line) && ` ${messages.packages.forEvents(offer.events.length)}`}
+            </span>
+          )}
         </button>
         <IconButton
           icon={X}
@@ -92,9 +111,11 @@ export function CartList({ order, events, school, site: { currency, timeZone }, 
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
       {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
       <div className="cart-lines stack" ref={lines}>
-        {groupByEvent(cart).map((group) => (
-          <Fragment key={group[0]!.event}>
-            <p className="cart-event semibold">{renderEventName(group[0]!.event)}</p>
+        {groupBy(cart, findHeading).map((group) => (
+          <Fragment key={findHeading(group[0]!)}>
+            <p className="cart-event semibold">
+              {isForSeveralEvents(group[0]!) ? messages.packages.severalEvents : renderEventName(group[0]!.event)}
+            </p>
             <ul className="stack">{group.map(renderLine)}</ul>
           </Fragment>
         ))}

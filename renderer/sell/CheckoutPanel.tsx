@@ -34,6 +34,7 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
   const change = changeDue(tender, cashDue);
   const isRounded = tender.kind === 'cash' && cashDue !== total;
   const repricedCart = withCurrentPrices(cart, events);
+  const newTotal = formatMoney(totalPrice(repricedCart), currency);
   const understockedEvent = findUnderstockedEvent(cart, events);
   const shortageWarning = understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining);
   const warning = disabledReason === null ? (findCartWarning(view, cart, events) ?? shortageWarning) : null;
@@ -46,9 +47,11 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
         </span>
         <output className="checkout-amount numeric">{totalText}</output>
       </p>
-      {disabledReason === 'new_price' ? (
+      {disabledReason === 'new_price' || disabledReason === 'package_changed' ? (
         <Button className="payment stack" onClick={() => setCart(repricedCart)}>
-          {messages.cart.newPrice(formatMoney(totalPrice(repricedCart), currency))}
+          {disabledReason === 'new_price'
+            ? messages.cart.newPrice(newTotal)
+            : messages.packages.acceptChange(countTickets(repricedCart), newTotal)}
         </Button>
       ) : (
         <PaymentPanel tender={tender} total={total} currency={currency} onTenderChange={setTender} />

@@ -1,6 +1,7 @@
 import { Grid3x3, LayoutGrid } from 'lucide-react';
 import { useState } from 'react';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { countPerEvent } from '../../shared/domain/packages';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { createQuickQuantity, eraseDigit, QUICK_QUANTITIES, typeDigit } from './quantity';
@@ -8,7 +9,10 @@ import type { OrderEditor } from './useOrder';
 
 export function QuantityPad({ event, category, quantity, setQuantity }: OrderEditor) {
   const [keypadOpen, setKeypadOpen] = useState(false);
-  const maxQuantity = Math.min(MAX_TICKETS_PER_BUY, event?.remaining ?? 0, category?.left ?? MAX_TICKETS_PER_BUY);
+  const offer = category?.package;
+  const [perEvent, eventCount] = offer ? [countPerEvent(offer.spec), offer.events.length] : [1, 1];
+  const maxPerEvent = Math.min(MAX_TICKETS_PER_BUY / eventCount, event?.remaining ?? 0, category?.left ?? MAX_TICKETS_PER_BUY);
+  const maxQuantity = Math.floor(maxPerEvent / perEvent);
   return (
     <section className="quantity stack" aria-label={messages.sell.quantity}>
       <div className="quantity-head strip">

@@ -1,15 +1,17 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { PendingSale } from '../../shared/api/checkout';
-import { findName, formatCount, formatOrder, groupByEvent } from '../../shared/api/orderText';
+import { findName, formatCount, formatOrder, groupByEvent, listPackageCounts } from '../../shared/api/orderText';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
+import { groupBy } from '../../shared/domain/groupBy';
 import type { SoldItem } from '../../shared/domain/sales';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots, showsProtocol } from '../features/AgreementDots';
 import { LargeAmount, RefundDue } from '../features/LargeAmount';
 import { countLocalStock, isOffline } from '../features/offline';
+import { withPackages } from '../features/packages';
 import type { PrintProgress } from '../features/printStage';
 import { addHoldToStock } from '../features/stock';
 import { toast } from '../features/Toast';
@@ -63,7 +65,7 @@ function ResultContent(props: ResultPanelProps) {
   const offline = isOffline(view);
   const renderOrder = ({ order }: PendingSale) => (
     <p className="semibold">
-      {formatOrder(order.items, view.events, messages)} · {formatMoney(order.expects, currency)}
+      {formatOrder(order.items, withPackages(view.events, view.packages), messages)} · {formatMoney(order.expects, currency)}
     </p>
   );
   switch (state.kind) {
@@ -192,6 +194,7 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
         </p>
         {kind === 'split' && card > 0 && <p>{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>}
         {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
+        {sold.packages && <p className="bold">{messages.openSales.what(listPackageCounts(sold))}</p>}
         {sold.items.length === 1 ? (
           <>
             <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
@@ -237,10 +240,12 @@ function SoldItems({ items, events, school }: { items: readonly SoldItem[]; even
         <EventName name={findName(events, items[0]!.event)} school={school} />
       </p>
       <ul>
-        {items.map((item) => (
-          <li key={item.category} className="strip">
-            <span className="truncate">{formatCount([item], item.categoryName)}</span>{' '}
-            <strong className="truncate">{messages.result.numbers(formatTicketRanges(item.tickets))}</strong>
+        {groupBy(items, ({ category }) => category).map((group) => (
+          <li key={group[0]!.category} className="strip">
+            <span className="truncate">{formatCount(group, group[0]!.categoryName)}</span>{' '}
+            <strong className="truncate">
+              {messages.result.numbers(formatTicketRanges(group.flatMap(({ tickets }) => tickets).sort((a, b) => a - b)))}
+            </strong>
           </li>
         ))}
       </ul>

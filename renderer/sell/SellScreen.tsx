@@ -5,6 +5,7 @@ import { notify } from '../api/call';
 import { useSaleView, windowMode } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { getEventsWithLocalStock } from '../features/offline';
+import { type PackageOffer, withPackages } from '../features/packages';
 import { addHoldToStock, canBeSold } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { INITIAL_TYPING_STATE, trackTyping } from '../input/scanner';
@@ -38,7 +39,7 @@ interface SellScreenProps extends Pick<ResultPanelProps, 'view' | 'sale' | 'prin
 /** The Sell screen. A sale is confirmed only after it is recorded in the log or, while offline, in the kiosk's own ledger. */
 export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps) {
   const { category, cart, hold } = order;
-  const events = addHoldToStock(getEventsWithLocalStock(view), hold?.id);
+  const events = withPackages(addHoldToStock(getEventsWithLocalStock(view), hold?.id), view.packages);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
   const school = useMemo(() => findSchoolPrefix(view.events.map(({ name }) => name)), [view.events]);
   const { currency } = view.site;
@@ -164,6 +165,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
               <span className="choice-price bold numeric">
                 {other.price === 0 ? (other.comp ? messages.events.comp : messages.sell.free) : formatWrappableMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
+                {other.package?.spec.events && ` · ${describeEventCount(other.package)}`}
               </span>
             </ToggleButton>
           ))}
@@ -172,7 +174,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
       </div>
       <div className="counter flex-column">
         {showsCart ? (
-          <CartList order={order} events={events} school={school} site={view.site} onRemove={removeLine} onClear={clearCart} />
+          <CartList order={order} events={events} school={school} view={view} onRemove={removeLine} onClear={clearCart} />
         ) : (
           <ResultPanel
             sale={sale}
@@ -229,6 +231,10 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
       )}
     </div>
   );
+}
+
+function describeEventCount({ spec, events: { length } }: PackageOffer): string {
+  return length === spec.events!.length ? messages.packages.events(length) : messages.packages.eventsLeft(length, spec.events!.length);
 }
 
 /** Installs the keyboard shortcuts: digits set the quantity, the arrow keys select, Escape empties the cart and Enter sells. */

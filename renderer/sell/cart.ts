@@ -1,8 +1,16 @@
 import type { CartLine } from '../../shared/api/checkout';
+import type { BuyRequest } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
+import { countPerEvent, toPackageId } from '../../shared/domain/packages';
+import type { EventWithOffers, Offer } from '../features/packages';
 
-/** The cart: one line per category, in the order they were added. */
+/** The cart: one line per category or package, in the order they were added. */
 export type Cart = readonly CartLine[];
+
+/** Returns what a cart line notes of a price or a package of an event. */
+export function toPrice(event: string, { id, price, package: offer }: Offer): Omit<CartLine, 'n'> {
+  return { event, category: id, price, ...(offer && { package: { events: [...offer.events], perEvent: countPerEvent(offer.spec) } }) };
+}
 
 const matchesLine = (event: string, category: string) => (line: CartLine) => line.event === event && line.category === category;
 
@@ -13,30 +21,49 @@ export function getLineQuantity(cart: Cart, event: string, category: string): nu
 /**
  * Returns a copy of the cart with a line's quantity set to `n`. If `n` is 0, the line is removed. An existing line keeps its quoted price.
  */
-export function withLine(cart: Cart, { event, category, price }: Omit<CartLine, 'n'>, n: number): Cart {
-  const isTarget = matchesLine(event, category);
+export function withLine(cart: Cart, price: Omit<CartLine, 'n'>, n: number): Cart {
+  const isTarget = matchesLine(price.event, price.category);
   if (n === 0) return cart.filter((line) => !isTarget(line));
-  return cart.some(isTarget) ? cart.map((line) => (isTarget(line) ? { ...line, n } : line)) : [...cart, { event, category, n, price }];
+  return cart.some(isTarget) ? cart.map((line) => (isTarget(line) ? { ...line, n } : line)) : [...cart, { ...price, n }];
 }
 
 export function countTickets(cart: Cart): number {
-  return cart.reduce((sum, { n }) => sum + n, 0);
+  return [...countTicketsByEvent(cart).values()].reduce((sum, n) => sum + n, 0);
 }
 
 /** Returns the number of tickets per event. Stock is checked per event, because all its categories share one pool of tickets. */
 export function countTicketsByEvent(cart: Cart): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
-  for (const { event, n } of cart) counts.set(event, (counts.get(event) ?? 0) + n);
+  for (const line of cart) {
+    const { events, perEvent } = line.package ?? { events: [line.event], perEvent: 1 };
+    for (const event of events) counts.set(event, (counts.get(event) ?? 0) + line.n * perEvent);
+  }
   return counts;
 }
 
 /** Looks up a cart line's category in `events`. Returns undefined if the event or the category is not there. */
-export function findCategory({ event, category }: CartLine, events: readonly EventState[]) {
+export function findCategory({ event, category }: CartLine, events: readonly EventWithOffers[]) {
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category);
 }
 
-export function withCurrentPrices(cart: Cart, events: readonly EventState[]): Cart {
-  return cart.map((line) => ({ ...line, price: findCategory(line, events)?.price ?? line.price }));
+/** Returns the cart with today's prices, and with its packages as they are now. */
+export function withCurrentPrices(cart: Cart, events: readonly EventWithOffers[]): Cart {
+  return cart.map((line) => {
+    const offer = findCategory(line, events);
+    return offer === undefined ? line : { ...toPrice(line.event, offer), n: line.n };
+  });
+}
+
+export function hasChangedPackage(cart: Cart, events: readonly EventWithOffers[]): boolean {
+  const describe = (lines: Cart) => lines.map((line) => `${line.package?.events} ${line.package?.perEvent}`).join();
+  return describe(withCurrentPrices(cart, events)) !== describe(cart);
+}
+
+/** Returns the fields of the request that sells a cart. */
+export function toBuyFields(cart: Cart): Pick<BuyRequest, 'items' | 'packages' | 'expectsTickets'> {
+  const items = cart.filter((line) => !line.package).map(({ event, category, n }) => ({ event, category, n }));
+  const packages = cart.filter((line) => line.package).map(({ event, category, n }) => ({ package: toPackageId(category)!, event, n }));
+  return packages.length === 0 ? { items } : { items, packages, expectsTickets: countTickets(cart) };
 }
 
 export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean {
@@ -48,7 +75,7 @@ export function totalPrice(cart: Cart): number {
   return cart.reduce((sum, { n, price }) => sum + n * price, 0);
 }
 
-/** Reduces the cart to at most `limit` tickets of an event. The lines added last are reduced first. */
+/** Reduces a cart without packages to at most `limit` tickets of an event. The lines added last are reduced first. */
 export function limitCart(cart: Cart, event: string, limit: number): Cart {
   let remaining = limit;
   return cart.flatMap((line) => {

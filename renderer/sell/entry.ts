@@ -34,7 +34,7 @@ export function enterHold(cart: Cart, price: Price, n: number): Entry {
 /** Puts a price into the cart: with the number that was tapped just before, or else with one ticket for each tap. */
 export function enterPrice({ cart, before, has }: Entry, selected: Price, tapped: Price): Entry {
   const n = getLineQuantity(cart, selected.event, selected.category);
-  if (has === 'hold') return beginLine(withLine(before, tapped, n), 'both');
+  if (has === 'hold') return beginLine(withLine(before, tapped, Math.ceil(n / (tapped.package?.perEvent ?? 1))), 'both');
   if (has === 'number' && n > 0) return beginLine(withLine(before, tapped, n));
   return { cart: withLine(cart, tapped, getLineQuantity(cart, tapped.event, tapped.category) + 1), before: cart, has: 'price' };
 }

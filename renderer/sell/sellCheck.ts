@@ -4,9 +4,10 @@ import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
 import { countUnreachableTickets, isOffline, lacksReserve } from '../features/offline';
+import type { EventWithOffers } from '../features/packages';
 import { canBeSold, getStockLevel } from '../features/stock';
 import { messages } from '../messages';
-import { type Cart, countTickets, findCategory, findUnderstockedEvent, hasNewPrice, totalPrice } from './cart';
+import { type Cart, countTickets, findCategory, findUnderstockedEvent, hasChangedPackage, hasNewPrice, totalPrice } from './cart';
 import { isUnderpaid, type Tender } from './tender';
 import type { SaleState } from './useSale';
 
@@ -34,6 +35,11 @@ export type DisabledReason =
   | 'few_here'
   | 'hold_offline'
   | 'quota_offline'
+  | 'package_offline'
+  /** A package can't be sold whole. Its line in the cart says why. */
+  | 'package_blocked'
+  /** A package has other tickets than when it was put into the cart, and the clerk has to confirm that. */
+  | 'package_changed'
   | 'hold_ended'
   /** The cart has no tickets for the event of its hold. */
   | 'hold_unused'
@@ -60,7 +66,7 @@ export function needsOtherKiosks(reason: DisabledReason | null): boolean {
 
 export interface SellContext {
   readonly view: Pick<KioskView, 'role' | 'connection' | 'notSellingCause' | 'reserve'>;
-  readonly events: readonly EventState[];
+  readonly events: readonly EventWithOffers[];
   /** The selected event; null if there is nothing to sell. */
   readonly event: EventState | null;
   readonly cart: Cart;
@@ -94,6 +100,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (hasHoldEnded) return 'hold_ended';
   const offline = status === 'offline';
   if (offline && hold !== null) return 'hold_offline';
+  if (offline && cart.some((line) => line.package)) return 'package_offline';
   const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const cartEvent of cartEvents) {
     if (cartEvent.postponed && !cartEvent.cancelled) return 'postponed';
@@ -106,6 +113,8 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (cart.some((line) => findCategory(line, events) === undefined)) return 'not_for_sale';
   if (offline && cart.some((line) => findCategory(line, events)?.quota !== undefined)) return 'quota_offline';
   if (offline && findUnderstockedEvent(cart, events) !== null) return 'few_here';
+  if (cart.some((line) => findCategory(line, events)?.package?.obstacle)) return 'package_blocked';
+  if (hasChangedPackage(cart, events)) return 'package_changed';
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';

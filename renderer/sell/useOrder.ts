@@ -6,10 +6,11 @@ import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
 import { getCached, queryClient } from '../api/queries';
+import type { EventWithOffers, Offer } from '../features/packages';
 import { canBeSold, listEventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
 import { useOnReturn } from '../ui/Kept';
-import { type Cart, getLineQuantity, withLine } from './cart';
+import { type Cart, getLineQuantity, toPrice, withLine } from './cart';
 import { beginLine, enterHold, enterNumber, enterPrice, stepToPrice } from './entry';
 import type { Quantity } from './quantity';
 import { EXACT_CASH } from './tender';
@@ -22,7 +23,7 @@ const SAME_DAY_MS = DAY_MS / 2;
 export type OrderEditor = ReturnType<typeof useOrder>;
 
 /** Manages the cart, the selected event and the payment method. The main process keeps a copy of the cart, so it survives a page reload. */
-export function useOrder(allEvents: readonly EventState[]) {
+export function useOrder(allEvents: readonly EventWithOffers[]) {
   const now = useNow(MINUTE_MS);
   const events = listEventsOnSale(allEvents, now);
   const [entry, setEntry] = useState(() => beginLine(getSavedCheckout().cart));
@@ -55,7 +56,7 @@ export function useOrder(allEvents: readonly EventState[]) {
     if (seen?.id === event?.id && cart.length === 0) setSelection(null);
   }
   const category = event?.categories.find(({ id }) => id === selection?.category) ?? event?.categories[0] ?? null;
-  const selected = event && category && { event: event.id, category: category.id, price: category.price };
+  const selected = event && category && toPrice(event.id, category);
 
   const heldEvent = allEvents.find(({ holds }) => holds?.some(({ id }) => id === holdId));
   const select = (eventId: string, categoryId?: string) => {
@@ -68,14 +69,11 @@ export function useOrder(allEvents: readonly EventState[]) {
     const line = next.find((other) => other.event === event?.id && other.category === category?.id) ?? next.at(-1);
     if (line !== undefined) select(line.event, line.category);
   };
-  const choosePrice =
-    (enter: typeof enterPrice) =>
-    ({ id, price }: EventState['categories'][number]) => {
-      if (selected === null) return;
-      select(selected.event, id);
-      if (canBeSold(event!) || heldEvent?.id === selected.event)
-        setEntry(enter(entry, selected, { event: selected.event, category: id, price }));
-    };
+  const choosePrice = (enter: typeof enterPrice) => (offer: Offer) => {
+    if (selected === null) return;
+    select(selected.event, offer.id);
+    if (canBeSold(event!) || heldEvent?.id === selected.event) setEntry(enter(entry, selected, toPrice(selected.event, offer)));
+  };
   const quantity: Quantity = { value: selected === null ? 0 : getLineQuantity(cart, selected.event, selected.category), isTyping };
   return {
     events,

@@ -18,11 +18,11 @@ import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
 import { useOnChange, useOnReturn } from '../ui/Kept';
-import { type Cart, countTicketsByEvent, limitCart } from './cart';
+import { type Cart, countTicketsByEvent, limitCart, toBuyFields } from './cart';
 import { getSavedCheckout, saveCheckout } from './useOrder';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
-export type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
+export type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'packages' | 'total' | 'payment' | 'unreported'>;
 
 export type SaleState =
   | { readonly kind: 'idle' }
@@ -58,6 +58,7 @@ export function stateAfterResponse(pending: PendingSale, response: Response): Sa
 export function reduceCartToAvailable(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
   const { refusal, pending } = state;
+  if (pending.order.items.some((line) => line.package)) return null;
   const counts = countTicketsByEvent(pending.order.items);
   let cart: Cart = pending.order.items;
   for (const [event, n] of counts) {
@@ -69,13 +70,14 @@ export function reduceCartToAvailable(state: SaleState, events: readonly Pick<Ev
 
 /** Converts a `SaleView` to the form that the result panel shows. Refunded tickets are omitted. */
 export function toCompletedSale(view: SaleView): CompletedSale {
-  const { sale, slot, payment, unreported } = view;
+  const { sale, slot, payment, unreported, packages } = view;
   const items = listValidItems(view);
   const hasRefunds = view.items.some(({ states }) => states.includes('void'));
   return {
     sale,
     slot,
     ...(unreported ? { unreported } : {}),
+    ...(packages && { packages }),
     total: items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
     // The change due was calculated for the whole sale, so hide it after a partial refund.
     payment: hasRefunds ? { ...payment, change: 0 } : payment,
@@ -139,9 +141,8 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   };
   const sell = async (pending: PendingSale) => {
     transition({ kind: 'selling', pending });
-    const items = pending.order.items.map(({ event, category, n }) => ({ event, category, n }));
     const show = (response: Response) => transition(stateAfterResponse(pending, response));
-    const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items }, undefined, show);
+    const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, ...toBuyFields(pending.order.items) }, undefined, show);
     if (response !== null) show(response);
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: resume the sale only on mount and after a lock, with its original request id

@@ -1,7 +1,8 @@
 import { z } from 'zod';
-import { MAX_ITEMS_PER_BUY } from '../constants';
+import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
 import { customerNameSchema } from '../domain/events';
 import { requestIdSchema, saleIdSchema } from '../domain/ids';
+import { toPackageId } from '../domain/packages';
 import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
 
@@ -13,10 +14,13 @@ const MAX_LINE_QUANTITY = 999;
 
 const cartLineSchema = z.strictObject({
   event: nameIdSchema,
-  category: nameIdSchema,
+  /** The id of a category, or that of a package after `PACKAGE_PREFIX`. */
+  category: z.string().refine((id) => nameIdSchema.safeParse(toPackageId(id) ?? id).success),
   n: z.int().min(1).max(MAX_LINE_QUANTITY),
   /** The unit price quoted to the customer, in cents. */
   price: centsSchema,
+  /** For a package: the events that the customer was promised, and how many tickets one package has for each. */
+  package: z.strictObject({ events: z.array(nameIdSchema).max(MAX_TICKETS_PER_BUY), perEvent: z.int().min(1) }).optional(),
 });
 export type CartLine = Readonly<z.infer<typeof cartLineSchema>>;
 

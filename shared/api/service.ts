@@ -206,6 +206,8 @@ export interface SaleView extends NamedSale {
     readonly event: string;
     readonly eventName: string;
     readonly cancelled?: true;
+    /** Set while the event waits for a new date. `starts` is then the old one. */
+    readonly postponed?: true;
     readonly starts: string | null;
     /** Set if the start time has not been announced yet. In that case, show only the date part of `starts`. */
     readonly allDay?: true;

@@ -11,8 +11,10 @@ export const packages: Catalogue['packages'] = {
   price: (currency) => `Gesamtpreis in ${currency}`,
   scope: 'Gilt für',
   scopes: { any: 'Eine beliebige Veranstaltung', chosen: 'Alle ausgewählten' },
-  anyHint: 'Es wird wie eine Familienkarte bei jeder Veranstaltung angeboten, die diese Preise hat.',
-  chosenHint: 'Wie eine Dauerkarte. Wer spät kauft, erhält die restlichen Termine zum vollen Preis.',
+  scopeHints: {
+    any: 'Es wird wie eine Familienkarte bei jeder Veranstaltung angeboten, die diese Preise hat.',
+    chosen: 'Wie eine Dauerkarte. Wer spät kauft, erhält die restlichen Termine zum vollen Preis.',
+  },
   tickets: { any: 'Enthaltene Tickets', chosen: 'Tickets je Veranstaltung' },
   count: (price) => `Anzahl der Tickets: ${price}`,
   summary: (n, singly) => `${formatTicketCount(n)}, einzeln ${singly}`,
@@ -31,6 +33,7 @@ export const packages: Catalogue['packages'] = {
   forAnyEvent: 'für eine beliebige Veranstaltung',
   forEvents: (n) => (n === 1 ? 'für 1 Veranstaltung' : `für jede von ${n} Veranstaltungen`),
   events: (n) => (n === 1 ? '1 Termin' : `${n} Termine`),
+  severalEvents: 'Mehrere Veranstaltungen',
   eventsLeft: (left, all) => `${left} von ${all} Terminen`,
   late: (left, all) => `Nur noch ${left} von ${all} Terminen, zum vollen Preis`,
   notOffered: 'Bei keiner Veranstaltung im Verkauf',
@@ -39,6 +42,6 @@ export const packages: Catalogue['packages'] = {
     closed: (event) => `Nicht im Verkauf: ${event}`,
     price: (event) => `Ein Preis des Pakets fehlt: ${event}`,
   },
-  useChanged: (n, total) => `Änderung übernehmen: ${formatTicketCount(n)}, ${total}`,
+  acceptChange: (n, total) => `Änderung übernehmen: ${formatTicketCount(n)}, ${total}`,
   reportHint: 'Ihre Tickets zählen auch in den anderen Tabellen. Ein Paket gilt als erstattet, sobald alle seine Tickets erstattet sind.',
 };

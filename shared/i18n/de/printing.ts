@@ -176,6 +176,7 @@ export const paper: Catalogue['paper'] = {
   sale: 'Verkauf',
   kiosk: 'Kiosk',
   open: 'Ohne Termin',
+  postponed: 'Verschoben: gilt am neuen Termin',
   timeTba: 'Zeit offen',
   receipt: 'Beleg',
   refundReceipt: 'Erstattungsbeleg',

@@ -12,8 +12,10 @@ export const packages = {
   price: (currency: string) => `Total in ${currency}`,
   scope: 'Valid for',
   scopes: { any: 'Any one event', chosen: 'All chosen events' },
-  anyHint: 'It is offered with every event that has these prices, as a family ticket is.',
-  chosenHint: 'As a season ticket. Bought late, it has the events that are left, at the full price.',
+  scopeHints: {
+    any: 'It is offered with every event that has these prices, as a family ticket is.',
+    chosen: 'As a season ticket. Bought late, it has the events that are left, at the full price.',
+  },
   tickets: { any: 'Tickets', chosen: 'Tickets for each event' },
   count: (price: string) => `Number of tickets: ${price}`,
   summary: (n: number, singly: string) => `${formatTicketCount(n)}, singly ${singly}`,
@@ -32,6 +34,7 @@ export const packages = {
   forAnyEvent: 'for any one event',
   forEvents: (n: number) => (n === 1 ? 'for 1 event' : `for each of ${n} events`),
   events: (n: number) => (n === 1 ? '1 event' : `${n} events`),
+  severalEvents: 'Several events',
   eventsLeft: (left: number, all: number) => `${left} of ${all} events`,
   late: (left: number, all: number) => `Only ${left} of ${all} events ${left === 1 ? 'is' : 'are'} left, at the full price`,
   notOffered: 'No event on sale has this package',
@@ -41,6 +44,6 @@ export const packages = {
     closed: (event: string) => `Not on sale: ${event}`,
     price: (event: string) => `Lacks a price of the package: ${event}`,
   },
-  useChanged: (n: number, total: string) => `Use it as it is now: ${formatTicketCount(n)}, ${total}`,
+  acceptChange: (n: number, total: string) => `Use it as it is now: ${formatTicketCount(n)}, ${total}`,
   reportHint: 'Their tickets also count in the other tables. A package counts as refunded once all its tickets are.',
 };

@@ -173,6 +173,7 @@ export const paper = {
   sale: 'Sale',
   kiosk: 'Kiosk',
   open: 'Any day',
+  postponed: 'Postponed: valid on the new date',
   timeTba: 'Time TBA',
   receipt: 'Receipt',
   refundReceipt: 'Refund receipt',
