@@ -5,8 +5,8 @@ import { compileZones, ZIC_OBSTACLE } from '../shared/testing/zoneFiles';
 import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
 import { Namespace } from './harness/namespace';
-import { saveSettings } from './helpers/api';
-import { createManager, goToScreen, press, resize } from './helpers/clerk';
+import { executeOk, saveSettings } from './helpers/api';
+import { button, createManager, goToScreen, lockScreen, openMessages, openSoloKiosk, press, resize, signIn } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 test('"Ready for tonight?" shows the faults of every kiosk with their remedies, and which kiosk can be switched off', async ({
@@ -80,4 +80,28 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
   } finally {
     await mounts.close();
   }
+});
+
+test('a shift that was left open two weeks ago is named at sign-in, to a seller too', async ({ soloSite }) => {
+  const clockLibrary = findClockLibrary();
+  test.skip(clockLibrary === null, 'needs libfaketime');
+  const clock = await FakeClock.create(clockLibrary!, path.join(soloSite.folder, 'clock'));
+  await clock.setOffset(-14 * 86_400);
+  await soloSite.startAll([1], { env: clock.environment });
+  await soloSite.askUntilOk(1, { op: 'shift', action: { kind: 'open', float: 10_000 } });
+  await soloSite.askUntilOk(1, { op: 'buy', items: [{ event: 'match', n: 3 }] });
+  await soloSite.askUntilOk(1, { op: 'event', action: { kind: 'cancel', event: 'match' } });
+  await soloSite.kill(1);
+  const { page } = await openSoloKiosk(soloSite);
+  await createManager(page, 'Maria', '4711');
+  await executeOk(page, { op: 'clerk', action: { kind: 'add', target: 'sam', name: 'Sam', pin: '2222', permissions: ['sell'] } });
+  await press(page, /Maria/, /Ready for tonight/);
+  await expect(page.getByTestId('ready-site')).toContainText(/has been open for 1[345] days.*3 tickets left to refund/);
+  await lockScreen(page, 'Maria');
+  await signIn(page, 'Sam', '2222');
+  await expect(page.locator('.notices li:not(.visually-hidden)')).toContainText('The shift at this kiosk has been open for');
+  await expect(page.getByTestId('leftover-refunds')).toHaveCount(0);
+  await expectCleanLayout(page, 'old shift');
+  await press(await openMessages(page), 'Shift');
+  await expect(button(page, 'Count and close')).toBeVisible();
 });

@@ -139,7 +139,7 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   );
   await expectCleanLayout(page, 'refunds due');
   await press(page, /Maria/, /Ready for tonight/);
-  await expect(page.locator('[data-check=refunds]')).toContainText('3 tickets left to refund: match is cancelled');
+  await expect(page.locator('[data-check=refunds]')).toContainText(/3 tickets left to refund.*for match/);
   await expect(page.getByTestId('leftover-refunds')).toContainText('3 tickets left to refund');
   await press(await openMessages(page), 'Sales');
   const refundBanner = page.getByTestId('refunds');

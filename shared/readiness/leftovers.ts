@@ -22,7 +22,7 @@ export function selectLeftovers(view: Pick<KioskView, 'kiosk' | 'session' | 'lef
   );
 }
 
-/** Says what is left over, as a sentence without a full stop, and how to finish it. */
+/** Says what is left over, and how to finish it. `what` must fit into the header, so only `remedy` names an event. */
 export function describeLeftover(
   leftover: Leftover,
   view: Pick<KioskView, 'kiosk'>,
@@ -35,8 +35,8 @@ export function describeLeftover(
       return { what: isInService ? texts.shift(shift, kiosk, days) : texts.strandedShift(shift, kiosk), remedy: texts.shiftRemedy };
     }
     case 'refunds':
-      return { what: texts.refunds(leftover.name, leftover.tickets), remedy: texts.refundsRemedy };
+      return { what: texts.refunds(leftover.tickets), remedy: texts.refundsRemedy(leftover.name) };
     default:
-      return { what: texts[leftover.kind](leftover.name), remedy: texts[`${leftover.kind}Remedy`] };
+      return { what: texts[leftover.kind], remedy: texts[`${leftover.kind}Remedy`](leftover.name) };
   }
 }

@@ -52,9 +52,9 @@ it('warns of each thing that is left over', () => {
     'shift, warning: The shift at this kiosk has been open since yesterday',
     'shift, warning: Shift 2 at kiosk 2 has been open for 14 days',
     'shift, warning: Shift 3 is still open at kiosk 3, which is out of service',
-    'refunds, warning: 3 tickets left to refund: Match is cancelled',
-    'postponed, warning: No new date yet: Cup is postponed',
-    'reopened, warning: Still on sale: Gala is over',
+    'refunds, warning: 3 tickets left to refund',
+    'postponed, warning: A postponed event has no new date',
+    'reopened, warning: A past event is still on sale',
   ]);
 });
 

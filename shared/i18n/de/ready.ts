@@ -19,12 +19,14 @@ export const ready: Catalogue['ready'] = {
     shift: (shift, kiosk, days) => `Schicht ${shift} an Kiosk ${kiosk} ist ${since(days)} offen`,
     strandedShift: (shift, kiosk) => `Schicht ${shift} ist an Kiosk ${kiosk} noch offen, der außer Betrieb ist`,
     shiftRemedy: 'Wählen Sie sie unter „Schicht“, zählen Sie die Kasse und schließen Sie sie.',
-    refunds: (event, n) => `Noch ${formatTicketCount(n)} zu erstatten: ${event} ist abgesagt`,
-    refundsRemedy: 'Die Liste steht unter „Verkäufe“.',
-    postponed: (event) => `Noch kein neuer Termin: ${event} ist verschoben`,
-    postponedRemedy: 'Tragen Sie unter „Programm“ ein Datum ein, oder sagen Sie die Veranstaltung ab und erstatten Sie die Tickets.',
-    reopened: (event) => `Noch im Verkauf: ${event} ist vorbei`,
-    reopenedRemedy: 'Der Verkauf wurde wieder geöffnet und endet nicht von selbst. Stoppen Sie ihn unter „Programm“.',
+    refunds: (n) => `Noch ${formatTicketCount(n)} zu erstatten`,
+    refundsRemedy: (event) => `„${event}“ wurde abgesagt. Die Liste steht unter „Verkäufe“.`,
+    postponed: 'Verschoben, aber ohne neuen Termin',
+    postponedRemedy: (event) =>
+      `Geben Sie „${event}“ unter „Programm“ einen neuen Termin, oder sagen Sie ab und erstatten Sie die Tickets.`,
+    reopened: 'Vorbei, aber noch im Verkauf',
+    reopenedRemedy: (event) =>
+      `Der Verkauf für „${event}“ wurde wieder geöffnet und endet nicht von selbst. Stoppen Sie ihn unter „Programm“.`,
   },
   lastKnown: 'Zuletzt bekannt',
   names: {
