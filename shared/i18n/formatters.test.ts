@@ -82,8 +82,7 @@ describe('in every region', () => {
       expect(formatNumber(0.5, region)).toBe(`0${getDecimalMark(region)}5`);
       expect(getCsvSeparator(region)).not.toBe(getDecimalMark(region));
       expect(parseMoney(formatTypedAmount(cents, site), site)).toBe(cents);
-      // Cape Verde writes its currency's sign in place of the decimal mark.
-      if (!(currency === 'CVE' && region === 'CV')) expect(parseMoney(text, site), text).toBe(cents);
+      expect(parseMoney(text, site), text).toBe(cents);
     });
     fc.assert(property, { numRuns: 300 });
   });

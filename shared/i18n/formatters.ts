@@ -41,7 +41,10 @@ export function getDateFormat(locale: string, options: Intl.DateTimeFormatOption
   return remember(`${locale}d${JSON.stringify(options)}`, create);
 }
 
-/** Electron has no data for the main language of these regions. Each is listed under a locale that writes numbers and dates as it does. */
+/**
+ * Electron has no data for the main language of these regions, so each is listed under a locale that writes numbers and dates as it does.
+ * Cape Verde is here because its own decimal mark in amounts is "$", which the keypad lacks.
+ */
 const STAND_INS = {
   de: 'AZ BA FO GL IS MK',
   'en-001': 'BT ER KH LS PG SL SO TK TO TV VU WS ZM',
@@ -50,6 +53,7 @@ const STAND_INS = {
   'es-PY': 'PY',
   fr: 'BI CD CF DJ HT MG ML NE SN TD',
   nl: 'BQ CW',
+  'pt-PT': 'CV',
   ru: 'AL AM BY GE KG TJ TM UZ',
   vi: 'LA',
   zh: 'MN',
@@ -101,6 +105,11 @@ function simplify(text: string): string {
     .replaceAll('\uffe5', '¥');
 }
 
+/** Reports whether the region names the month before the day, as in "Feb 3". */
+export function putsMonthFirst(region: string): boolean {
+  return getConventions(region).isMonthFirst;
+}
+
 export function getDecimalMark(region: string): '.' | ',' {
   return getConventions(region).decimalMark;
 }
@@ -129,7 +138,7 @@ export function formatMoneyParts(cents: number, { currency, region }: MoneyForma
       getNumberFormat(getConventions(region).locale, { ...options, currencyDisplay });
     // Only a region's own dollar is a plain "$". A symbol in another alphabet gives way to the code, which readers of our languages know.
     const withSymbol = create(currency.startsWith(region) ? 'narrowSymbol' : 'symbol');
-    return /(?!\p{Script=Latin})\p{L}|[\u0600-\u06ff\u200b]/u.test(withSymbol.format(1)) ? create('code') : withSymbol;
+    return /(?!\p{Script=Latin})\p{L}|[\u0600-\u06ff]/u.test(withSymbol.format(1)) ? create('code') : withSymbol;
   });
   return format
     .formatToParts(cents / centsInUnit)

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { formatTypedDate, parseTypedDate } from '../../../shared/i18n/formatters';
+import { formatTypedDate, parseTypedDate, putsMonthFirst } from '../../../shared/i18n/formatters';
 import { messages, region } from '../../messages';
 import { useLayoutEffect } from '../../ui/effects';
 import { formatDateTime } from '../../ui/format';
@@ -10,6 +10,7 @@ import { Key } from './Key';
 /** The time of day that is used until the user picks one. */
 export const DEFAULT_TIME = 'T19:00';
 const STYLES = { month: 'shortMonthAndYear', day: 'weekdayAndDay', hour: 'hour', minute: 'time' } as const;
+type Unit = keyof typeof STYLES;
 
 /** Touch keys for a `DateField`. `children` are appended to the bottom row. */
 export function DateKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
@@ -25,7 +26,10 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
   const value = parseTypedDate(text, hasTime, region) ?? '';
   const [day, time] = value.split(/(?=T)/);
   const localTime = (day || today) + (time ?? DEFAULT_TIME);
-  const units = hasTime ? UNITS : UNITS.slice(0, 2);
+  const dateUnits: Unit[] = putsMonthFirst(region) ? ['month', 'day'] : ['day', 'month'];
+  const units: Unit[] = hasTime ? [...dateUnits, 'hour', 'minute'] : dateUnits;
+  const formatUnit = (unit: Unit) =>
+    formatDateTime(`${unit === 'hour' ? localTime.replace(/\d\d$/, '00') : localTime}Z`, STYLES[unit], 'UTC');
   const write = (next: string) => writeField(field, formatTypedDate(hasTime ? next : next.split('T')[0]!, region));
   const texts = messages.keyboard;
   const renderRow = (sign: 1 | -1, name: string, icon: ReactNode) => (
@@ -42,7 +46,7 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
         {units.map((unit) => (
           <strong key={unit}>
             <span className="label">{texts.units[unit]}</span>
-            {value !== '' && formatDateTime(`${localTime}Z`, STYLES[unit], 'UTC')}
+            {value !== '' && formatUnit(unit)}
           </strong>
         ))}
       </div>
@@ -56,12 +60,10 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
   );
 }
 
-const UNITS = ['month', 'day', 'hour', 'minute'] as const;
-
 const STEP_MINUTES = { day: 24 * 60, hour: 60, minute: 5 } as const;
 
 /** Moves a local time such as `2026-11-28T19:00` by one step. Returns an empty string if the time is invalid. */
-export function stepTime(localTime: string, unit: (typeof UNITS)[number], sign: 1 | -1): string {
+export function stepTime(localTime: string, unit: Unit, sign: 1 | -1): string {
   const date = new Date(`${localTime}Z`);
   if (Number.isNaN(date.getTime())) return '';
   if (unit === 'month') {
