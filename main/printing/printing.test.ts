@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../shared/domain/paper';
+import { REGIONS } from '../../shared/domain/region';
 import { LANGUAGES } from '../../shared/i18n/languages';
+import { sample } from '../../shared/testing/depth';
 import { formatPrice } from './format';
 import { layOutEmergencySheet, layOutTestPage, type PageDeps, renderSlips, renderTicketPreviews } from './index';
 import { type DocumentRenderer, type PageFormat, renderJob } from './pages';
@@ -169,6 +171,15 @@ describe('a ticket', () => {
         // The numbers and the mark must be whole, because the gate relies on them if the QR code is torn.
         const whole = ['1000000', '1234567-65535-mwm', expect.stringMatching(/^(COPY 12|VOID|KOPIE 12|UNGÜLTIG)$/)];
         expect(extractText(drawSlip(ticket))).toEqual(expect.arrayContaining(whole));
+      }
+  });
+
+  it('keeps the date and a large price on the paper in every region', () => {
+    for (const region of sample(REGIONS, { quick: 16 }))
+      for (const language of LANGUAGES) {
+        const deps = { ...DEPS, language, site: { ...DEPS.site, region } };
+        const ticket = makeTicket({ sale: SALE, item: { ...ITEM, price: 10_000_000 }, number: 5, code: CODE, copyNumber: 0 }, deps);
+        expect(findFaults(ticket), `${language} ${region}`).toEqual([]);
       }
   });
 

@@ -138,7 +138,7 @@ export function interceptScans(): void {
 }
 
 function getExpectedInput(element: Element | null): ExpectedInput {
-  if (element instanceof HTMLInputElement && element.type.startsWith('date')) return 'date';
+  if (element instanceof HTMLInputElement && 'date' in element.dataset) return 'date';
   if (findGate() !== undefined) return 'numbers';
   return isTextField(element) && element.type !== 'password' ? 'anything' : 'keys';
 }

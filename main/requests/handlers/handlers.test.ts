@@ -94,7 +94,14 @@ it.each([
     config: { self: {} },
     problem: null,
     siteTime: 0,
-    tickets: { events: () => [], applied: LAST_SLOT, hash: '', inventory: new Inventory(), reserves: new Tickets().reserves },
+    tickets: {
+      events: () => [],
+      applied: LAST_SLOT,
+      hash: '',
+      inventory: new Inventory(),
+      packages: new Map(),
+      reserves: new Tickets().reserves,
+    },
     reads: { ageSeconds: () => 0 },
   };
   const deps = {
