@@ -229,6 +229,12 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
   await test.step('student cards', async () => {
     await scanBarcode(page, '91234567', []);
     await expectVerdict('Incomplete, scan again', 'warn');
+    for (const misread of ['%E?\r;E?\r', ';63979000\r']) {
+      await typeAsScanner(page, swipe('900000777'));
+      await expectVerdict('Code not recognised', 'bad');
+      await typeAsScanner(page, misread);
+      await expectVerdict('Incomplete, scan again', 'warn');
+    }
     await typeAsScanner(page, swipe('900000001'), { machine: 'German' });
     await expectEntry(`Checked in${STUDENTS}`);
     await scanBarcode(page, '91234');

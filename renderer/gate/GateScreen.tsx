@@ -16,7 +16,7 @@ import { isGateConflict } from '../features/offline';
 import { playSound } from '../features/sound';
 import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
 import { useResumedChoice } from '../features/useResumedChoice';
-import { TICKET_PATTERN } from '../input/scanner';
+import { isMisreadSwipe, TICKET_PATTERN } from '../input/scanner';
 import { ignoreDoubleTap } from '../input/touch';
 import { useGateScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
@@ -37,6 +37,7 @@ import {
   findTicket,
   formatTicket,
   formatVerdictTitle,
+  getVerdictLook,
   getVerdictTone,
   isUndoable,
   isUnmatchedExit,
@@ -146,8 +147,11 @@ export function GateScreen({ view }: { view: KioskView }) {
     const key = sequence.started;
     lastPassage.current = null;
     resetInput(null);
-    const response = await outcome;
-    if (response === null) return;
+    const answer = await outcome;
+    if (answer === null) return;
+    // A misread swipe is sent all the same, because one good track may be enough.
+    const isMisread = !answer.ok && answer.reason === 'bad_code' && listReadings(ticket, false).some(isMisreadSwipe);
+    const response = isMisread ? INCOMPLETE_SCAN : answer;
     sequence.shown = Math.max(sequence.shown, key);
     if (key === sequence.shown && response.ok && response.op === 'admit') {
       const isTicket = response.sale !== undefined;
@@ -344,10 +348,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                   const name = formatTicket(findTicket(response) ?? ticket.ticket);
                   const idPrompt = findIdPrompt(response);
                   return (
-                    <li
-                      key={`${at} ${key}`}
-                      className={`gate-row flex-row semibold gate-row-${idPrompt === null ? getVerdictTone(response) : 'warn'}`}
-                    >
+                    <li key={`${at} ${key}`} className={`gate-row flex-row semibold gate-row-${getVerdictLook(response).colour}`}>
                       {name !== undefined && <span className="gate-number numeric truncate">{name}</span>}
                       <span className="gate-outcome fill">
                         {messages.gate.markManual(
@@ -475,7 +476,10 @@ function DelayedScans({ view }: { view: KioskView }) {
       <h3>{messages.gate.delayed}</h3>
       <ul data-testid="delayed-scans">
         {scans.map(({ command: { requestId, number, list }, response }) => (
-          <li key={requestId} className={`gate-row flex-row semibold gate-row-${response === null ? 'warn' : getVerdictTone(response)}`}>
+          <li
+            key={requestId}
+            className={`gate-row flex-row semibold gate-row-${response === null ? 'warn' : getVerdictLook(response).colour}`}
+          >
             <span>
               {response === null ? messages.actions.checking : formatVerdictTitle(response)} ·{' '}
               {formatTicket({

@@ -52,6 +52,12 @@ it('makes the ID check the headline, but not for a guest who leaves', () => {
   expect(render({ ...admission, action: 'out' })).not.toContain('check ID');
 });
 
+it('is green only if the guest has been checked in', () => {
+  const entry = { ok: true, op: 'admit', action: 'in', event: 'match', number: 1, sale: '4.1', check: null };
+  const responses = [entry, { ...entry, action: 'out' }, { ...entry, op: 'verify' }];
+  expect(responses.map((response) => /verdict verdict-(\w+)/.exec(render(response))?.[1])).toEqual(['good', 'info', 'info']);
+});
+
 it('names the list of a code, and never the number that the log has given it', () => {
   const code = { list: '0123456789abcdef', listName: 'Students', event: 'match', number: 791 };
   const said = { code: 'code_removed', values: ['Students'] };

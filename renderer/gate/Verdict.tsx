@@ -1,4 +1,4 @@
-import { CircleCheckBig, CircleX, IdCard, ScanLine, TriangleAlert, Undo2 } from 'lucide-react';
+import { CircleCheckBig, CircleX, Eye, IdCard, LogOut, ScanLine, TriangleAlert, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { Refusal, Response } from '../../shared/api/responses';
@@ -12,20 +12,28 @@ import { formatShortDateTime } from '../ui/format';
 import { EventLine } from './GateEvents';
 
 type Tone = 'good' | 'bad' | 'warn' | 'wait';
-const ICONS = { good: CircleCheckBig, bad: CircleX, warn: TriangleAlert, wait: ScanLine } as const;
+/** Green is only for a guest who may walk in. An ID check is amber, so that it is not overlooked, and what admits nobody is blue. */
+const LOOKS = {
+  good: { colour: 'good', Icon: CircleCheckBig },
+  bad: { colour: 'bad', Icon: CircleX },
+  warn: { colour: 'warn', Icon: TriangleAlert },
+  wait: { colour: 'wait', Icon: ScanLine },
+  id: { colour: 'warn', Icon: IdCard },
+  verify: { colour: 'info', Icon: Eye },
+  out: { colour: 'info', Icon: LogOut },
+} as const;
+type Look = (typeof LOOKS)[keyof typeof LOOKS];
 
 interface VerdictProps {
   readonly tone: Tone;
   readonly title: string;
-  /** True if the ticket is valid, but the guest must show an ID. The verdict is then amber, so that the check is not overlooked. */
-  readonly needsId?: boolean;
+  readonly look?: Look;
   readonly children: ReactNode;
 }
 
-export function Verdict({ tone, title, needsId = false, children }: VerdictProps) {
-  const Icon = needsId ? IdCard : ICONS[tone];
+export function Verdict({ tone, title, look: { colour, Icon } = LOOKS[tone], children }: VerdictProps) {
   return (
-    <div className={`verdict verdict-${needsId ? 'warn' : tone}`} data-testid="verdict" data-tone={tone}>
+    <div className={`verdict verdict-${colour}`} data-testid="verdict" data-tone={tone}>
       <Icon aria-hidden="true" />
       <div className="verdict-text stack">
         <h2>{title}</h2>
@@ -67,6 +75,13 @@ export function getVerdictTone(response: Response): Tone {
   if (isUnmatchedExit(response)) return 'warn';
   if (response.ok) return response.op === 'verify' && response.checked === 'signature' ? 'warn' : 'good';
   return isUnconfirmed(response) || findUncheckedTitle(response) !== null ? 'warn' : 'bad';
+}
+
+export function getVerdictLook(response: Response): Look {
+  const tone = getVerdictTone(response);
+  if (findIdPrompt(response) !== null) return LOOKS.id;
+  if (tone !== 'good' || !response.ok) return LOOKS[tone];
+  return response.op === 'admit' ? LOOKS[response.action === 'out' ? 'out' : 'good'] : LOOKS.verify;
 }
 
 export function formatVerdictTitle(response: Response): string {
@@ -135,7 +150,7 @@ export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, 
   const ticket = findTicket(response);
   const isDenied = isEntry && !response.ok && findRefusalTitle(response.reason) !== null && findUncheckedTitle(response) === null;
   return (
-    <Verdict tone={getVerdictTone(response)} title={idPrompt ?? title} needsId={idPrompt !== null}>
+    <Verdict tone={getVerdictTone(response)} title={idPrompt ?? title} look={getVerdictLook(response)}>
       {isDenied && <p className="verdict-order">{messages.gate.doNotAdmit}</p>}
       {isRepeat && isEntry && <p className="verdict-ticket">{messages.gate.oneGuest}</p>}
       {ticket !== undefined && (

@@ -39,6 +39,7 @@ const TRACK_PATTERNS = {
   certain: /(?:%[A-Z]?|;)\d[\d=^]{5}|[%;][\dA-Z][^a-z?]{4,}\?|[%;+]E\?/,
   /** A line of whole tracks. */
   line: /^[%;].*\?$/,
+  misread: /[%;+]E\?|(?:^|\?)(?:%[A-Z]?|;)\d[^?]*$/,
 };
 /** How many extra terminator keys may follow the one that ends a scan. For example, a scanner may send CR and then LF. */
 const EXTRA_TERMINATORS_MAX = 2;
@@ -248,6 +249,11 @@ function isControlCharacter(key: Key): boolean {
 /** Reports whether a scan contains a magnetic track, or a part of one. */
 export function hasTrack(text: ScannedText): boolean {
   return matches(text, TRACK_PATTERNS.start) || matches(text, /[%;+].*\?/);
+}
+
+/** Reports whether a swipe has the reader's mark for an error, or breaks off within a track. */
+export function isMisreadSwipe(text: string): boolean {
+  return TRACK_PATTERNS.misread.test(text);
 }
 
 /** Extracts what may be ticket codes. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */
