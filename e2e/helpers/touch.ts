@@ -31,13 +31,28 @@ async function avoidDoubleTap(last: Tap | undefined, { target, x, y }: Omit<Tap,
   await sleep(Math.max(0, last.at + DOUBLE_TAP.ms - performance.now()));
 }
 
+function getSession(page: Page): Promise<CDPSession> {
+  if (!sessions.has(page)) sessions.set(page, page.context().newCDPSession(page));
+  return sessions.get(page)!;
+}
+
+/** Puts a finger on the middle of an element, moves it by `dx` and `dy` pixels, awaits `beforeLifting` if given, and lifts it. */
+export async function drag(target: Locator, dx: number, dy: number, beforeLifting?: () => Promise<unknown>): Promise<void> {
+  const box = (await target.boundingBox())!;
+  const devtools = await getSession(target.page());
+  const pointAt = (part: number) => [{ x: box.x + box.width / 2 + part * dx, y: box.y + box.height / 2 + part * dy }];
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: pointAt(0) });
+  for (const part of [0.5, 1]) await devtools.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: pointAt(part) });
+  await beforeLifting?.();
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
 async function touch(target: Locator): Promise<void> {
   const page = target.page();
   const { x, y, width, height } = (await target.boundingBox())!;
   const point = { x: x + width / 2, y: y + height / 2 };
   await avoidDoubleTap(lastTaps.get(page), { target: String(target), ...point });
-  if (!sessions.has(page)) sessions.set(page, page.context().newCDPSession(page));
-  const devtools = await sessions.get(page)!;
+  const devtools = await getSession(page);
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
   await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] }).catch((error: unknown) => {
     // The tap may have closed the window.

@@ -5,6 +5,7 @@ import { findZoneRegion, getMachineTimeZone, guessLanguageRegion } from '../../s
 import { queryClient } from '../api/queries';
 import { applySettings } from '../api/useSettings';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
+import { recognizeTaps } from '../input/touch';
 import { interceptScans } from '../input/useScan';
 import { setRegion } from '../messages';
 import { Assistant } from './Assistant';
@@ -20,6 +21,7 @@ applySettings();
 const languageRegion = guessLanguageRegion(navigator.language);
 setRegion(findZoneRegion(getMachineTimeZone(), languageRegion) ?? languageRegion);
 interceptScans();
+recognizeTaps();
 createRoot(document.getElementById('root')!).render(
   <StrictMode>
     <QueryClientProvider client={queryClient}>

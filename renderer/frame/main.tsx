@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { getCached, PRELOADED_ROUTES, queryClient, routeQuery, subscribeToKiosk } from '../api/queries';
 import { applySettings } from '../api/useSettings';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
+import { recognizeTaps } from '../input/touch';
 import { interceptScans } from '../input/useScan';
 import { messages } from '../messages';
 import { KioskIdContext } from '../ui/errors';
@@ -44,6 +45,7 @@ const LOADING_NOTICE_DELAY_MS = 400;
 
 async function start(): Promise<void> {
   applySettings();
+  recognizeTaps();
   const root = createRoot(document.getElementById('root')!);
   if (!('kiosk' in window)) return root.render(<FullPageNotice kind="problem" title={messages.state.noBridge} />);
   const loadingTimer = setTimeout(

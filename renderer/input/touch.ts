@@ -1,5 +1,96 @@
 import { useLayoutEffect } from '../ui/effects';
 
+/** Two taps form a double tap if they are this close to each other. These are Chromium's values. */
+const DOUBLE_TAP = { ms: 400, px: 20 };
+/** A list that has scrolled less than this long ago is probably still gliding. */
+const GLIDE_MS = 100;
+
+/** A finger on something that can be tapped. */
+interface Press {
+  readonly target: HTMLElement;
+  readonly start: Touch;
+  readonly startedAt: number;
+  /** Whether the finger has moved too far for Chromium's own tap, about 15 px. Smaller moves are not reported. */
+  hasRolled: boolean;
+}
+
+/**
+ * Makes a touch a click if it ends inside the control on which it began, unless it scrolled. Chromium alone drops a tap whose finger rolls
+ * or rests, or that is made while another finger lies on the screen. Call it once for each page.
+ */
+export function recognizeTaps(): void {
+  let press: Press | undefined;
+  let lastTap: { readonly start: Touch; readonly endedAt: number; readonly count: number } | undefined;
+  const scrolledAt = new WeakMap<EventTarget, number>();
+  const hasScrolled = (node: Node | null, since: number): boolean =>
+    node !== null && ((scrolledAt.get(node) ?? Number.NEGATIVE_INFINITY) >= since || hasScrolled(node.parentNode, since));
+
+  const onStart = ({ changedTouches, timeStamp }: TouchEvent) => {
+    const start = changedTouches[0]!;
+    const target = findTappable(start.target as Element);
+    // A touch that stops a gliding list is left to Chromium, which makes no click of it.
+    press = target && !hasScrolled(target, timeStamp - GLIDE_MS) ? { target, start, startedAt: timeStamp, hasRolled: false } : undefined;
+  };
+  const findFinger = ({ changedTouches }: TouchEvent) =>
+    [...changedTouches].find(({ identifier }) => identifier === press?.start.identifier);
+  const onMove = (event: TouchEvent) => {
+    if (press && findFinger(event)) press.hasRolled = true;
+  };
+  const onEnd = (event: TouchEvent) => {
+    const end = findFinger(event);
+    if (press === undefined || end === undefined) return;
+    const { target, start, startedAt, hasRolled } = press;
+    press = undefined;
+    // Only Chromium's own tap can place the caret or select a word.
+    if (!hasRolled && (start.target as Element).matches('input:not([type="checkbox"], [type="radio"])')) return;
+    if (!endsInside(target, start, end)) return;
+    // Chromium must not click as well. If it can't be stopped, it has taken the touch for a scroll, and won't click anyway.
+    if (event.cancelable) event.preventDefault();
+    else if (!hasRolled) return;
+    const tap = () => {
+      const isRepeated =
+        lastTap !== undefined &&
+        startedAt - lastTap.endedAt <= DOUBLE_TAP.ms &&
+        Math.hypot(start.clientX - lastTap.start.clientX, start.clientY - lastTap.start.clientY) <= DOUBLE_TAP.px;
+      lastTap = { start, endedAt: event.timeStamp, count: isRepeated ? lastTap!.count + 1 : 1 };
+      click(target, end, lastTap.count);
+    };
+    if (!hasRolled) return tap();
+    // Chromium scrolls in another thread, and tells the page up to two frames later.
+    requestAnimationFrame(() => requestAnimationFrame(() => !hasScrolled(target, startedAt) && endsInside(target, start, end) && tap()));
+  };
+  document.addEventListener('scroll', ({ target, timeStamp }) => scrolledAt.set(target!, timeStamp), true);
+  document.addEventListener('touchstart', onStart, true);
+  document.addEventListener('touchmove', onMove, true);
+  document.addEventListener('touchend', onEnd, true);
+}
+
+/** Returns the control that an element belongs to. A dismissible dialog counts, because it passes on the taps beside it. */
+function findTappable(element: Element): HTMLElement | null {
+  if (element.matches('input, select')) return element.closest('label') ?? (element as HTMLElement);
+  return element.matches('dialog[data-dismissible="true"]') ? (element as HTMLElement) : element.closest('button, label, summary');
+}
+
+function endsInside(target: HTMLElement, start: Touch, end: Touch): boolean {
+  if (!target.contains(document.elementFromPoint(end.clientX, end.clientY))) return false;
+  if (!(target instanceof HTMLDialogElement)) return true;
+  // The buttons behind a dialog are inert, so `elementFromPoint` does not find them.
+  return [...document.querySelectorAll('button')].some((button) => {
+    const { left, right, top, bottom } = button.getBoundingClientRect();
+    return [start, end].every(({ clientX: x, clientY: y }) => x >= left && x <= right && y >= top && y <= bottom);
+  });
+}
+
+/** Does what Chromium does for its own tap. `detail` counts the taps of a double tap. */
+function click(target: HTMLElement, { clientX, clientY }: Touch, detail: number): void {
+  const control = target instanceof HTMLLabelElement ? (target.control ?? target) : target;
+  if (control.matches(':disabled')) return;
+  const options = { bubbles: true, cancelable: true, clientX, clientY, detail };
+  if (control.dispatchEvent(new MouseEvent('mousedown', options))) control.focus({ preventScroll: true });
+  control.dispatchEvent(new PointerEvent('click', { ...options, pointerType: 'touch' }));
+  if (control instanceof HTMLSelectElement && navigator.userActivation.isActive) control.showPicker();
+}
+
 export function isRepeatedTap({ detail }: { readonly detail: number }): boolean {
   return detail > 1;
 }

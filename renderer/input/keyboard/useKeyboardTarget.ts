@@ -48,7 +48,8 @@ export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: H
       setField(null);
     };
     const listeners = new AbortController();
-    window.addEventListener('click', onClick, { signal: listeners.signal });
+    // React renders the click's result in a microtask, which has not run yet if the click comes from `recognizeTaps`.
+    window.addEventListener('click', (click) => queueMicrotask(() => onClick(click)), { signal: listeners.signal });
     window.addEventListener('keydown', onKey, { capture: true, signal: listeners.signal });
     return () => listeners.abort();
   }, []);
