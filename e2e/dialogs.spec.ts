@@ -33,12 +33,12 @@ test.use({ site: SEASON_ARGS });
 test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await resize(app, page, 1_024, 600);
+  await resize(app, page, 960, 540);
   const checkLayout = async (name: string) => {
     await auditScreen(page, name);
-    await resize(app, page, 560, 860);
+    await resize(app, page, 533, 853);
     await expectCleanLayout(page, `${name}, upright`);
-    await resize(app, page, 1_024, 600);
+    await resize(app, page, 960, 540);
   };
   const dialog = page.getByRole('dialog').last();
   /** Expects the error code that a clerk would read out to support. */

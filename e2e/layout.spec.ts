@@ -88,6 +88,11 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
   await page.locator('.tab-menu').click();
   yield 'manage';
   await page.keyboard.press('Escape');
+  await page.locator('.clerk-chip').click();
+  yield 'clerk menu';
+  await page.locator('.menu-item:has(.lucide-settings-2)').click();
+  yield 'settings';
+  await page.keyboard.press('Escape');
   await call(page, 'signOut');
   await page.locator('.sign-in').waitFor();
   yield 'sign-in';

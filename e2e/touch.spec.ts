@@ -1,9 +1,13 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
-import { goToScreen, HUMAN_PACE, openSoloKiosk, resize, resultPanel, sell, sellAndDismiss } from './helpers/clerk';
+import { button, goToScreen, HUMAN_PACE, openSoloKiosk, printDialog, resize, resultPanel, sell, sellAndDismiss } from './helpers/clerk';
 import { checkThemes, VIEWPORT_SIZES } from './helpers/looks';
-import { keyboard, tap } from './helpers/touch';
+import { drag, keyboard, tap } from './helpers/touch';
+
+/** Chromium makes no tap of a finger that rests this long. */
+const LONG_PRESS_MS = 1_200;
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const name of keys) await tap(keyboard(page).getByRole('button', { name, exact: true }));
@@ -50,6 +54,88 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
   await expect(keyboard(page)).toBeHidden();
   await tap(commandField);
   await expect(keyboard(page)).toBeVisible();
+});
+
+test('a touch counts once if it ends inside its control, unless it scrolled', async ({ soloSite }) => {
+  const { app, page } = await openSoloKiosk(soloSite);
+  await resize(app, page, 1024, 600);
+  const clicks = await page.evaluateHandle(() => {
+    const details: number[] = [];
+    window.addEventListener('click', ({ detail }) => details.push(detail), true);
+    return details;
+  });
+  /** Drags, and returns the `detail` of each click that it has caused. A click comes within two frames. */
+  const listClicks = async (...args: Parameters<typeof drag>) => {
+    await clicks.evaluate((details) => details.splice(0));
+    await drag(...args);
+    return clicks.evaluate(async (details) => {
+      for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
+      return details;
+    });
+  };
+  const sellButton = page.locator('.sell-button');
+  for (const [index, dx] of [0, 8, 14, 15, 16, 24].entries()) {
+    expect(await listClicks(button(page, String(index + 1)), dx, 0), `${dx} px`).toHaveLength(1);
+    await expect(page.getByTestId('quantity')).toHaveText(String(index + 1));
+  }
+  expect(await listClicks(button(page, '2'), 0, 0, () => sleep(LONG_PRESS_MS)), 'a finger that rests').toHaveLength(1);
+  expect(await listClicks(sellButton, 0, -80), 'a finger that leaves').toEqual([]);
+  for (const [index, [dx, dy]] of (
+    [
+      [16, 0],
+      [0, 16],
+      [-60, -20],
+    ] as const
+  ).entries()) {
+    await tap(button(page, '2'));
+    await expect(sellButton).toBeEnabled();
+    expect(await listClicks(sellButton, dx, dy)).toHaveLength(1);
+    await expect(printDialog(page)).toBeVisible();
+    await expect(resultPanel(page)).toContainText(`Tickets ${2 * index + 1}-${2 * index + 2}`);
+    expect(await listClicks(button(page, 'Later'), 30, 0)).toHaveLength(1);
+    await expect(printDialog(page)).toBeHidden();
+  }
+
+  // A dismissible dialog passes the tap on.
+  await tap(page.locator('.tab-menu'));
+  await expect(page.getByRole('dialog')).toBeVisible();
+  const gateTab = page.locator('.tab', { hasText: 'Gate' });
+  expect(await listClicks(gateTab, 0, -70)).toEqual([]);
+  await drag(gateTab, 20, 0);
+  await expect(page.locator('.gate')).toBeVisible();
+
+  await drag(page.locator('.gate select'), 20, 0);
+  await expect(page.locator('select:open')).toHaveCount(1);
+  await page.keyboard.press('Escape');
+
+  await goToScreen(page, 'Events');
+  await tap(button(page, 'Edit match'));
+  const reentry = page.locator('label', { hasText: 'Allow re-entry' });
+  expect(await listClicks(reentry, 40, 0)).toHaveLength(1);
+  await expect(reentry.getByRole('checkbox')).toBeChecked();
+  // The form follows the finger, which therefore ends inside the label.
+  expect(await listClicks(reentry, 0, -24), 'a finger that scrolls').toEqual([]);
+  expect(await page.locator('.event-form').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  await expect(reentry.getByRole('checkbox')).toBeChecked();
+  const capacity = page.getByLabel('Total tickets');
+  await expect(async () => {
+    // The first touch may only stop the form.
+    await drag(capacity, 20, 0);
+    await expect(keyboard(page)).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await drag(button(keyboard(page), '7'), 18, 0);
+  await expect(capacity).toHaveValue('7');
+});
+
+test('a larger text size zooms the window, and outlasts a restart', { tag: '@electron' }, async ({ soloSite }) => {
+  const { page } = await openSoloKiosk(soloSite);
+  await tap(button(page, 'Language and appearance'));
+  const sizes = page.getByRole('group', { name: 'Text size' }).locator('label');
+  await expect(sizes.first()).toHaveText('100%');
+  await sizes.nth(1).click();
+  await page.waitForFunction(() => Math.abs(devicePixelRatio - 1.1) < 0.001);
+  const restarted = await soloSite.restart(1);
+  await restarted.page.waitForFunction(() => Math.abs(devicePixelRatio - 1.1) < 0.001);
 });
 
 test('a sale, a refusal and a wrong ticket each have a sound of their own, until sounds are turned off', async ({ soloSite }) => {

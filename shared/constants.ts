@@ -99,3 +99,6 @@ export const MAX_LISTED_UNPRINTED_SALES = 100;
 
 /** The value of `clerk` in commands that a kiosk issues automatically. */
 export const SYSTEM_CLERK = 'kiosk';
+
+/** The largest text size of a window, in per cent. */
+export const MAX_TEXT_SIZE = 150;

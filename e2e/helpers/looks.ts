@@ -4,12 +4,13 @@ import { expect, type Page, test } from '@playwright/test';
 /** Checks that apply to every screen and dialog: axe's accessibility rules, contrast in each theme, and the size and spacing of buttons. */
 
 export const THEMES = ['light', 'dark', 'contrast'] as const;
-/** Viewport sizes in CSS pixels, from a third of a small screen to the widest. A larger window is zoomed to one of these. */
+/** Viewport sizes in CSS pixels, from the narrowest to the widest. Other windows are zoomed. The largest text gives 533 x 853 and 960 x 540. */
 export const VIEWPORT_SIZES = [
-  [560, 860],
+  [533, 853],
   [640, 800],
   [800, 1280],
   [800, 600],
+  [960, 540],
   [1024, 600],
   [1366, 768],
   [1440, 810],

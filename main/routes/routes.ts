@@ -62,6 +62,8 @@ export interface Desktop {
   printWindowToPdf(sheet: SheetFormat): Promise<Uint8Array>;
   /** Starts the hidden print page in advance, to speed up the next print. */
   preloadPrintPage(): void;
+  /** Resolves with the text sizes that the window has room for, in per cent, from 100 upwards. */
+  listTextSizes(): Promise<readonly number[]>;
   /** Opens a file in its default application. Resolves with an error message, or '' on success. */
   openPath(file: string): Promise<string>;
 }
@@ -122,6 +124,7 @@ const printRequestSchema = printChoiceSchema.extend({
 const SETTING_ACCESS: Readonly<Record<keyof Settings, Access>> = {
   language: 'anyone',
   theme: 'anyone',
+  textSize: 'anyone',
   sound: 'clerk',
   lockMinutes: ['clerks'],
   printsAtOnce: PRINT_ACCESS,
@@ -423,6 +426,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       },
     ),
 
+    textSizes: route('anyone', noArgument, () => desktop.listTextSizes()),
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
       // A preview is usually followed by a print.
       desktop.preloadPrintPage();

@@ -14,7 +14,15 @@ describe('settings of the window', () => {
     expect(settings.get()).toEqual(DEFAULT_SETTINGS);
     const defaults = { ...DEFAULT_SETTINGS, printsAtOnce: true };
     expect((await SettingsFile.open(tempPath(), () => undefined, defaults)).get()).toEqual(defaults);
-    const latestSettings = { language: 'de', theme: 'contrast', lockMinutes: 9, printsAtOnce: false, sound: true, gate: null } as const;
+    const latestSettings = {
+      language: 'de',
+      theme: 'contrast',
+      textSize: 125,
+      lockMinutes: 9,
+      printsAtOnce: false,
+      sound: true,
+      gate: null,
+    } as const;
     await Promise.all([settings.set({ ...DEFAULT_SETTINGS, theme: 'dark' }), settings.set(latestSettings)]);
     expect((await SettingsFile.open(tempPath(), () => undefined)).get()).toEqual(latestSettings);
     expectMode(await stat(file), 0o600);

@@ -8,6 +8,8 @@ const electron = createRequire(import.meta.url)('electron') as typeof Electron;
 export const { app, BrowserWindow, dialog, ipcMain, Menu, nativeTheme, powerMonitor, powerSaveBlocker, protocol, session } = electron;
 /** Returns the area of the primary screen that is not covered by taskbars or panels. Call it only after the app is ready. */
 export const getWorkArea = () => electron.screen.getPrimaryDisplay().workArea;
+/** Returns the screen that shows most of a rectangle. Call it only after the app is ready. */
+export const getDisplay = (bounds: Electron.Rectangle) => electron.screen.getDisplayMatching(bounds);
 export type BrowserWindow = Electron.BrowserWindow;
 
 const OPEN_TIMEOUT_MS = 5_000;

@@ -210,12 +210,14 @@ export function watchSuspendAndResume(onSleep: () => void): void {
   powerMonitor.on('resume', onSleep);
 }
 
-/** Returns the functions that the kiosk's thread calls to print and to open files. */
-function createDesktopFunctions({ window }: KioskWindow) {
+/** Returns the functions that the kiosk's thread calls to print, to open files and to zoom the window. */
+function createDesktopFunctions({ window, zoom }: KioskWindow) {
   const printPage = new HiddenPage(true);
   const spooler: Spooler = new SystemSpooler(new HiddenPage(), new HiddenPage());
   return {
     openPath,
+    setTextSize: zoom.setTextSize,
+    listTextSizes: async () => zoom.listTextSizes(),
     renderPdf: createPdfRenderer(printPage),
     renderBitmap: createBitmapRenderer(printPage),
     warmUpBitmapRenderer: () => warmUpBitmapRenderer(printPage),

@@ -1,4 +1,8 @@
-import type { Rectangle, Size } from 'electron';
+import type { Display, Rectangle, Size } from 'electron';
+import { MAX_TEXT_SIZE } from '../../shared/constants';
+
+/** A screen. Its size, like that of a window, is in the system's scaled pixels. */
+type Screen = Pick<Display, 'size' | 'scaleFactor'>;
 
 /** The smallest viewport sizes that the styles support, in CSS pixels, from portrait to landscape. */
 const MIN_VIEWPORTS: readonly Size[] = [
@@ -6,13 +10,24 @@ const MIN_VIEWPORTS: readonly Size[] = [
   { width: 640, height: 768 },
   { width: 800, height: 600 },
 ];
+/** What the largest text size leaves of a large screen, in CSS pixels. These layouts are tight, so smaller screens don't get them. */
+const LARGE_TEXT_VIEWPORTS: readonly Size[] = [
+  { width: 533, height: 853 },
+  { width: 960, height: 540 },
+];
+/** A screen is large from 1920 x 1080 real pixels, upright or not. */
+const LARGE_SCREEN_SHORT_SIDE = 1080;
+const SMALL_SCREEN: Screen = { size: { width: 1366, height: 768 }, scaleFactor: 1 };
+const TEXT_SIZE_STEPS = [100, 110, 125];
+/** Text sizes that are closer than this, in per cent, look the same. */
+const MIN_TEXT_SIZE_GAP = 5;
 /** Above these sizes the page is zoomed in, because more room would only add empty space. */
 const MAX_VIEWPORTS: readonly Size[] = [
   { width: 800, height: 1000 },
   { width: 1440, height: 810 },
 ];
-/** The viewport sizes for the compact layout (renderer/frame/compact.css): at least `width` by `height`, and at most `maxHeight` tall. */
-const COMPACT_VIEWPORT = { width: 560, height: 400, maxHeight: 580 };
+/** The smallest and the largest viewport for the compact layout (renderer/frame/compact.css). */
+const COMPACT_VIEWPORT = { width: 560, height: 400, maxWidth: 940, maxHeight: 580 };
 /** The smallest landscape viewport in which the regular layout has room for the demo's buttons. */
 const DEMO_VIEWPORT: Size = { width: 861, height: 665 };
 export const COLUMN_COUNT = 3;
@@ -26,19 +41,35 @@ const FRAME = process.platform === 'linux' ? { top: 37, border: 1 } : { top: 0, 
 
 /**
  * Returns the zoom factor for a window's content. It is below 1 if the window is too small for any layout, and above 1 on a large screen.
+ * The text size, in per cent, and the system's scaling enlarge it further, as far as a layout has room.
  */
-export function computeZoomFactor({ width, height }: Size): number {
+export function computeZoomFactor({ width, height }: Size, textSize = 100, screen: Screen = SMALL_SCREEN): number {
   const zoomToFit = (viewports: readonly Size[]) =>
     Math.max(...viewports.map((viewport) => Math.min(width / viewport.width, height / viewport.height)));
-  return Math.min(zoomToFit(MIN_VIEWPORTS), Math.max(1, zoomToFit(MAX_VIEWPORTS)));
+  const { size, scaleFactor } = screen;
+  const shortSide = Math.min(size.width, size.height);
+  // The system rounds the size that it has scaled.
+  const isLarge = (shortSide + 1) * scaleFactor >= LARGE_SCREEN_SHORT_SIDE;
+  // A finer screen needs scaling just to look like one of 1920 x 1080. Only what goes beyond that asks for larger text.
+  const systemZoom = Math.max(1, Math.min(scaleFactor, LARGE_SCREEN_SHORT_SIDE / shortSide));
+  const wanted = (Math.max(1, zoomToFit(MAX_VIEWPORTS) * systemZoom) * textSize) / 100;
+  return Math.min(wanted, zoomToFit(isLarge ? [...MIN_VIEWPORTS, ...LARGE_TEXT_VIEWPORTS] : MIN_VIEWPORTS));
 }
 
 /** Like `computeZoomFactor`, for a demo window. A small landscape window gets the compact layout instead of tiny text. */
-export function computeTileZoomFactor(size: Size): number {
+export function computeTileZoomFactor(size: Size, textSize = 100): number {
   const { width, height } = size;
-  if (width <= height || (width >= DEMO_VIEWPORT.width && height >= DEMO_VIEWPORT.height)) return computeZoomFactor(size);
   const zoomToFitHeight = Math.max(Math.min(1, height / COMPACT_VIEWPORT.height), height / COMPACT_VIEWPORT.maxHeight);
-  return Math.min(width / COMPACT_VIEWPORT.width, zoomToFitHeight);
+  const zoom = Math.min(width / COMPACT_VIEWPORT.width, zoomToFitHeight);
+  const hasRoom = width >= DEMO_VIEWPORT.width && height >= DEMO_VIEWPORT.height;
+  return width <= height || hasRoom || width / zoom > COMPACT_VIEWPORT.maxWidth ? computeZoomFactor(size, textSize) : zoom;
+}
+
+/** Returns the text sizes to offer, in per cent: 100, the largest that fits, and the steps between them. */
+export function listTextSizes(computeZoomAt: (textSize: number) => number): readonly number[] {
+  const largest = Math.round((100 * computeZoomAt(MAX_TEXT_SIZE)) / computeZoomAt(100));
+  const smaller = TEXT_SIZE_STEPS.filter((step) => step + MIN_TEXT_SIZE_GAP <= largest);
+  return smaller.length === 0 ? [100] : [...smaller, largest];
 }
 
 /**

@@ -4,11 +4,11 @@ import { startAfterExit } from '../childProcess';
 import { log } from '../kiosk/failStop';
 import { readSwitch } from './commandLine';
 import { isDebianPackage } from './debianPackage';
-import { app, BrowserWindow, getWorkArea, Menu } from './electron';
+import { app, BrowserWindow, getDisplay, getWorkArea, Menu } from './electron';
 import { exitApp, exitWithError } from './exit';
 import { IpcServer } from './ipc/server';
 import { enterKioskMode } from './kioskMode';
-import { computeTileZoomFactor, computeZoomFactor } from './layout';
+import { computeTileZoomFactor, computeZoomFactor, listTextSizes } from './layout';
 import { PAGE_URL } from './pages';
 import { keepPageLoaded } from './pageWatchdog';
 import { lockProfile } from './profile';
@@ -24,9 +24,20 @@ const MIN_TILE_SIZE = { minWidth: 360, minHeight: 280 };
 /** A window is shown after this time even if its page has not loaded. */
 const SHOW_TIMEOUT_MS = 5_000;
 
-/** A kiosk's window. It opens before the kiosk runs, and stays open if the kiosk can't start. */
-export interface KioskWindow {
+/** The text size of a window, in per cent. */
+interface Zoom {
+  setTextSize(textSize: number): void;
+  /** Returns the sizes that make a difference in the window as it is now. */
+  listTextSizes(): readonly number[];
+}
+
+interface AppWindow {
   readonly window: BrowserWindow;
+  readonly zoom: Zoom;
+}
+
+/** A kiosk's window. It opens before the kiosk runs, and stays open if the kiosk can't start. */
+export interface KioskWindow extends AppWindow {
   /** The kiosk's data folder. */
   readonly folder: string;
   /** Passes the page's calls to the kiosk, and holds them back until the kiosk can respond. */
@@ -76,8 +87,16 @@ export async function openWindow({ folder, title, kioskMode }: WindowSpec): Prom
   Menu.setApplicationMenu(null);
   await app.whenReady();
   setupSession();
-  const window = createKioskWindow({ folder, title, kioskMode }, () => kioskWindow.mayClose);
-  const kioskWindow: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => exitApp(0), failure: null };
+  const { window, zoom } = createKioskWindow({ folder, title, kioskMode }, () => kioskWindow.mayClose);
+  const kioskWindow: KioskWindow = {
+    window,
+    zoom,
+    folder,
+    ipc: new IpcServer(window),
+    mayClose: false,
+    stop: () => exitApp(0),
+    failure: null,
+  };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
   // If the user launches the same kiosk a second time, bring this window to the front.
   app.on('second-instance', () => {
@@ -93,7 +112,7 @@ export async function openWindow({ folder, title, kioskMode }: WindowSpec): Prom
  * Creates the window and loads the page. If `mayClose` returns true, the window closes normally. Otherwise a window in kiosk mode refuses
  * to close, and closing any other window kills the process at once, which lets the demo simulate a power cut.
  */
-function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: () => boolean): BrowserWindow {
+function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: () => boolean): AppWindow {
   const tile = readNumberSwitch('window-tile');
   const { width, height } = fitToScreen(DEFAULT_SIZE);
   const options = {
@@ -102,7 +121,7 @@ function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: (
     ...(tile === undefined ? MIN_WINDOW_SIZE : MIN_TILE_SIZE),
     title,
   };
-  const window = createAppWindow(options, tile === undefined ? computeZoomFactor : computeTileZoomFactor);
+  const { window, zoom } = createAppWindow(options, tile === undefined ? computeZoomFactor : computeTileZoomFactor);
   if (tile !== undefined) keepTiled(window, tile, getWorkArea(), path.dirname(folder));
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
@@ -111,7 +130,7 @@ function createKioskWindow({ folder, title, kioskMode }: WindowSpec, mayClose: (
     else process.kill(process.pid, 'SIGKILL');
   });
   keepPageLoaded(window, PAGE_URL, log);
-  return window;
+  return { window, zoom };
 }
 
 /** Limits a window's size to the screen. A Wayland compositor would let a larger window overflow. */
@@ -121,7 +140,7 @@ export function fitToScreen({ width, height }: Record<'width' | 'height', number
 }
 
 /** Creates a window for one of the app's pages. The window stays hidden until the page is ready, and zooms the page to fit. */
-export function createAppWindow(options: BrowserWindowConstructorOptions, computeZoom = computeZoomFactor): BrowserWindow {
+export function createAppWindow(options: BrowserWindowConstructorOptions, computeZoom = computeZoomFactor): AppWindow {
   const window = new BrowserWindow({
     ...options,
     show: false,
@@ -129,9 +148,11 @@ export function createAppWindow(options: BrowserWindowConstructorOptions, comput
     backgroundColor: '#10231b',
     webPreferences: { ...PAGE_PREFERENCES, preload: resolveBuildPath('preload', 'index.cjs') },
   });
+  let textSize = 100;
+  const computeZoomAt = (size: number) => computeZoom(window.getContentBounds(), size, getDisplay(window.getContentBounds()));
   const updateZoom = () => {
     // A minimised window has no size on Windows.
-    if (!window.isDestroyed() && !window.isMinimized()) window.webContents.setZoomFactor(computeZoom(window.getContentBounds()));
+    if (!window.isDestroyed() && !window.isMinimized()) window.webContents.setZoomFactor(computeZoomAt(textSize));
   };
   let isShown = false;
   const show = () => {
@@ -148,7 +169,11 @@ export function createAppWindow(options: BrowserWindowConstructorOptions, comput
   // The zoom factor belongs to the page's origin, so one that was set before the page had loaded is lost.
   window.webContents.on('did-finish-load', () => (isShown ? updateZoom() : show()));
   setTimeout(show, SHOW_TIMEOUT_MS).unref();
-  return window;
+  const setTextSize = (size: number) => {
+    textSize = size;
+    if (isShown) updateZoom();
+  };
+  return { window, zoom: { setTextSize, listTextSizes: () => listTextSizes(computeZoomAt) } };
 }
 
 function readNumberSwitch(name: string): number | undefined {

@@ -60,6 +60,8 @@ export interface MainThread extends Desktop, Omit<KioskLifecycle, 'isInstalled'>
   onStartupRoutes(routes: readonly string[]): void;
   onUpdate(route: string, update: RouteUpdate): void;
   onMenuTexts(texts: Catalogue['menu']): void;
+  /** Zooms the window to a text size, in per cent. */
+  setTextSize(textSize: number): void;
   /** Stops the kiosk, and starts the program again. */
   restart(): Promise<void>;
   onStopping(): void;
@@ -122,6 +124,9 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
     async onFolderLocked(folder) {
       void main.onFolderLocked(folder);
       savedData = await loadSavedData(folder, options.installation);
+      const applyTextSize = () => void main.setTextSize(savedData.settings.get().textSize);
+      applyTextSize();
+      savedData.settings.subscribe(applyTextSize);
     },
     // Serve the startup routes now, so that the window can show the kiosk while the kiosk is still connecting to its peers.
     onCreated(kiosk) {
@@ -211,6 +216,7 @@ function setupServices(
     guide: mode === 'demo' ? startGuide(kiosk, path.dirname(args.sitePath)) : null,
     desktop: {
       openPath: main.openPath,
+      listTextSizes: main.listTextSizes,
       preloadPrintPage: main.preloadPrintPage,
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },

@@ -6,6 +6,7 @@ import type { SessionView } from '../../shared/api/session';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { useNow } from '../api/clock';
+import { useRoute } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { AgreementDots } from '../features/AgreementDots';
 import { messages, useLanguage } from '../messages';
@@ -146,42 +147,55 @@ const LOCK_MINUTE_OPTIONS = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
 /**
- * The settings dialog. Anyone may change the language and theme. Only a signed-in clerk may change the sound setting, and only a manager
- * may change the auto-lock.
+ * The settings dialog. Anyone may change the language, theme and text size. Only a signed-in clerk may change the sound setting, and only a
+ * manager may change the auto-lock.
  */
 function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
-  const [{ theme, lockMinutes, sound }, updateSettings] = useSettings();
+  const [{ theme, textSize, lockMinutes, sound }, updateSettings] = useSettings();
+  const textSizes = useRoute('textSizes').data ?? [];
   const language = useLanguage();
   return (
     <Dialog title={messages.settings.title} onClose={onClose}>
-      <SegmentedControl
-        label={messages.language.label}
-        value={language}
-        options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
-        onChange={(next) => updateSettings({ language: next })}
-      />
-      <SegmentedControl
-        label={messages.theme.label}
-        value={theme}
-        options={toOptions(THEMES, messages.theme)}
-        onChange={(next) => updateSettings({ theme: next })}
-      />
-      {hasAccess(session, ['clerks']) && (
+      <section className="form">
         <SegmentedControl
-          label={messages.settings.lock}
-          value={String(lockMinutes)}
-          options={LOCK_MINUTE_OPTIONS.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
-          onChange={(next) => updateSettings({ lockMinutes: Number(next) })}
+          label={messages.language.label}
+          value={language}
+          options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
+          onChange={(next) => updateSettings({ language: next })}
         />
-      )}
-      {hasAccess(session, 'clerk') && (
         <SegmentedControl
-          label={messages.settings.sound}
-          value={sound ? 'on' : 'off'}
-          options={toOptions(['on', 'off'] as const, messages.settings.sounds)}
-          onChange={(next) => updateSettings({ sound: next === 'on' })}
+          label={messages.theme.label}
+          value={theme}
+          options={toOptions(THEMES, messages.theme)}
+          onChange={(next) => updateSettings({ theme: next })}
         />
-      )}
+        {textSizes.length > 1 && (
+          <SegmentedControl
+            label={messages.settings.textSize}
+            value={String(textSizes.findLast((size) => size <= textSize))}
+            options={textSizes.map((size) => ({ value: String(size), label: messages.settings.percent(size) }))}
+            onChange={(next) => updateSettings({ textSize: Number(next) })}
+          />
+        )}
+        <div className="settings-pair">
+          {hasAccess(session, ['clerks']) && (
+            <SegmentedControl
+              label={messages.settings.lock}
+              value={String(lockMinutes)}
+              options={LOCK_MINUTE_OPTIONS.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
+              onChange={(next) => updateSettings({ lockMinutes: Number(next) })}
+            />
+          )}
+          {hasAccess(session, 'clerk') && (
+            <SegmentedControl
+              label={messages.settings.sound}
+              value={sound ? 'on' : 'off'}
+              options={toOptions(['on', 'off'] as const, messages.settings.sounds)}
+              onChange={(next) => updateSettings({ sound: next === 'on' })}
+            />
+          )}
+        </div>{' '}
+      </section>
       <DialogActions close={messages.common.done} closeButtonKind="primary" />
     </Dialog>
   );

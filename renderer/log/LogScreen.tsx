@@ -40,7 +40,7 @@ const PREFETCH_MATCH_COUNT = 100;
 const COLUMNS = ['slot', 'time', 'what', 'result'] as const;
 
 /** Matches a half-height demo window, whose rows are shorter. See frame/compact.css. */
-const compactWindow = matchMedia('(max-height: 590px)');
+const compactWindow = matchMedia('(max-width: 940px) and (max-height: 590px)');
 
 function watchCompactWindow(onChange: () => void): () => void {
   compactWindow.addEventListener('change', onChange);

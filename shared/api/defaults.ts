@@ -3,7 +3,15 @@
 import type { CheckoutState } from './checkout';
 import type { Settings } from './settings';
 
-export const DEFAULT_SETTINGS: Settings = { language: null, theme: 'system', lockMinutes: 5, printsAtOnce: false, sound: true, gate: null };
+export const DEFAULT_SETTINGS: Settings = {
+  language: null,
+  theme: 'system',
+  textSize: 100,
+  lockMinutes: 5,
+  printsAtOnce: false,
+  sound: true,
+  gate: null,
+};
 
 export const EMPTY_CHECKOUT: CheckoutState = {
   cart: [],

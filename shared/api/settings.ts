@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { MAX_TEXT_SIZE } from '../constants';
 import { nameIdSchema } from '../domain/site';
 import { LANGUAGES } from '../i18n/languages';
 
@@ -10,6 +11,8 @@ export const settingsSchema = z.strictObject({
   language: z.enum(LANGUAGES).nullable(),
   /** `system` follows the desktop's theme and contrast. */
   theme: z.enum(['system', 'light', 'dark', 'contrast']),
+  /** The size of the text and of everything else, in per cent. A window without room for it shows the largest size that fits. */
+  textSize: z.int().min(100).max(MAX_TEXT_SIZE),
   /** The screen locks after this many minutes without input. 0 disables automatic locking. */
   lockMinutes: z.int().min(0).max(MAX_LOCK_MINUTES),
   /** If true, a sale's tickets are printed immediately. Otherwise a preview is shown first. */

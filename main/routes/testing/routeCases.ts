@@ -29,6 +29,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   view: { roles: 'anyone', validArgument: undefined },
   windowMode: { roles: 'anyone', validArgument: undefined },
   settings: { roles: 'anyone', validArgument: undefined },
+  textSizes: { roles: 'anyone', validArgument: undefined },
   setSetting: { roles: 'clerks', validArgument: { lockMinutes: 0 } },
   checkout: { roles: 'sell', validArgument: undefined },
   saveCheckout: { roles: 'sell', validArgument: EMPTY_CHECKOUT },

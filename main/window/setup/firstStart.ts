@@ -25,7 +25,7 @@ export async function runAssistant(log: (line: string) => void, startOver?: Assi
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.
   app.on('window-all-closed', () => undefined);
-  const window = createAppWindow({ ...fitToScreen(WINDOW_SIZE), title: 'Quorum Kiosk' });
+  const { window } = createAppWindow({ ...fitToScreen(WINDOW_SIZE), title: 'Quorum Kiosk' });
   window.setMenu(null);
   const printPage = new HiddenPage();
   const renderPdf = createPdfRenderer(printPage);

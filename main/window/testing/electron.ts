@@ -110,6 +110,7 @@ export const electron = {
     return '';
   },
   getWorkArea: () => ({ x: 0, y: 30, width: 1366, height: 738 }),
+  getDisplay: () => ({ size: { width: 1366, height: 768 }, scaleFactor: 1 }),
   dialog: {},
   ipcMain: {
     handle: (channel: string, handler: Handler) => electronState.handlers.set(channel, handler),

@@ -152,6 +152,8 @@ export const exports: Catalogue['exports'] = {
 
 export const settings: Catalogue['settings'] = {
   title: 'Sprache und Darstellung',
+  textSize: 'Schriftgröße',
+  percent: (n) => `${n} %`,
   lock: 'Bildschirm bei Inaktivität sperren',
   minutes: (n) => (n === 0 ? 'Nie' : `${n} min`),
   sound: 'Töne nach Verkauf und Scan',

@@ -7,7 +7,7 @@ import { formatTicketCount } from './plurals';
 export const sales: Catalogue['sales'] = {
   editPayment: 'Zahlung korrigieren',
   editPaymentText: 'Wie wurde wirklich bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
-  searchLabel: 'Ticketnummer, Verkaufsnummer oder Name',
+  searchLabel: 'Ticket-, Verkaufsnummer oder Name',
   searchHint: 'Nummer oder Name',
   period: 'Zeitraum',
   periods: { today: 'Heute', yesterday: 'Gestern', dates: 'Von–bis', all: 'Alle' },

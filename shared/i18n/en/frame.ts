@@ -146,6 +146,8 @@ export const exports = {
 
 export const settings = {
   title: 'Language and appearance',
+  textSize: 'Text size',
+  percent: (n: number) => `${n}%`,
   lock: 'Lock the screen when idle',
   minutes: (n: number) => (n === 0 ? 'Never' : `${n} min`),
   sound: 'Sounds after sales and scans',
