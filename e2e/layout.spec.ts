@@ -78,7 +78,7 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
       await page.keyboard.press('Escape');
     }
     if (screen === 'Events') {
-      await page.locator('.page-actions .button').first().click();
+      await page.locator('.page-actions .button:has(.lucide-list-checks)').click();
       yield 'guest lists';
       await page.locator('.list-card-actions .button').nth(1).click();
       yield 'guest list dialog';
