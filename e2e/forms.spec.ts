@@ -82,9 +82,22 @@ const FORMS: readonly Form[] = [
   },
   { name: 'guest list', screen: 'Events', open: ['Guest lists', 'Edit Staff'], enter: tick },
   { name: 'card', screen: 'Events', open: ['Guest lists', 'Teach a card: Staff'] },
+  { name: 'new package', screen: 'Events', open: ['Packages', 'New package'] },
+  { name: 'clerk', screen: 'Clerks', open: ['Edit colleague'] },
   { name: 'new clerk', screen: 'Clerks', open: ['New clerk'] },
   { name: 'venue', screen: 'Kiosks', open: ['Name, time zone, region'], isGuarded: true },
   { name: 'address', screen: 'Kiosks', open: ['More for kiosk 2', /^Change address/], isGuarded: true },
+  {
+    name: 'backup folder',
+    screen: 'Kiosks',
+    open: ['Backups', 'Choose a place'],
+    isGuarded: true,
+    enter: async (page) => {
+      await tick(page);
+      await press(page, 'Continue', 'Use a folder');
+      await topDialog(page).getByRole('textbox').fill(TEXT);
+    },
+  },
   { name: 'search of the log', screen: 'Log' },
   { name: 'command', screen: 'Console' },
 ];
@@ -221,7 +234,11 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
     for (const [index, form] of FORMS.entries())
       await test.step(form.name, async () => {
         await signIn(clerks[index]!);
-        if (form.isGuarded) await enterManagerPin(page, PIN);
+        if (form.isGuarded) {
+          await expect(page.locator('dialog'), 'the form waits behind the PIN').toHaveCount(1);
+          await page.keyboard.press('Escape');
+          await enterManagerPin(page, PIN);
+        }
         await expectKept(form);
         for (const pinField of await page.locator('[type=password]').all()) await expect(pinField).toHaveValue('');
         if (form.name === 'refund') {
@@ -251,6 +268,7 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
     await cluster.stallAtNextAction(1, [2, 3]);
     await press(page, 'Pay in $12.50');
     await expect(page.getByRole('dialog', { name: 'Checking' })).toBeVisible();
+    for (const key of ['Enter', 'Escape']) await page.keyboard.press(key);
     await lock();
     await signIn('c1');
     await expect(page.getByRole('dialog', { name: 'Checking' })).toBeVisible();

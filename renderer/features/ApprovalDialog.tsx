@@ -24,6 +24,8 @@ interface PinDialogProps {
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
   /** Says what is to be approved. */
   readonly subject?: ReactNode;
+  /** See `Dialog`. */
+  readonly hasEntries?: boolean;
   /** Called with the entered PIN. Resolves with an error to show in the dialog, or with null if there is none. */
   readonly onSubmit: (approval: Approval) => Promise<DisplayError | null>;
   readonly onClose: () => void;
@@ -135,28 +137,41 @@ export function ManagerPinGuard({ title, skipsPin = false, onClose, children }: 
   const [approval, setApproval] = useState<Approval>();
   const isExempt = skipsPin || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
   const isAllowed = approval !== undefined || isExempt;
+  const wasAllowed = useRef(false);
+  wasAllowed.current ||= approval !== undefined;
   useEffect(() => () => setApproval(undefined), []);
   return (
     <>
       <Kept isShown={isAllowed}>{children(approval)}</Kept>
-      {!isAllowed && <ManagerPinDialog title={title} onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))} />}
+      {!isAllowed && (
+        <ManagerPinDialog
+          title={title}
+          hasEntries={wasAllowed.current}
+          onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))}
+        />
+      )}
     </>
   );
 }
 
+interface ManagerPinDialogProps extends Pick<PinDialogProps, 'hasEntries'> {
+  readonly title: string;
+  readonly onEnd: (approval: Approval | null) => void;
+}
+
 /** Asks for a manager's PIN until a correct one is entered. `onEnd` receives the approval, or null if the dialog was closed. */
-export function ManagerPinDialog({ title, onEnd }: { title: string; onEnd: (approval: Approval | null) => void }) {
+export function ManagerPinDialog({ title, onEnd, ...props }: ManagerPinDialogProps) {
   const check = (entered: Approval) =>
     call('checkManager', entered).then(() => {
       onEnd(entered);
       return null;
     }, toDisplayError);
   const texts = { title, text: messages.flows.pin, allow: messages.common.continue };
-  return <PinDialog requiredPermission="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
+  return <PinDialog {...props} requiredPermission="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
 }
 
 /** Asks for the name and the PIN of a clerk who has the permission `requiredPermission`. */
-function PinDialog({ requiredPermission, texts: customTexts, subject, onSubmit, onClose }: PinDialogProps) {
+function PinDialog({ requiredPermission, texts: customTexts, subject, hasEntries = false, onSubmit, onClose }: PinDialogProps) {
   const { session } = useRoute('view').data!;
   const texts = customTexts ?? (hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
   const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(requiredPermission));
@@ -173,7 +188,7 @@ function PinDialog({ requiredPermission, texts: customTexts, subject, onSubmit, 
     setPin('');
   };
   return (
-    <Dialog title={texts.title} onClose={onClose}>
+    <Dialog title={texts.title} hasEntries={hasEntries} onClose={onClose}>
       {approvers.length === 0 ? (
         <p>{messages.approval.nobody}</p>
       ) : (

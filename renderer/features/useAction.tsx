@@ -202,7 +202,7 @@ export function useAction(onDetach?: () => void): Action {
     delayedActions.length === 0 ? (
       approval
     ) : (
-      <Dialog title={messages.actions.checking} onClose={detachAndClose}>
+      <Dialog title={messages.actions.checking} hasEntries={onDetach !== undefined} onClose={detachAndClose}>
         <p role="status">{getCheckingText()}</p>
         <DialogActions close={messages.actions.detach} />
       </Dialog>

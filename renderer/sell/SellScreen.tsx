@@ -261,7 +261,7 @@ function useShortcuts(order: OrderEditor, onSell: () => void): void {
       if (typing.current.digits === 1) previousQuantity.current = quantity;
       if (/^\d$/.test(keyEvent.key)) order.setQuantity((old) => typeDigit(old, Number(keyEvent.key)));
       else if (keyEvent.key === 'Backspace') order.setQuantity(eraseDigit);
-      else if (keyEvent.key === 'Escape') order.setCart([]);
+      else if (keyEvent.key === 'Escape' && !keyEvent.repeat) order.setCart([]);
       else if (keyEvent.key === 'ArrowDown' || keyEvent.key === 'ArrowUp') {
         const next = findAdjacent(order.events, event, keyEvent.key === 'ArrowDown' ? 1 : -1);
         if (next !== undefined) order.selectEvent(next.id);
