@@ -1,3 +1,4 @@
+import { hashKey } from '@tanstack/react-query';
 import { type CSSProperties, useMemo, useRef, useState } from 'react';
 import type { OrderDraft } from '../../shared/api/checkout';
 import { findSchoolPrefix } from '../../shared/calendar/games';
@@ -59,7 +60,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   useOnReturn(() => {
     const saved = getSavedCheckout();
     showCardOrder(saved.cardOrder);
-    if (saved.cardOrder !== null || JSON.stringify(compOrder?.cart) !== JSON.stringify(saved.cart)) setCompOrder(null);
+    if (saved.cardOrder !== null || hashKey(compOrder?.cart ?? []) !== hashKey(saved.cart)) setCompOrder(null);
   });
   const isComp = (line: Cart[number]) =>
     events.find(({ id }) => id === line.event)?.categories.some(({ id, comp }) => comp && id === line.category);
