@@ -48,7 +48,7 @@ function Attach({ container, restore }: PlaceProps) {
         .map((element) => ({ element, top: element.scrollTop }))
         .filter(({ top }) => top > 0);
       restore.current = () => {
-        if (focused instanceof HTMLElement && container.contains(focused)) focused.focus();
+        if (focused instanceof HTMLElement && container.contains(focused) && !focused.matches('dialog')) focused.focus();
         for (const { element, top } of scrolled) element.scrollTop = top;
       };
     };
