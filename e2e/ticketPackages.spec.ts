@@ -30,7 +30,7 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
   await press(page, 'Packages');
   await fill('Family ticket', '30', '2');
   await dialog.getByLabel('Number of tickets: Child').fill('2');
-  await expect(dialog).toContainText('4 tickets, singly $34.00');
+  await expect(dialog).toContainText('4 tickets, worth $34.00');
   await press(dialog, 'Save');
   await expect(page.getByTestId('package-family-ticket')).toContainText('2 × Adult + 2 × Child for any one event');
   await fill('Season ticket', '40', '26');
@@ -69,7 +69,7 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
   await dialog.getByRole('button', { name: '1 · Adult' }).last().click();
   await press(dialog, 'Wrong tickets', /^Refund 1 ticket/);
   await expect(details).toContainText('Refunded $13.33');
-  await page.keyboard.press('Escape');
+  await expect(details.locator('.details-sums')).toContainText('Soccer v Riverside');
 
   await goToScreen(page, 'Reports');
   await expect(page.getByRole('table', { name: 'Packages' }).locator('tbody tr')).toHaveText([

@@ -44,6 +44,11 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
     const event = view.events.find(({ id }) => id === item.event);
     return event?.starts && describeEventDate(event, timeZone);
   };
+  /** Each event numbers its own tickets, so a refund for only some of the sale's events names them. */
+  const nameEvents = (items: readonly { readonly event: string }[]) => {
+    const names = groupByEvent(items).map(([item]) => findName(view.events, item!.event));
+    return names.length < groupByEvent(sale.items).length && names.join(', ');
+  };
   const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
     [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
@@ -115,7 +120,12 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
                 label={`${sale.status === 'cancelled' ? messages.sales.statuses.cancelled : messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
                 amount={`${reversal.total > 0 ? '−' : ''}${money(reversal.total)}`}
               >
-                {[reversal.reason, formatStamp(reversal), reversal.approver && messages.shift.approvedBy(clerkName(reversal.approver))]
+                {[
+                  nameEvents(reversal.items),
+                  reversal.reason,
+                  formatStamp(reversal),
+                  reversal.approver && messages.shift.approvedBy(clerkName(reversal.approver)),
+                ]
                   .filter(Boolean)
                   .join(' · ')}
               </SummaryRow>
@@ -237,8 +247,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   return (
     <li>
       <strong>
-        {formatCount([item], item.categoryName)}
-        {packageName && <span className="note"> · {packageName}</span>}
+        {formatCount([item], item.categoryName)} {packageName && <span className="note">{packageName}</span>}
       </strong>
       <strong className="numeric">{formatMoney(item.price * tickets.length, currency)}</strong>
       <span className="cluster">

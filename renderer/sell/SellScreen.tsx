@@ -6,7 +6,7 @@ import { notify } from '../api/call';
 import { useSaleView, windowMode } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { getEventsWithLocalStock } from '../features/offline';
-import { type PackageOffer, withPackages } from '../features/packages';
+import { withPackages } from '../features/packages';
 import { addHoldToStock, canBeSold } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { INITIAL_TYPING_STATE, trackTyping } from '../input/scanner';
@@ -166,7 +166,6 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
               <span className="choice-price bold numeric">
                 {other.price === 0 ? (other.comp ? messages.events.comp : messages.sell.free) : formatWrappableMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
-                {other.package?.spec.events && ` · ${describeEventCount(other.package)}`}
               </span>
             </ToggleButton>
           ))}
@@ -232,10 +231,6 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
       )}
     </div>
   );
-}
-
-function describeEventCount({ spec, events: { length } }: PackageOffer): string {
-  return length === spec.events!.length ? messages.packages.events(length) : messages.packages.eventsLeft(length, spec.events!.length);
 }
 
 /** Installs the keyboard shortcuts: digits set the quantity, the arrow keys select, Escape empties the cart and Enter sells. */

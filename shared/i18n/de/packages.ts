@@ -32,9 +32,7 @@ export const packages: Catalogue['packages'] = {
   withdrawn: (name) => `${name} ist zurückgezogen.`,
   forAnyEvent: 'für eine beliebige Veranstaltung',
   forEvents: (n) => (n === 1 ? 'für 1 Veranstaltung' : `für jede von ${n} Veranstaltungen`),
-  events: (n) => (n === 1 ? '1 Termin' : `${n} Termine`),
   severalEvents: 'Mehrere Veranstaltungen',
-  eventsLeft: (left, all) => `${left} von ${all} Terminen`,
   late: (left, all) => `Nur noch ${left} von ${all} Terminen, zum vollen Preis`,
   notOffered: 'Bei keiner Veranstaltung im Verkauf',
   obstacles: {

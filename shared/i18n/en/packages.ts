@@ -18,7 +18,7 @@ export const packages = {
   },
   tickets: { any: 'Tickets', chosen: 'Tickets for each event' },
   count: (price: string) => `Number of tickets: ${price}`,
-  summary: (n: number, singly: string) => `${formatTicketCount(n)}, singly ${singly}`,
+  summary: (n: number, singly: string) => `${formatTicketCount(n)}, worth ${singly}`,
   inputErrors: {
     name: 'Give the package a name.',
     events: 'Choose its events.',
@@ -33,9 +33,7 @@ export const packages = {
   withdrawn: (name: string) => `${name} is withdrawn.`,
   forAnyEvent: 'for any one event',
   forEvents: (n: number) => (n === 1 ? 'for 1 event' : `for each of ${n} events`),
-  events: (n: number) => (n === 1 ? '1 event' : `${n} events`),
   severalEvents: 'Several events',
-  eventsLeft: (left: number, all: number) => `${left} of ${all} events`,
   late: (left: number, all: number) => `Only ${left} of ${all} events ${left === 1 ? 'is' : 'are'} left, at the full price`,
   notOffered: 'No event on sale has this package',
   /** Why a package can't be sold whole. */
