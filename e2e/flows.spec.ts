@@ -122,8 +122,8 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       const lockAndUnlock = async () => {
         await call(page, 'lock');
         await enterPin(page, 'Maria', PIN);
-        await expect(dialog.getByLabel('PIN')).toBeVisible();
-        await tapInFlow(page, 'Cancel');
+        await expect(page.getByRole('dialog')).toContainText('This needs the PIN of a manager');
+        await tapButtons(page, 'Cancel');
       };
       for (const leaveDialog of [lockAndUnlock, () => page.reload()]) {
         const unattended = await invite(page, PIN);

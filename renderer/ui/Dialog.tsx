@@ -1,4 +1,15 @@
-import { createContext, type FormEvent, type MouseEvent, type ReactNode, type RefObject, useContext, useId, useRef, useState } from 'react';
+import {
+  createContext,
+  type FormEvent,
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  type SyntheticEvent,
+  useContext,
+  useId,
+  useRef,
+  useState,
+} from 'react';
 import { flushSync } from 'react-dom';
 import { messages } from '../messages';
 import { Button } from './Button';
@@ -54,7 +65,12 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
       dialog.close();
     };
   }, [rank]);
-  useStrayKeyGuard(ref, (dialog) => hasEntries || ![firstEntries.current, ''].includes(readEntries(dialog)));
+  // Fields also change when somebody edits their data at another kiosk, which is no entry.
+  const wasUsed = useRef(false);
+  const noteUse = (event: SyntheticEvent) => {
+    wasUsed.current ||= !('key' in event && event.key === 'Escape');
+  };
+  useStrayKeyGuard(ref, (dialog) => hasEntries || (wasUsed.current && ![firstEntries.current, ''].includes(readEntries(dialog))));
   // The close event is asynchronous, so the dialog may have been reopened since. It also comes when the dialog is only hidden.
   const handleClose = () => {
     if (ref.current?.open === false && openDialogs.has(ref.current)) onClose();
@@ -71,6 +87,10 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
     <dialog
       data-dismissible={isDismissible}
       onClick={handleClick}
+      onClickCapture={noteUse}
+      onKeyDownCapture={noteUse}
+      onInputCapture={noteUse}
+      onPasteCapture={noteUse}
       ref={ref}
       className={`dialog ${className}`}
       aria-labelledby={headingId}
