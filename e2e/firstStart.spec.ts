@@ -222,6 +222,8 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     const code = (await kioskPage.getByTestId('sheet-resetCode').textContent())!;
     await auditScreen(kioskPage, 'new reset code');
     expect(await call(kioskPage, 'resetPin', { code, clerk: 'mia', pin: MANAGER.pin })).toBe('everywhere');
+    // Forget the open dialog, which would return with Mia.
+    await kioskPage.reload();
   });
   await sellAsManager(kioskPage, 2);
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
