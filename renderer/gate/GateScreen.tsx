@@ -55,6 +55,7 @@ const REPEAT_WINDOW_MS = 3_000;
 /** Each repeat extends the window. Their number is limited, so that a ticket can't be handed back again and again. */
 const REPEATS_MAX = 3;
 const INCOMPLETE_SCAN: Response = { ok: false, op: 'admit', reason: 'bad_code', ...messageFields('code_incomplete') };
+const MISREAD_SWIPE: Response = { ok: false, op: 'admit', reason: 'bad_code', ...messageFields('card_misread') };
 
 interface Scan {
   readonly key: number;
@@ -150,8 +151,8 @@ export function GateScreen({ view }: { view: KioskView }) {
     const answer = await outcome;
     if (answer === null) return;
     // A misread swipe is sent all the same, because one good track may be enough.
-    const isMisread = !answer.ok && answer.reason === 'bad_code' && listReadings(ticket, false).some(isMisreadSwipe);
-    const response = isMisread ? INCOMPLETE_SCAN : answer;
+    const isMisread = !answer.ok && answer.reason === 'bad_code' && isMisreadSwipe(listReadings(ticket, false));
+    const response = isMisread ? MISREAD_SWIPE : answer;
     sequence.shown = Math.max(sequence.shown, key);
     if (key === sequence.shown && response.ok && response.op === 'admit') {
       const isTicket = response.sale !== undefined;

@@ -56,7 +56,7 @@ function findUncheckedTitle(refusal: Refusal): string | null {
   const { reason, said } = refusal;
   if (isWait(refusal)) return messages.gate.notChecked;
   if (reason === 'cannot_check') return messages.gate.lists.cannotCheck;
-  return said?.code === 'code_incomplete' ? messages.gate.lists.incomplete : null;
+  return said?.code === 'code_incomplete' || said?.code === 'card_misread' ? messages.gate.lists.incomplete : null;
 }
 
 /** Whether an exit was recorded although nobody is known to be inside with the ticket. */

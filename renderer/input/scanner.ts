@@ -39,7 +39,8 @@ const TRACK_PATTERNS = {
   certain: /(?:%[A-Z]?|;)\d[\d=^]{5}|[%;][\dA-Z][^a-z?]{4,}\?|[%;+]E\?/,
   /** A line of whole tracks. */
   line: /^[%;].*\?$/,
-  misread: /[%;+]E\?|(?:^|\?)(?:%[A-Z]?|;)\d[^?]*$/,
+  error: /[%;+]E\?/,
+  unfinished: /(?:^|\?)(?:%[A-Z]?|;)\d[^?]*$/,
 };
 /** How many extra terminator keys may follow the one that ends a scan. For example, a scanner may send CR and then LF. */
 const EXTRA_TERMINATORS_MAX = 2;
@@ -252,8 +253,10 @@ export function hasTrack(text: ScannedText): boolean {
 }
 
 /** Reports whether a swipe has the reader's mark for an error, or breaks off within a track. */
-export function isMisreadSwipe(text: string): boolean {
-  return TRACK_PATTERNS.misread.test(text);
+export function isMisreadSwipe(readings: readonly string[]): boolean {
+  const has = (pattern: RegExp) => readings.some((text) => pattern.test(text));
+  // The wrong keyboard layout garbles the end of a whole track.
+  return has(TRACK_PATTERNS.error) || (has(TRACK_PATTERNS.unfinished) && !has(TRACK_PATTERNS.line));
 }
 
 /** Extracts what may be ticket codes. Anything that the scanner adds around them, such as the AIM prefix `]Q1`, is dropped. */

@@ -419,6 +419,7 @@ export const errors: Catalogue['errors'] = {
     'die Karte enthält diese Nummer nicht; die Nummer wie auf der Karte gedruckt eingeben und die Karte erneut durchziehen',
   card_like_bank_card: () => 'nichts unterscheidet diese Karte von einer Bankkarte; die Nummer prüfen oder den Barcode der Karte scannen',
   card_rules_full: (list) => `${list} kennt zu viele Arten von Karten; sie vergessen lassen und nur die gebräuchlichen neu anlernen`,
+  card_misread: () => 'die Karte wurde nicht richtig gelesen; noch einmal gleichmäßig durchziehen',
   code_incomplete: () =>
     'der Scanner hat vor Enter oder Tab aufgehört; erneut scannen, und wenn das jedes Mal passiert, den Scanner so einstellen, dass er mit Enter endet',
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',

@@ -410,6 +410,7 @@ export const errors = {
   card_lacks_number: () => 'the card does not hold this number; type the number as it is printed on the card, and swipe it again',
   card_like_bank_card: () => "nothing tells this card from a bank card; check the number, or scan the card's barcode instead",
   card_rules_full: (list: string) => `${list} knows too many kinds of card; let it forget them, and teach it those that are in use`,
+  card_misread: () => 'the reader could not read the card; swipe it again, at an even speed',
   code_incomplete: () =>
     'the scanner stopped before Enter or Tab; scan it again, and if this happens every time, set the scanner to end with Enter',
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
