@@ -515,6 +515,17 @@ describe('a kiosk that dies', () => {
     ]);
   });
 
+  it('is asked for its currency again when it is back', async () => {
+    const client = startClient('--json');
+    client.type('buy 1 --given 5000');
+    await expect.poll(() => client.lines).toHaveLength(1);
+    const service = await serve(createHealthyService());
+    service.format.currency = 'JPY';
+    client.type('buy 1 --given 5000');
+    await client.finish();
+    expect(service.requests.at(-1)).toMatchObject({ payment: { given: 5_000 } });
+  });
+
   it('counts as ended if it sends nonsense', async () => {
     await startRawServer((_, socket) => socket.write('HTTP/1.1 400 Bad Request\n'));
     expect(parseResponses(await run('--json', 'buy', '1'))[0]).toMatchObject({ ok: false, reason: 'timeout' });

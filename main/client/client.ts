@@ -38,6 +38,8 @@ export interface ClientOptions {
   readonly printProgress: (text: string) => void;
 }
 
+const NO_CURRENCY_MESSAGE = 'the kiosk has not said its currency, so nothing was sent; try again';
+
 /** Sends the user's commands to a running kiosk and prints the responses as they arrive. */
 export class Client {
   private status = 0;
@@ -62,7 +64,7 @@ export class Client {
   async run(line: number, text: string, signal?: AbortSignal): Promise<void> {
     const [, importOp, importArguments = ''] = /^\s*(event|list)\s+import(?:\s|$)(.*)/s.exec(text) ?? [];
     if (importOp !== undefined) return this.importFile(line, importOp, importArguments);
-    const parsed = await this.parse(text);
+    const { parsed, lacksCurrency } = await this.parse(text);
     if (parsed === null) return;
     if (!parsed.ok) {
       const { op, message, id } = parsed;
@@ -73,6 +75,7 @@ export class Client {
     if (request.op === 'help') return this.printResponse(line, respondToHelp(request.command));
     const openResult = await this.connect();
     if (!openResult.ok) return this.printResponse(line, createClientRefusal(request, 'unreachable', openResult.message));
+    if (lacksCurrency) return this.printResponse(line, createClientRefusal(request, 'unreachable', NO_CURRENCY_MESSAGE));
     const connection = openResult.value;
     if (request.op === 'show') return this.show(connection, line, request);
     if (request.op === 'trace') return this.trace(line, request, signal);
@@ -157,15 +160,18 @@ export class Client {
 
   /**
    * Parses a line. If it contains an amount of money, the site's currency is first fetched from the kiosk. Later lines wait for that fetch
-   * too, so that all commands are sent in order.
+   * too, so that all commands are sent in order. If the fetch fails, the line must not be sent, because its amounts may be misread.
    */
-  private async parse(text: string): Promise<ParsedLine | null> {
+  private async parse(text: string): Promise<{ readonly parsed: ParsedLine | null; readonly lacksCurrency?: boolean }> {
     try {
-      return parseLine(text, this.format === null ? null : await this.format);
+      const known = this.format === null ? NO_SITE : await this.format;
+      return { parsed: parseLine(text, known === NO_SITE ? null : known) };
     } catch (error) {
       if (!(error instanceof CurrencyRequiredError)) throw error;
       this.format ??= this.fetchFormat();
-      return parseLine(text, await this.format);
+      const format = await this.format;
+      if (format === NO_SITE) this.format = null;
+      return { parsed: parseLine(text, format), lacksCurrency: format === NO_SITE };
     }
   }
 
