@@ -80,7 +80,8 @@ const batchSchema = z.strictObject({
   at: z.int().min(0),
   /** Set if the leader found the log's time ahead of the cluster time. Only such a batch moves the log's time back. */
   setsTimeBack: z.literal(true).optional(),
-  commands: z.array(commandSchema) as z.ZodType<readonly Command[]>,
+  /** A sale's id and its row have room for the position of its command up to this limit. */
+  commands: z.array(commandSchema).max(999) as z.ZodType<readonly Command[]>,
 });
 
 /** All members support this version of the command set, so commands of that version may be proposed from the next slot on. */

@@ -4,6 +4,7 @@ import { commandSchema } from '../../shared/commands';
 import { DAY_MS } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { applyOne, bootstrapSite, event, setTime } from './fixtures';
+import { toReserveItem } from './sales';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
 import type { Tickets } from './tickets';
 
@@ -32,14 +33,30 @@ function listShares(tickets: Tickets, requestId: string): string[] {
 
 const refused = (code: string) => ({ ok: false, said: { code } });
 
-it('the largest package, with the longest names, is refunded after it was used', () => {
+/** Returns a site that has sold the largest package, with the longest names, as sale 3.1. */
+function sellLargestPackage(secret?: number) {
   const category = { id: 'c'.repeat(64), name: '券'.repeat(80), price: 1 };
   const games = Array.from({ length: 100 }, (_, index) => ({ ...event(String(index).padStart(64, 'g'), 1), categories: [category] }));
   const events = games.map(({ id }) => id);
   const tickets = bootstrapSite(...games);
   const action = { kind: 'create', id: 'all', name: 'All', price: 100, events } as const;
   applyOne(tickets, { op: 'package', action: { ...action, tickets: [{ category: category.id, n: 1 }] } });
-  applyOne(tickets, { op: 'buy', items: [], packages: [{ package: 'all', n: 1 }] });
+  applyOne(tickets, { op: 'buy', items: [], packages: [{ package: 'all', n: 1 }], secret });
+  return { tickets, events };
+}
+
+it('the largest package is handed in, although each of its tickets needs several notes', () => {
+  const { tickets, events } = sellLargestPackage();
+  for (const id of events) applyOne(tickets, { op: 'event', action: { kind: 'close', event: id } });
+  const { items, packages, payment, secret } = sellLargestPackage(2).tickets.sales.find('3.1')!;
+  const origin = { sale: '3.1.abc', requestId: 'elsewhere', kiosk: 1, clerk: 'ann', at: 0, shift: null, remaining: 0 };
+  const handIn = { op: 'import', requestId: 'hand-in', sale: { ...origin, secret, payment, packages, items: items.map(toReserveItem) } };
+  expect(applyOne(tickets, handIn)).toMatchObject({ sales: { length: 1 }, notes: { length: 200 } });
+  expect(applyOne(tickets, handIn)).toMatchObject({ sales: [] });
+});
+
+it('the largest package is refunded after it was used', () => {
+  const { tickets, events } = sellLargestPackage();
   for (const id of events) applyOne(tickets, { op: 'admit', action: 'in', sale: '3.1', event: id, number: 1, gate: id });
   const refund = applyOne(tickets, { op: 'void', sale: '3.1', tickets: events.map((id) => ({ event: id, number: 1 })), manager: true });
   expect(refund).toMatchObject({ total: 100, used: { length: 100 } });

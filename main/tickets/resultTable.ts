@@ -9,6 +9,13 @@ export interface StoredResult {
   readonly result: CommandResult;
 }
 
+/** What a row has room for, beside the request's id and fingerprint. */
+const RESULT_BYTES_MAX = 60_000;
+
+export function canStore(result: CommandResult): boolean {
+  return new TextEncoder().encode(JSON.stringify(result)).length <= RESULT_BYTES_MAX;
+}
+
 /** Stores the results of requests, oldest first, each for a fixed number of slots. */
 export class ResultTable {
   private index = new RequestIndex();

@@ -60,7 +60,7 @@ import {
   unknownEventMessage,
 } from './refusals';
 import { Reserves } from './reserves';
-import { ResultTable, type StoredResult } from './resultTable';
+import { canStore, ResultTable, type StoredResult } from './resultTable';
 import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
@@ -539,6 +539,8 @@ export class Tickets implements State {
     const request = toOriginalRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? refuseExpired(command) : this.applyCommand(command, slot, index);
+    // The notes on a hand-in of a large package may not fit into a row. Repeating a hand-in is harmless.
+    if (result.ok && result.op === 'import' && !canStore(result)) return result;
     // Store the result, with two exceptions. A successful buy is already recorded in `sales`. A `lent` refusal (the tickets are in
     // reserves) is not final, because the request will be retried.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.storeResult(command, result);
