@@ -27,7 +27,8 @@ it.each([
   ['JPY', 'JP', { '￥１，５００': 1_500 }],
   ['INR', 'IN', { '1,20,000': 12_000_000 }],
   ['JPY', 'JP', { '1,200': 1_200, '1.200': 1_200, '1,200,000': 1_200_000, '12.5': null, '12.50': null }],
-  ['KWD', 'KW', { '28,6': 28_600, '1,200': 1_200, '1,200.500': 1_200_500, '1.2505': null }],
+  ['KWD', 'KW', { '28,6': 28_600, '1.200': 1_200, '1,200': null, '1,200.500': 1_200_500, '1.2505': null }],
+  ['IQD', 'IQ', { '25,000 IQD': null, '25000': 25_000_000 }],
 ])('reads an amount as people write it: %s', (currency, region, cases) => {
   for (const [text, cents] of Object.entries(cases)) expect(parseMoney(text, { currency, region }), text).toBe(cents);
 });

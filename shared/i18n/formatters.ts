@@ -163,7 +163,7 @@ const GROUPED_DIGITS = /^[1-9]\d{0,2}([.,'’\s])(?:\d{2,3}\1)*\d{3}$/;
  * null if the amount is invalid or has too many decimal places.
  *
  * In a region with a decimal comma, "1.200" means 1200, and "1,200" is refused as a possible typo. Elsewhere, the reverse applies. In a
- * currency with three decimal places, both always mean 1.2.
+ * currency with three decimal places, three digits are decimals after the region's mark, and are refused after the other.
  */
 export function parseMoney(text: string, site: MoneyFormat): number | null {
   const places = getDecimalPlaces(site.currency);
@@ -173,6 +173,7 @@ export function parseMoney(text: string, site: MoneyFormat): number | null {
   const digits = groupSeparator === undefined ? whole : whole.replaceAll(groupSeparator, '');
   if (!/^\d{0,10}$/.test(digits) || digits + fraction === '') return null;
   if (groupSeparator !== undefined && groupSeparator === separator && places > 0) return null;
+  if (fraction.length === 3 && groupSeparator === undefined && separator !== getDecimalMark(site.region)) return null;
   const isTypo = places > 0 && !fraction && groupSeparator === getDecimalMark(site.region) && whole.length === digits.length + 1;
   return isTypo ? null : Number(digits + fraction.padEnd(places, '0'));
 }
