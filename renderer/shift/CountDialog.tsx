@@ -10,9 +10,9 @@ import { useAction } from '../features/useAction';
 import { isRepeatedTap } from '../input/touch';
 import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
-import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
+import { useOnChange } from '../ui/Kept';
 import { CashCount, type CashCounts, sumCounts } from './CashCount';
 import { formatKiosk } from './ShiftList';
 
@@ -36,9 +36,7 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
   const totalCents = sumCounts(counts, currency);
   const { run, busy, error, dialog } = useAction(onClose);
   const [opensDrawer] = useState(shift.kiosk === view.kiosk.id && shift.closed === null && !isOffline(view));
-  useEffect(() => {
-    if (opensDrawer) notify('openDrawer');
-  }, [opensDrawer]);
+  useOnChange(opensDrawer, () => opensDrawer && notify('openDrawer'));
   const alreadyClosed = shift.closed !== null && !busy;
   const isDisabled = busy || alreadyClosed || totalCents === null;
   const closeShift = async () => {
