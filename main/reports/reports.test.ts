@@ -456,24 +456,24 @@ describe('reports', () => {
     );
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     expect(report.text.split('\r\n').slice(1)).toEqual([
-      ',,total,,,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,,,,',
-      ',,attendance,Event match,,,,,,,,,,,,,,,1,0,0,,,match,0,0',
-      ',,attendance by price or list,Event match,,,Child,,,,,,,,,,,,1,0,0,,,match,,',
-      ',,attendance,Event gala,,,,,,,,,,,,,,,2,0,0,,,gala,0,0',
-      ',,attendance by price or list,Event gala,,,Adult,,,,,,,,,,,,2,0,0,,,gala,,',
-      ',,event,Event match,,,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,,match,,',
-      ',,event,Event gala,,,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,,gala,,',
-      ',,event and price,Event match,,Child,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,,match/child,,',
-      ',,event and price,Event gala,,Adult,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,,gala/adult,,',
-      ',,price,,,Child,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,,,,',
-      ',,price,,,Adult,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,,,,',
-      ',,clerk,,,,ann,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,,ann,,',
-      ',,clerk,,,,max,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,,max,,',
-      ',,kiosk,,,,Gate 1,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,,1,,',
-      ',,kiosk,,,,Gate 9,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,,9,,',
-      ',,day,,,,1970-01-01,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,,,,',
-      ',,hour,,,,1970-01-01 00:00:00,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,,,,',
-      ',,hour,,,,1970-01-01 01:00:00,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,,,,',
+      ',,total,,,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,,,,,,',
+      ',,attendance,Event match,,,,,,,,,,,,,,,1,0,0,,,match,0,0,,',
+      ',,attendance by price or list,Event match,,,Child,,,,,,,,,,,,1,0,0,,,match,,,,',
+      ',,attendance,Event gala,,,,,,,,,,,,,,,2,0,0,,,gala,0,0,,',
+      ',,attendance by price or list,Event gala,,,Adult,,,,,,,,,,,,2,0,0,,,gala,,,,',
+      ',,event,Event match,,,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,,match,,,,',
+      ',,event,Event gala,,,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,,gala,,,,',
+      ',,event and price,Event match,,Child,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,,match/child,,,,',
+      ',,event and price,Event gala,,Adult,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,,gala/adult,,,,',
+      ',,price,,,Child,,1,1,0,5.00,0.00,5.00,0.00,5.00,1,10.00,2,,,,,,,,,,',
+      ',,price,,,Adult,,1,2,0,24.00,0.00,24.00,0.00,24.00,2,48.00,4,,,,,,,,,,',
+      ',,clerk,,,,ann,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,,ann,,,,',
+      ',,clerk,,,,max,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,,max,,,,',
+      ',,kiosk,,,,Gate 1,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,,1,,,,',
+      ',,kiosk,,,,Gate 9,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,,9,,,,',
+      ',,day,,,,1970-01-01,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,,,,,,',
+      ',,hour,,,,1970-01-01 00:00:00,2,6,0,58.00,0.00,58.00,0.00,0.00,0,58.00,6,,,,,,,,,,',
+      ',,hour,,,,1970-01-01 01:00:00,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,,,,,,',
       '',
     ]);
     expect(await reports.exportCsv({ what: 'report', query: { event: 'gala' } }, 'en')).toMatchObject({
@@ -489,7 +489,7 @@ describe('reports', () => {
     expect(germanLines[1]).toContain(';erstattet;Karte;Event gala;;Adult;12,00;\t3-4;0;0,00;0,00;0,00;2;24,00;;');
     const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
     expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
-    expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;\r\n');
+    expect(germanReport.text).toContain('\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;;;\r\n');
     expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });
