@@ -50,7 +50,11 @@ it('the largest package is handed in, although each of its tickets needs several
   for (const id of events) applyOne(tickets, { op: 'event', action: { kind: 'close', event: id } });
   const { items, packages, payment, secret } = sellLargestPackage(2).tickets.sales.find('3.1')!;
   const origin = { sale: '3.1.abc', requestId: 'elsewhere', kiosk: 1, clerk: 'ann', at: 0, shift: null, remaining: 0 };
-  const handIn = { op: 'import', requestId: 'hand-in', sale: { ...origin, secret, payment, packages, items: items.map(toReserveItem) } };
+  const handIn = {
+    op: 'import' as const,
+    requestId: 'hand-in',
+    sale: { ...origin, secret, payment, packages, items: items.map(toReserveItem) },
+  };
   expect(applyOne(tickets, handIn)).toMatchObject({ sales: { length: 1 }, notes: { length: 200 } });
   expect(applyOne(tickets, handIn)).toMatchObject({ sales: [] });
 });
