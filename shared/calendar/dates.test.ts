@@ -29,9 +29,18 @@ it.each([
     ],
   ],
   ['ends at a midnight of a zone that the file defines', '18 19 20', [EXCHANGE_ZONE, buildSeries(DATE, 'UNTIL=20270119T110000Z')]],
+  [
+    'ends at a midnight of its own zone',
+    '18 19 20',
+    [buildSeries(';TZID=Pacific/Auckland:20270118T000000', 'UNTIL=20270119T110000Z', FLAG)],
+  ],
   ['ends at noon in UTC', '18 19 20', [buildSeries(DATE, 'UNTIL=20270120T120000Z')]],
   ['ends in the calendar’s evening', '18 19 20', ['X-WR-TIMEZONE:America/Denver', buildSeries(DATE, 'UNTIL=20270121T020000Z')]],
-  ['needs no known zone', '18 20', [buildSeries(';TZID=Olympus:20270118T000000', 'COUNT=3', FLAG, 'EXDATE;TZID=Olympus:20270119T000000')]],
+  [
+    'needs no known zone',
+    '18 20',
+    [buildSeries(';TZID=Olympus:20270118T000000', 'UNTIL=20270120T080000Z', FLAG, 'EXDATE;TZID=Olympus:20270119T000000')],
+  ],
   ['ignores the hours of its rule', '18 19', [buildSeries(DATE, 'BYHOUR=9;UNTIL=20270119')]],
   [
     'keeps its time in UTC when the clocks go back',
@@ -125,7 +134,8 @@ it('reads the days of an all-day series, however they are written, and wherever 
     fc.property(cases, ({ site, calendar, firstDay, step, last, length, start, end, until, excluded, added, moved, ...file }) => {
       vi.stubEnv('TZ', file.machine);
       const write = (name: keyof typeof WRITERS, day: number) => WRITERS[name](day, calendar);
-      const namesZone = file.namesZone || (calendar !== site && DATE_LINE_ZONES.includes(calendar));
+      const startNamesZone = start === 'zoned' && moved === null;
+      const namesZone = file.namesZone || (calendar !== site && DATE_LINE_ZONES.includes(calendar) && !startNamesZone);
       // Without the flag, only its midnights show that an event lasts all day.
       const showsMidnights = (end === 'likeStart' || end === 'duration') && (start !== 'midnightInUtc' || namesZone || calendar === site);
       const flag = file.hasFlag || !(showsMidnights || start === 'date' || start === 'bareDate') ? FLAG : '';

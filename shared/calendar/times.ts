@@ -21,11 +21,14 @@ export interface CalendarTime {
   readonly wallClockMs: number;
   readonly isDate: boolean;
   readonly zone: Zone;
+  /** For a date that was written as a time in a known TZID: that zone. */
+  readonly writtenZone?: Zone | undefined;
 }
 
 /** Reads the dates and times of one VCALENDAR. Its methods throw if they need a zone that is neither well known nor defined in the file. */
 export class CalendarTimes {
   private readonly zones = new Map<string, Zone>();
+  private readonly knownZones = new Set<Zone>();
   /** The zones whose rules are in the file, by TZID. */
   private readonly definitions: ReadonlyMap<string, ICAL.Timezone>;
   private readonly site: Zone;
@@ -62,7 +65,8 @@ export class CalendarTimes {
   /** Converts the start of an all-day event to a date. Its zone is the fixed UTC offset at which the written time is midnight. */
   toDate(start: CalendarTime): CalendarTime {
     const day = this.findMeantDay(start, [], 0);
-    return { wallClockMs: day, isDate: true, zone: (wall) => wall + start.wallClockMs - day };
+    const writtenZone = this.knownZones.has(start.zone) ? start.zone : undefined;
+    return { wallClockMs: day, isDate: true, zone: (wall) => wall + start.wallClockMs - day, writtenZone };
   }
 
   /**
@@ -71,7 +75,9 @@ export class CalendarTimes {
    */
   toDay(time: CalendarTime, start: CalendarTime, laterMs = 0): number {
     if (time.isDate || time.zone === start.zone) return floorToDay(time.wallClockMs + laterMs);
-    return start.isDate ? this.findMeantDay(time, [start.zone], laterMs) : findDay(toEpoch(time) + laterMs, start.zone);
+    return start.isDate
+      ? this.findMeantDay(time, [start.zone, start.writtenZone ?? start.zone], laterMs)
+      : findDay(toEpoch(time) + laterMs, start.zone);
   }
 
   /** Returns the times of an entry. Only here does a date meet the site's time zone. */
@@ -111,6 +117,7 @@ export class CalendarTimes {
         if (defined === undefined) throw new Error('unknown time zone');
         return wall - defined.utcOffset(toIcalTime(wall)) * 1_000;
       });
+      if (known !== null || defined !== undefined) this.knownZones.add(this.zones.get(tzid)!);
     }
     return this.zones.get(tzid)!;
   }
