@@ -130,7 +130,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
     if (windowMode() === 'demo' && cart.length > 0 && needsOtherKiosks(disabledReason)) notify('noteRefusedSale');
   }, [cart]);
 
-  useShortcuts(order, sell);
+  useShortcuts(order, sell, () => (showsCart ? clearCart() : order.setCart([])));
 
   return (
     <div className="sell pane" ref={screen}>
@@ -234,7 +234,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
 }
 
 /** Installs the keyboard shortcuts: digits set the quantity, the arrow keys select, Escape empties the cart and Enter sells. */
-function useShortcuts(order: OrderEditor, onSell: () => void): void {
+function useShortcuts(order: OrderEditor, onSell: () => void, onClear: () => void): void {
   const { event, category, quantity } = order;
   const typing = useRef(INITIAL_TYPING_STATE);
   /** The quantity before the current burst of digits. It is restored if the digits turn out to come from a scanner. */
@@ -257,7 +257,7 @@ function useShortcuts(order: OrderEditor, onSell: () => void): void {
       if (typing.current.digits === 1) previousQuantity.current = quantity;
       if (/^\d$/.test(keyEvent.key)) order.setQuantity((old) => typeDigit(old, Number(keyEvent.key)));
       else if (keyEvent.key === 'Backspace') order.setQuantity(eraseDigit);
-      else if (keyEvent.key === 'Escape' && !keyEvent.repeat) order.setCart([]);
+      else if (keyEvent.key === 'Escape' && !keyEvent.repeat) onClear();
       else if (keyEvent.key === 'ArrowDown' || keyEvent.key === 'ArrowUp') {
         const next = findAdjacent(order.events, event, keyEvent.key === 'ArrowDown' ? 1 : -1);
         if (next !== undefined) order.selectEvent(next.id);
