@@ -37,7 +37,9 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const money = (amount: number) => formatMoney(amount, view.site.currency);
   const canSubmit = !busy && cents !== null && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
   const { shift } = view.session;
-  const report = useQuery({ ...routeQuery('shiftReport', shift?.shift ?? 0), enabled: step === 'float' }).data;
+  // The shift may be closed, and another one opened, while this form waits behind the lock.
+  const [correctedShift] = useState(step === 'float' ? shift?.shift : undefined);
+  const report = useQuery({ ...routeQuery('shiftReport', correctedShift ?? 0), enabled: step === 'float' }).data;
   const texts = messages.shift.steps[step];
   const floatWarning = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
   // A missing decimal point would make the starting cash about a hundred times the last count.
@@ -47,7 +49,9 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   );
   const submit = async () => {
     if (!canSubmit) return;
-    const action = isCashMovement ? { kind: step, cents, reason: reason.trim() } : { kind: step, float: cents };
+    const action = isCashMovement
+      ? { kind: step, cents, reason: reason.trim() }
+      : { kind: step, float: cents, ...(correctedShift && { shift: correctedShift }) };
     if (!(await run({ op: 'shift', action }))?.ok) return;
     onDone();
     if (step !== 'open') toast(messages.shift.moved[step](money(cents)));
