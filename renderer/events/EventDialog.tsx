@@ -88,8 +88,7 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
   );
 
   const submit = async () => {
-    const takenIds = view.events.map(({ id }) => id);
-    const result = toEventAction(form, event, takenIds, view.site);
+    const result = toEventAction(form, event, view.events, view.site);
     if (!result.ok) return setError(inputError(() => describeFormError(result.error, currency)));
     if (isNewDate && form.starts === savedForm.starts) return setError(inputError(() => messages.events.sameDate));
     if (result.action === null) return onClose();

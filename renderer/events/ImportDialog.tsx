@@ -97,7 +97,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
     setSelections(new Map([...selections, ...games.map(({ entry }) => [entry.uid, checked] as const)]));
 
   const startImport = async () => {
-    const result = toEventAction({ ...form, name: texts.title }, null, [], site);
+    const result = toEventAction({ ...form, name: texts.title }, null, events, site);
     if (hasNew && !result.ok) return setError(inputError(() => describeFormError(result.error, site.currency)));
     const noRoom = checkEventLimit(chosen, events);
     if (noRoom !== null) return setError(messageError(noRoom));

@@ -19,7 +19,7 @@ const event: EventState = {
   ],
 };
 const form = toEventForm(event, SITE);
-const submitChange = (patch: Partial<EventForm>) => toEventAction({ ...form, ...patch }, event, ['match'], SITE);
+const submitChange = (patch: Partial<EventForm>) => toEventAction({ ...form, ...patch }, event, [event], SITE);
 
 describe('the form of an event', () => {
   it("has prices with the decimal places of the site's currency", () => {
@@ -30,7 +30,7 @@ describe('the form of an event', () => {
     setRegion('US');
     expect(['USD', 'JPY'].map(priceText)).toEqual(['12.00', '1200']);
     const submitPrice = (text: string, currency: string) =>
-      toEventAction({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, ['match'], { ...SITE, currency });
+      toEventAction({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, [event], { ...SITE, currency });
     expect(submitPrice('1500', 'JPY')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
     expect(submitPrice('1.5', 'KWD')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
     for (const [text, currency] of [
@@ -131,7 +131,7 @@ describe('the form of an event', () => {
     const result = toEventAction(
       { ...form, name: 'Grand Final', categories: [{ id: null, key: 0, name: 'Everybody', price: '0', quota: '' }] },
       null,
-      ['grand-final'],
+      [{ ...event, id: 'grand-final' }],
       SITE,
     );
     expect(result).toMatchObject({
@@ -149,7 +149,7 @@ describe('the form of an event', () => {
     const times = { starts: '2026-10-24T19:00:00-07:00', ends: '2026-10-25T00:30:00-07:00', salesEnd: '2026-10-24T19:45:00-07:00' };
     const model: EventState = { ...event, ...shared, ...times, open: false, cancelled: true, postponed: true, inside: 3 };
     const create = (patch: Partial<EventState>, now: string) =>
-      toEventAction(createFormLike({ ...model, ...patch }, SITE, Date.parse(now)), null, ['match'], SITE);
+      toEventAction(createFormLike({ ...model, ...patch }, SITE, Date.parse(now)), null, [event], SITE);
     const created = (newTimes: object) => ({ ok: true, action: { kind: 'create', event: { id: 'match-2', ...shared, ...newTimes } } });
     // The clocks go back on 1 November.
     expect(create({}, '2026-10-31T19:00:00-07:00')).toEqual(
@@ -174,4 +174,12 @@ describe('the form of an event', () => {
   ] as const)('names what is wrong with %j', (patch, error) => {
     expect(submitChange(patch)).toEqual({ ok: false, error });
   });
+});
+
+it('a copied price keeps the id that packages know it by, unless it gets another name', () => {
+  const model = { ...event, categories: [{ id: 'child', name: 'Under 12', price: 0 }] };
+  const copy = createFormLike(model, SITE, 0);
+  const submit = (name: string) => toEventAction({ ...copy, categories: [{ ...copy.categories[0]!, name }] }, null, [model], SITE);
+  expect(submit('Under 12')).toMatchObject({ action: { event: { categories: [{ id: 'child' }] } } });
+  expect(submit('Box')).toMatchObject({ action: { event: { categories: [{ id: 'box' }] } } });
 });

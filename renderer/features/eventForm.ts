@@ -133,11 +133,14 @@ export function endsSales(form: EventForm, event: EventState | null, timeZone: s
 
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly error: FormError };
 
-/** Validates the form and converts it to an action. The action is null if nothing was changed. */
+/**
+ * Validates the form and converts it to an action. The action is null if nothing was changed.
+ * @param events the site's events. A new price gets the id that they have for its name, because packages go by that id
+ */
 export function toEventAction(
   form: EventForm,
   event: EventState | null,
-  takenIds: readonly string[],
+  events: readonly Pick<EventState, 'id' | 'categories'>[],
   { timeZone, currency }: SiteFormats,
 ): FormResult {
   const name = form.name.trim();
@@ -160,8 +163,9 @@ export function toEventAction(
     if (quota !== null && (quota < 1 || quota > MAX_CAPACITY)) return { ok: false, error: 'quota' };
     // A new category must not take the id of another category in the form.
     const ids = [...categories.map(({ id }) => id), ...form.categories.flatMap(({ id }) => id ?? [])];
+    const namesake = events.flatMap((other) => other.categories).findLast(({ id, name }) => name === categoryName && !ids.includes(id));
     categories.push({
-      id: category.id ?? makeSlug(categoryName, ids, 'category'),
+      id: category.id ?? namesake?.id ?? makeSlug(categoryName, ids, 'category'),
       name: categoryName,
       price,
       ...(quota === null ? {} : { quota }),
@@ -181,7 +185,11 @@ export function toEventAction(
   };
   if (event === null) {
     const newEvent = {
-      id: makeSlug(name, takenIds, 'event'),
+      id: makeSlug(
+        name,
+        events.map(({ id }) => id),
+        'event',
+      ),
       name,
       capacity,
       categories,
