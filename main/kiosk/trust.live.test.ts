@@ -28,6 +28,9 @@ it('a vote can be taken and given again, which is no incident; a key is revoked 
   }
 
   await site.kill(2);
+  // A leader that has not noticed the crash yet would accept the change, which then needs kiosk 2.
+  await site.expectStatus(1, { connected: [3] });
+  await site.expectStatus(3, { connected: [1] });
   await expect.poll(() => site.retire(1, 3)).toMatchObject({ said: { code: 'needed_for_majority' } });
   await site.start(2);
   await expect.poll(() => site.retire(1, 3)).toMatchObject({ ok: true, members: [1, 2] });
