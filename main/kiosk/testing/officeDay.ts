@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
 import type { Site } from '../../../e2e/harness/site';
 import { parseLine } from '../../../shared/api/commandLine';
 import type { Request } from '../../../shared/api/requests';
@@ -97,6 +99,12 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   await run(`admit ${await ticketCodeAt(cardSale, 0)} --event ${gala}`);
   await run(`admit ${await ticketCodeAt(matchSale, 0)}`);
   await run(`admit ${await ticketCodeAt(matchSale, 0)} --undo --manager`);
+
+  const listFile = path.join(site.folder, `presale-${dayName}.csv`);
+  await writeFile(listFile, 'Barcode\n40718265\n52930841\n');
+  const listImport = await site.runClient(kiosk, ['list', 'import', listFile, '--name', `presale-${dayName}`, '--events', gala, '--yes']);
+  if (listImport.status !== 0) throw new Error(`the list was not imported: ${listImport.stdout}${listImport.stderr}`);
+  await run(`admit 40718265 --event ${gala}`);
 
   await run(`void ${splitSale.sale} --ticket ${gala}/${splitSale.tickets[0]} --reason too many`);
   await send({ op: 'void', sale: cashSale.sale, manager: true, expects: { cash: 6_500, card: 0 }, reason: 'ill' });
