@@ -44,7 +44,7 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   await run(`clerk disable ${ann}`);
   await run(`clerk enable ${ann}`);
   await send({ op: 'reset-code', code: '7QK2M-0DX9T-ZB41H-RW6NE' });
-  await run(`site --time-zone America/Los_Angeles --name Hall ${dayName}`);
+  await run(`site --time-zone America/Los_Angeles --region US --name Hall ${dayName}`);
   const turn = await send<Extract<OkResponse, { op: 'update' }>>({ op: 'update', action: { kind: 'take-turn', package: '1.0.0-1' } });
   await send({ op: 'update', action: { kind: 'end-turn', turn: turn.slot } });
 
@@ -68,6 +68,11 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   const splitSale = await buy(`3 ${gala}/adult --pay cash=20,card`);
   await buy(`1 ${gala}/guest --pay free --guest Rosa Ortega`);
   const mixedSale = await buy(`1 ${cancelledEvent} + 1 ${gala}`);
+  await run(`package create family-${dayName} --price 70.01 --tickets adult=2,child=1 --name Family`);
+  await run(`package create season-${dayName} --price 40 --tickets adult=1 --events ${gala},${cancelledEvent}`);
+  await run(`package change season-${dayName} --price 45`);
+  const packageSale = await buy(`1 ${gala}/package:family-${dayName} + 1 package:season-${dayName} --pay card`);
+  await run(`package withdraw family-${dayName}`);
   const matchSale = await buy('1 match');
   await run(`payment ${cardSale.sale} cash`);
   await run(`payment ${cardSale.sale} card`);
@@ -106,6 +111,7 @@ export async function runOfficeDay(site: Site, kiosk: number, dayName: string): 
   if (listImport.status !== 0) throw new Error(`the list was not imported: ${listImport.stdout}${listImport.stderr}`);
   await run(`admit 40718265 --event ${gala}`);
 
+  await run(`void ${packageSale.sale} --ticket ${gala}/${packageSale.tickets[0]}`);
   await run(`void ${splitSale.sale} --ticket ${gala}/${splitSale.tickets[0]} --reason too many`);
   await send({ op: 'void', sale: cashSale.sale, manager: true, expects: { cash: 6_500, card: 0 }, reason: 'ill' });
   await send({ op: 'void', sale: matchSale.sale, undo: true });
