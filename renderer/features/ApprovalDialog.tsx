@@ -96,7 +96,7 @@ function describeRequest(
     case 'shift': {
       const { action } = request;
       if (action.kind === 'close') return [messages.shift.close, money(action.counted)];
-      if (action.kind === 'float' && action.shift === undefined && oldFloat !== undefined)
+      if (action.kind === 'float' && (action.shift ?? session.shift?.shift) === session.shift?.shift && oldFloat !== undefined)
         return [messages.shift.steps.float.title, messages.shift.fromTo(money(oldFloat), money(action.float))];
       if (action.kind === 'open' || action.kind === 'float') return [messages.shift.steps[action.kind].title, money(action.float)];
       return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
