@@ -37,7 +37,7 @@ describe('a sale', () => {
       target: 'three',
       sale: sale.sale,
       tickets: sale.tickets,
-      items: sale.items,
+      items: sale.items.map(({ categoryName, ...item }) => item),
       slot: expect.any(Number),
     });
     expect(await site.buy(1, 'three', { n: 3 })).toMatchObject({ ok: false, reason: 'cancelled' });
