@@ -110,6 +110,8 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
 
   await goToScreen(page, 'Events');
   await tap(button(page, 'Edit match'));
+  await tap(keyboard(page).getByRole('button', { name: /^Hide/ }));
+  await expect(keyboard(page)).toBeHidden();
   const reentry = page.locator('label', { hasText: 'Allow re-entry' });
   expect(await listClicks(reentry, 40, 0)).toHaveLength(1);
   await expect(reentry.getByRole('checkbox')).toBeChecked();
