@@ -31,7 +31,7 @@ it('kiosks link with their clocks in 1969 and 2100, and the one in 1969 sells on
     await site.start(kiosk, { env: clock.environment });
   };
   await startIn(1, 1969);
-  expect(await site.buy(1, 'early')).toMatchObject({ ok: false, message: expect.stringMatching(/says 1969-0.*correct the clock/) });
+  expect(await site.buy(1, 'early')).toMatchObject({ ok: false, message: expect.stringMatching(/says 06\/30\/1969.*correct the clock/) });
   await Promise.all([site.start(2), startIn(3, 2100)]);
   await site.expectStatus(1, { connected: [2, 3], problem: null });
   for (const kiosk of [1, 3]) await site.sellWithRetry(kiosk);
@@ -42,7 +42,7 @@ it('kiosks link with their clocks in 1969 and 2100, and the one in 1969 sells on
     .toContain('Keep it on. Without it, the site would go by a wrong clock');
   await site.killKiosks([2]);
   await site.sellWithRetry(3);
-  expect((await site.status(3)).warnings.join()).toMatch(/says 2100-0.*can't be right/);
+  expect((await site.status(3)).warnings.join()).toMatch(/says 06\/30\/2100.*can't be right/);
 });
 
 it('recovers by itself from a start a year ahead, and sells beside a dead battery with the third kiosk off', async (context) => {
